@@ -45,4 +45,4 @@ def find_person(town: Township, name: str, village_name: str = "") -> Person:
 
 
 def _lookups(town: Township) -> TownLookups:
-    return TownLookups(town, timezone.localdate().year)
+    return TownLookups(town, timezone.localdate().year, confirms_every_new_unit=False)

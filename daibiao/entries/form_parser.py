@@ -276,8 +276,10 @@ def _parse_home(reading: ParseContext, _: FormField, text: str) -> Any:
     return reading.known.home(remove_spaces(text))
 
 
-def _parse_unit(reading: ParseContext, _: FormField, text: str) -> Any:
-    return reading.known.unit(remove_spaces(text))
+def _parse_unit(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    unit = reading.known.unit(remove_spaces(text))
+    reading.typed.questions += reading.known.ask_about_unit(unit, form_field.name)
+    return unit
 
 
 def _parse_groups(reading: ParseContext, _: FormField, text: str) -> Any:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import Any
 
 from django.utils import timezone
 
 from daibiao.audit.queries import history_of
+from daibiao.events.models import Event
 from daibiao.lib.date_ranges import is_month_only, known_day
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import WORKFLOWS
@@ -34,6 +36,16 @@ def day_to_offer(row: object, verb: str, today: date) -> date | None:
     if (is_immediate or is_old) and _was_entered_on(row, latest, today):
         return latest
     return None if verb == "answer" else today
+
+
+def day_after_session(session: Event, waiting: Iterable[Suggestion], today: date) -> date:
+    """Return the day to offer for handing over a session's suggestions.
+
+    That is today, unless the session was long ago and is being copied from paper.
+    """
+    days = (session.held_on, session.ended_on, *(paper.received_on for paper in waiting))
+    latest = max((day for day in days if day and known_day(day)), default=today)
+    return latest if today - latest > LONG_AGO else today
 
 
 def _was_entered_on(row: Any, value: date, day: date) -> bool:

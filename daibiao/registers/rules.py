@@ -132,11 +132,15 @@ class Advice(Rule):
 
 @dataclass(frozen=True)
 class Question:
-    """A doubt that the author must confirm, shown at `field`."""
+    """A doubt that the author must confirm, shown at `field`.
+
+    `instead` holds (a near name, the field's text with it), which she may take in its place.
+    """
 
     code: str
     message: str
     field: str = ""
+    instead: tuple[tuple[str, str], ...] = ()
 
     @property
     def mark(self) -> str:

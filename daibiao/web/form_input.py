@@ -73,6 +73,8 @@ def describe_errors(form: forms.BaseForm) -> str:
 
 
 def status_of(*shown: forms.BaseForm | None) -> HTTPStatus:
-    """Return the status of a page that shows these forms: 422 if one has errors."""
-    has_errors = any(form is not None and form.errors for form in shown)
+    """Return the status of a page that shows these forms: 422 if one is refused."""
+    has_errors = any(
+        form.errors or (form.is_bound and not form.is_valid()) for form in shown if form is not None
+    )
     return HTTPStatus.UNPROCESSABLE_ENTITY if has_errors else HTTPStatus.OK

@@ -2,49 +2,98 @@
 
 from __future__ import annotations
 
+import re
+from copy import copy
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
 from django import forms
-from django.core.exceptions import ValidationError
+from django.http import QueryDict
 
-from daibiao.entries.lookups import TownLookups, UnknownName
-from daibiao.people.models import HandlingUnit
+from daibiao.entries.lookups import TownLookups
+from daibiao.lib.cell_text import remove_spaces
 from daibiao.people.queries import members_on
+from daibiao.registers.rules import Question
 
 UNITS_DATALIST = "known-units"
+UNIT_HELP = "从名单里选；新单位写全称"
 
 
 class UnitField(forms.CharField):
-    """One unit by its name; a new name is a new unit."""
+    """One unit by its name. A new name is a new unit, once a `FormWithUnits` has asked."""
 
     def __init__(self, *, known: TownLookups, **kwargs: Any) -> None:
-        kwargs.setdefault(
-            "widget", forms.TextInput(attrs={"list": UNITS_DATALIST, "autocomplete": "off"})
-        )
+        if "widget" not in kwargs:
+            kwargs["widget"] = forms.TextInput({"list": UNITS_DATALIST, "autocomplete": "off"})
+            kwargs.setdefault("help_text", UNIT_HELP)
         super().__init__(max_length=60, **kwargs)
         self.known = known
 
     def clean(self, value: Any) -> Any:
-        text = super().clean(value)
-        return _unit(self.known, text) if text else None
+        text = remove_spaces(super().clean(value))
+        return self.known.unit(text) if text else None
+
+    def ask(self, name: str, value: Any) -> list[Question]:
+        """Return the questions about this field's cleaned value; `name` is the field's."""
+        return list(self.known.ask_about_unit(value, name))
 
 
 class UnitsField(UnitField):
     """Several units, one after the other."""
 
     def clean(self, value: Any) -> Any:
-        text = forms.CharField.clean(self, value)
-        names = text.replace("，", "、").replace(",", "、").replace("；", "、").split("、")
-        return [_unit(self.known, name.strip()) for name in names if name.strip()]
+        text = remove_spaces(forms.CharField.clean(self, value))
+        return [self.known.unit(name) for name in re.split("[、，,；]", text) if name]
+
+    def ask(self, name: str, value: Any) -> list[Question]:
+        names = [unit.name for unit in value]
+        return [
+            replace(question, instead=_within(names, at, question))
+            for at, unit in enumerate(value)
+            for question in self.known.ask_about_unit(unit, name)
+        ]
 
 
-def _unit(known: TownLookups, name: str) -> HandlingUnit:
-    try:
-        return known.unit(name)
-    except UnknownName as error:
-        near = f"：{'、'.join(error.near)}" if error.near else ""
-        raise ValidationError(f"{error.message}{near}。") from error
+def _within(names: list[str], at: int, question: Question) -> tuple[tuple[str, str], ...]:
+    """Return the question's near names, each with the whole list that has it at place `at`."""
+    return tuple(
+        (near, "、".join([*names[:at], near, *names[at + 1 :]])) for near, _ in question.instead
+    )
+
+
+class FormWithUnits(forms.Form):
+    """A form that is not valid until each new unit in it is confirmed.
+
+    Its page includes `parts/unit_questions.html`, whose ticks come back as `confirmed`, and whose
+    buttons for near names as `use`.
+    """
+
+    def full_clean(self) -> None:
+        name, _, text = self.data.get("use", "").partition("=")
+        if isinstance(self.fields.get(name), UnitField):
+            self.data = copy(self.data)
+            self.data[name] = text  # type: ignore[index]
+        super().full_clean()
+
+    def is_valid(self) -> bool:
+        return super().is_valid() and not self.questions
+
+    @property
+    def confirmed(self) -> list[str]:
+        return self.data.getlist("confirmed") if isinstance(self.data, QueryDict) else []
+
+    @property
+    def questions(self) -> list[Question]:
+        """The open questions of a form that has no errors, one for each new name."""
+        if not self.is_bound or self.errors:
+            return []
+        by_mark: dict[str, Question] = {}
+        for name, field in self.fields.items():
+            if isinstance(field, UnitField) and (value := self.cleaned_data.get(name)):
+                for question in field.ask(name, value):
+                    by_mark.setdefault(question.mark, question)
+        return [question for mark, question in by_mark.items() if mark not in self.confirmed]
 
 
 class PersonsField(forms.MultipleChoiceField):

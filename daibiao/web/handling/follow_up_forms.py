@@ -30,7 +30,7 @@ from daibiao.supervision.steps import STEPS, TO_CHECK, State, Verb
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
 from daibiao.web.form_safety.html_forms import APPROVED
-from daibiao.web.handling.fields import UnitField
+from daibiao.web.handling.fields import FormWithUnits, UnitField
 from daibiao.web.handling.photos import MAX_PHOTOS, attach_photos
 
 WITH_PHOTOS = (Verb.ANSWER, Verb.PROGRESS, Verb.ACCEPT, Verb.REVISIT, Verb.RELAPSE)
@@ -61,7 +61,7 @@ def check_after_source(item: FollowUp, day: date) -> None:
             )
 
 
-class FollowUpStepForm(forms.Form):
+class FollowUpStepForm(FormWithUnits):
     """Takes an unsaved step or corrects a stored one, with the fields that its verb declares."""
 
     def __init__(self, request: HttpRequest, step: FollowUpStep) -> None:

@@ -19,7 +19,7 @@ from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.date_fields import DayField, set_start
 from daibiao.web.form_safety.html_forms import APPROVED
-from daibiao.web.handling.fields import UnitField
+from daibiao.web.handling.fields import FormWithUnits, UnitField
 from daibiao.web.handling.suggestion_forms import DECIDED
 
 LINES = forms.Textarea(attrs={"rows": 3})
@@ -96,7 +96,7 @@ class ExtendForm(OpinionForm):
         )
 
 
-class ReassignForm(OpinionForm):
+class ReassignForm(OpinionForm, FormWithUnits):
     on = DayField(label=DECIDED, help_text="办理期限不变，仍从第一次交办算起")
 
     def __init__(self, *args: Any, here: OpinionStepContext, **kwargs: Any) -> None:

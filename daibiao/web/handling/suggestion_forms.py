@@ -20,7 +20,7 @@ from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.date_fields import DayField, set_start
 from daibiao.web.form_safety.html_forms import APPROVED
-from daibiao.web.handling.fields import PersonsField, UnitField, UnitsField
+from daibiao.web.handling.fields import FormWithUnits, PersonsField, UnitField, UnitsField
 
 DECIDED = "主席团决定的日期"
 
@@ -94,7 +94,7 @@ class SubmitForm(StepForm):
         return drafts.submit(paper=self.here.suggestion, on=self.cleaned_data["on"], by=by)
 
 
-class AssignmentForm(StepForm):
+class AssignmentForm(StepForm, FormWithUnits):
     """Chooses the lead and assisting units."""
 
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:

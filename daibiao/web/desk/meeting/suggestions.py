@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from django import forms
 from django.contrib import messages
@@ -18,6 +19,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
 from daibiao.entries.lookups import TownLookups
+from daibiao.lib.date_text import format_day
 from daibiao.matters.assignments import Assignment, assign_merged, assign_units
 from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
 from daibiao.matters.kinds.suggestions import REGISTER, Fate, SuggestionTopic
@@ -25,6 +27,7 @@ from daibiao.matters.models import Suggestion
 from daibiao.matters.selectors import STATE_RELATIONS
 from daibiao.matters.session_suggestions import suggestions_of_session, suggestions_without_session
 from daibiao.matters.similarity import find_duplicates
+from daibiao.matters.step_days import day_after_session
 from daibiao.matters.steps.suggestions import (
     AWAITING_HAND_OVER,
     IN_FIRST_ROUND,
@@ -43,7 +46,7 @@ from daibiao.web.form_input import (
     posted_data,
     status_of,
 )
-from daibiao.web.handling.fields import UnitField, UnitsField
+from daibiao.web.handling.fields import FormWithUnits, UnitField, UnitsField
 
 MAX_DECIDER_LENGTH = 60
 MAX_TITLE_IN_LABEL = 30
@@ -64,15 +67,13 @@ class RowFields:
     into: BoundField
 
 
-class HandOverForm(forms.Form):
+class HandOverForm(FormWithUnits):
     """A field, units and a term for any `waiting` suggestion. The office names who decided.
 
     A suggestion may instead be merged (并案) into another that waits or is `in_hand`.
     """
 
-    on = DayField(
-        label="交办日期", initial="今天", required=False, widget=text_input("交办日期", "half-day")
-    )
+    on = DayField(label="交办日期", required=False, widget=text_input("交办日期", "half-day"))
     decided_by = forms.CharField(
         label="批示人",
         required=False,
@@ -138,6 +139,9 @@ class HandOverForm(forms.Form):
                 choices=[("", "不并案"), *others],
                 widget=forms.Select({"aria-label": f"{title}的并案"}),
             )
+
+    def offer_day(self, day: date) -> None:
+        self.fields["on"].initial = "今天" if day == timezone.localdate() else format_day(day)
 
     def clean(self) -> None:
         for paper in self.waiting:
@@ -230,6 +234,7 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
     known = lookups_for_event(desk, event)
     in_hand = [paper for paper, state in states.items() if state in IN_FIRST_ROUND]
     form = HandOverForm(waiting, desk, known, posted_data(request), in_hand)
+    form.offer_day(day_after_session(event, waiting, timezone.localdate()))
     if form.is_bound:
         get_writable_meeting(request, pk)
     if write_if_valid(form, lambda _: _hand_over(form, desk)):

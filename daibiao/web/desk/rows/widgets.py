@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.entries.form_fields import FormField, InputType, get_form_fields
@@ -12,6 +12,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.lib.names import read_names
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
+from daibiao.web.handling.fields import UNIT_HELP
 
 MAX_RADIO_CHOICES = 8  # more become a drop-down
 TICKED = "__ticked"
@@ -22,7 +23,7 @@ HELPS = {
     InputType.VILLAGES: "几个村用顿号隔开",
     InputType.ITEMS: "几项分行写，或编号 1、2、",
     InputType.GROUPS: "几个小组用顿号隔开",
-    InputType.UNIT: "写单位名称，从名单里选",
+    InputType.UNIT: UNIT_HELP,
 }
 HALF_WIDTH_INPUTS = frozenset(
     {
@@ -161,15 +162,6 @@ def widgets_for(
     blanks: Iterable[FormField], texts: Mapping[str, str], known: TownLookups, sheet: FormFeedback
 ) -> list[Widget]:
     return [_widget(blank, texts.get(blank.name, ""), known, sheet) for blank in blanks]
-
-
-def with_unit_list(widget: Widget, known: TownLookups) -> Widget:
-    """Offer the registered units in a list; an office that has none yet types the name."""
-    if widget.blank.how is not InputType.UNIT or not known.units:
-        return widget
-    column = replace(widget.blank.column, help="名单里没有的，请先在设置里添加")
-    options = (("", "请选择"), *((unit.name, unit.name) for unit in known.units))
-    return replace(widget, blank=replace(widget.blank, column=column), options=options)
 
 
 def _widget(blank: FormField, text: str, known: TownLookups, sheet: FormFeedback) -> Widget:

@@ -45,7 +45,7 @@ from daibiao.web.desk.rows.forms import RowForm, masked_texts, with_errors
 from daibiao.web.desk.rows.group_members import warn_of_second_groups
 from daibiao.web.desk.rows.next_record import NextRecordForm, describe_record
 from daibiao.web.desk.rows.opinion_details import feedback_contact
-from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, widgets_for, with_unit_list
+from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, widgets_for
 from daibiao.web.form_input import MALFORMED, posted_data
 from daibiao.web.handling.opinion_forms import FORMS as OF_OPINIONS
 from daibiao.web.handling.opinion_forms import OpinionForm, OpinionStepContext
@@ -335,10 +335,7 @@ def _page(
     blanks = [
         replace(get_form_field(entry.slug, name), required=name in required) for name in step.fields
     ]
-    widgets = [
-        with_unit_list(widget, known)
-        for widget in widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
-    ]
+    widgets = widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
     others = [
         s
         for s in ALL_WORKFLOWS[entry.slug].next_steps(entry.row)

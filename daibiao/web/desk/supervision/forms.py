@@ -20,7 +20,7 @@ from daibiao.supervision.models import FollowUp, Stop
 from daibiao.web.date_fields import DayField, read_day
 from daibiao.web.desk.form_fields import KeyField, MultilineField, text_input
 from daibiao.web.form_input import PresenceField
-from daibiao.web.handling.fields import UnitField
+from daibiao.web.handling.fields import FormWithUnits, UnitField
 
 MAX_STOP_NAME_LENGTH = 100
 MAX_LOOK_AT_LENGTH = 200
@@ -35,7 +35,7 @@ class SentForm(forms.Form):
     route = PresenceField()
 
 
-class HandOverForm(forms.Form):
+class HandOverForm(FormWithUnits):
     """Lists new follow-ups, and hands them to a unit together with the ticked waiting ones.
 
     Without the field `unit`, or with the button `only_list`, it only lists. A sender who was not
@@ -68,12 +68,7 @@ class HandOverForm(forms.Form):
             "unit" in self.data and "only_list" not in self.data
         )
         self.fields["texts"].required = not (self.hands_over and waiting)
-        self.fields["unit"] = UnitField(
-            known=known,
-            label="承办单位",
-            required=self.hands_over,
-            help_text="从名单里选；新单位写全称，会加入名单。",
-        )
+        self.fields["unit"] = UnitField(known=known, label="承办单位", required=self.hands_over)
         if waiting:
             self.fields["chosen"] = forms.TypedMultipleChoiceField(
                 label="待交办的事项",
@@ -84,6 +79,10 @@ class HandOverForm(forms.Form):
                 widget=forms.CheckboxSelectMultiple,
             )
         self.order_fields(["chosen", "texts", "unit", "on", "until"])
+
+    def clean_unit(self) -> Any:
+        """Only listing stores no unit, so a new name is not asked about."""
+        return self.cleaned_data["unit"] if self.hands_over else None
 
     def clean_texts(self) -> list[str]:
         texts = list(listed(self.cleaned_data["texts"]))
@@ -114,7 +113,7 @@ class WordingForm(forms.Form):
     text = forms.CharField(label="交办内容", max_length=MAX_TEXT_LENGTH)
 
 
-class MoveFindingForm(forms.Form):
+class MoveFindingForm(FormWithUnits):
     """`sources` are the choices of a source, each as `slug:key`."""
 
     on = DayField(label="交办日期")

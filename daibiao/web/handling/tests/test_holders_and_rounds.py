@@ -91,7 +91,8 @@ def test_a_unit_is_chosen_and_one_without_an_account_is_telephoned(roles: Roles)
     for name in ("建设办", "镇建办"):
         form = {"handed_over_on": TODAY, "unit": name}
         page = post(roles.chair, f"/registers/opinions/{pk}/step/to-unit/", **form)
-        assert (page.status_code, "选相近的" in page.text) == (422, True)
+        assert (page.status_code, "相近的有" in page.text) == (422, True)
+    HandlingUnit.objects.create(township=roles.town, name="水利站")
     assert "水利站没有账号" in step(roles, pk, "to-unit", handed_over_on=TODAY, unit="水利站")
     step(roles, pk, "reassign", on=TODAY, unit="村镇建设办")
     assert status(roles).is_with(Party.UNIT, roles.handler.pk)

@@ -62,6 +62,7 @@ def test_suggestions_of_the_day_are_of_the_session(town: Township, session: Even
 @pytest.mark.slow
 def test_all_are_handed_over_with_one_press(town: Township, session: Event, clerk: Client) -> None:
     unit = a_unit(town)
+    a_unit(town, "水利站")
     road, lamps, later = (a_paper(town, title) for title in ("修路", "路灯", "水渠"))
     here = f"/meetings/{session.pk}/suggestions/"
     form = {f"unit-{road.pk}": unit.name, f"unit-{lamps.pk}": "水利站", "on": "2026年1月22日"}

@@ -62,7 +62,9 @@ DITCH, ROAD = "西沟渠埂塌方30米", "机耕路未铺砂石"
 
 @pytest.fixture
 def roles() -> Roles:
-    return Roles()
+    roles = Roles()
+    a_unit(roles.town, "财政所")
+    return roles
 
 
 def an_inspection(roles: Roles) -> Inspection:
@@ -211,7 +213,7 @@ def test_only_the_office_closes_and_it_can_send_back(roles: Roles) -> None:
 def test_a_short_name_is_asked_about_and_only_ticked_items_go(roles: Roles) -> None:
     address = a_report(roles)
     submit(roles.clerk, address, texts=f"{DITCH}\n{ROAD}", unit=UNIT, only_list="1")
-    assert f"添加：{UNIT}" in post(roles.clerk, address, unit="建设办").text
+    assert f"改成 {UNIT}" in post(roles.clerk, address, unit="建设办").text
     submit(
         roles.clerk, address, unit=UNIT, shows_ticks="1", chosen=FollowUp.objects.get(text=ROAD).pk
     )
