@@ -39,8 +39,9 @@ from daibiao.reading.date_cells import DateCellReader
 from daibiao.reading.flaws import ACCEPTED_FLAW_NOTICES, MESSAGES
 from daibiao.reading.lines import Line, Name
 from daibiao.reading.origins import FROM_ANSWER, LineValues
-from daibiao.reading.schemas import Field, Prose, register_schema
+from daibiao.reading.schemas import UNSURE, Field, Prose, register_schema, unsure_words
 from daibiao.reading.values import as_text, first_of
+from daibiao.reading.words import plain_cell
 from daibiao.reading.years import YearGuide
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
@@ -206,6 +207,12 @@ def _parse_choice(reading: ParseContext, form_field: FormField, text: str) -> An
     choices = form_field.column.choices
     if choices is not None and text in choices.values:
         return text
+    # 调解成功 leaves only the form of the agreement open, and one choice says just that.
+    inference = form_field.column.import_hints.inference
+    if choices is not None and inference.signed_document:
+        meaning = unsure_words(choices.__name__).get(plain_cell(text))
+        if meaning == f"{inference.likeliest_final}{UNSURE}":
+            return inference.likeliest_final
     return _parse_cell(reading, form_field, text)
 
 

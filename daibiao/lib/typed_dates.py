@@ -30,6 +30,7 @@ EVENT_HORIZON = timedelta(days=92)
 MATTER_HORIZON = timedelta(days=183)
 
 _FOUR_DIGITS = re.compile(r"(0[1-9]|1[0-2])([0-3][0-9])")
+_WITH_FULL_STOP = re.compile(r"(\d{1,2})。(\d{1,2})")  # an input method turns 3.5 into 3。5
 _completed: ContextVar[dict[str, str] | None] = ContextVar("completed_dates", default=None)
 
 
@@ -101,6 +102,8 @@ def expand_shorthand(text: str, today: date) -> str:
         year, bare = f"{today.year + RELATIVE_YEARS[bare[:2]]}年", bare[2:]
     if match := _FOUR_DIGITS.fullmatch(bare):
         return f"{year}{int(match[1])}月{int(match[2])}日"
+    if match := _WITH_FULL_STOP.fullmatch(bare):
+        return f"{year}{match[1]}月{match[2]}日"
     return year + bare if year else text
 
 
