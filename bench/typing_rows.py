@@ -1,4 +1,4 @@
-"""Time saving a row that is typed into a list against showing that list, in processor time.
+"""Time a typed row and a pasted block against showing their list, in processor time.
 
     python bench/typing_rows.py [--visits 1000]
 
@@ -8,6 +8,7 @@ It is measured with so many stored visits, and again with ten times as many. Tim
 from __future__ import annotations
 
 import argparse
+import re
 import statistics
 import sys
 import time
@@ -47,14 +48,25 @@ def main() -> None:
     def show_list() -> int:
         return client.get("/registers/visits/").status_code
 
+    def paste_block() -> tuple[float, float]:
+        """Return the time of the preview, and that of writing."""
+        lines = (f"{typed['deputy']}\t今天\t户主{next(serial)}\t看望\n" for _ in range(BLOCK))
+        began = time.process_time()
+        preview = client.post("/registers/visits/block/preview/", {"text": "".join(lines)})
+        previewed = time.process_time()
+        block = re.findall('name="block" value="(.*?)"', preview.text)[0]
+        if client.post("/registers/visits/block/write/", {"block": block}).status_code != 302:
+            raise SystemExit("the block was not written")
+        return previewed - began, time.process_time() - previewed
+
     for more, stored in ((visits, visits), (9 * visits, 10 * visits)):
         some_visits(town, more, timezone.localdate())
         times = [(seconds(save_row), seconds(show_list)) for _ in range(TIMES)]
         saved, shown = map(statistics.median, zip(*times, strict=True))
-        block = sum(seconds(save_row) for _ in range(BLOCK))
+        preview, block = paste_block()
         print(
             f"{stored:6} visits: list {shown * 1000:4.0f} ms, a row {saved / shown:4.2f} × that,"
-            f" {BLOCK} rows {block / shown:4.0f} ×"
+            f" a block of {BLOCK} rows {block / shown:4.0f} ×, its preview {preview / shown:4.0f} ×"
         )
     connection.close()
     FOLDER.cleanup()

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from functools import cache
+from functools import cache, lru_cache
 
+from django.conf import settings
 from django.utils.crypto import salted_hmac
 
 from daibiao.entries.form_fields import InputType, get_form_fields
@@ -81,6 +82,11 @@ def _salt(slug: str, key: int, name: str) -> str:
 
 
 def _digest(text: str, salt: str) -> str:
+    return _digest_with(text, salt, settings.SECRET_KEY)
+
+
+@lru_cache(maxsize=8192)  # a list seals each of its cells whenever it is shown
+def _digest_with(text: str, salt: str, secret: str) -> str:
     """A digest of the sorted parts, followed by one of the text if its order is another."""
     spellings = dict.fromkeys((_sorted_parts(text), normalize_text(text)))
-    return "".join(salted_hmac(salt, one).hexdigest()[:DIGEST_LENGTH] for one in spellings)
+    return "".join(salted_hmac(salt, one, secret).hexdigest()[:DIGEST_LENGTH] for one in spellings)

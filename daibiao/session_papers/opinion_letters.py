@@ -39,10 +39,15 @@ SIGNATURE_WIDTH = 22  # characters, with the signer's title
 CONFIDENTIAL = "反映人要求保密，请不要打听、议论是谁反映的。"
 
 
+def has_slip(opinion: Opinion) -> bool:
+    """Return whether the opinion was handed over within the town, and stands by itself."""
+    is_handed = opinion.handed_over_on and opinion.route in {"", Route.TOWNSHIP, Route.VILLAGE}
+    return bool(is_handed) and opinion.standing == Standing.CONFIRMED and not opinion.merged_into_id
+
+
 def opinion_letters(opinion: Opinion) -> dict[str, str]:
     """Return the names of the letters that can be written now, by their codes."""
-    is_handed = opinion.handed_over_on and opinion.route in {"", Route.TOWNSHIP, Route.VILLAGE}
-    if not is_handed or opinion.standing != Standing.CONFIRMED or opinion.merged_into_id:
+    if not has_slip(opinion):
         return {}
     is_owed = state_of_opinion(opinion) is OpinionState.HANDLED or _open_rework(opinion)
     return {HAND_OVER: "交办单"} | ({URGE: "催办函"} if is_owed else {})

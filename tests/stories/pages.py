@@ -47,7 +47,7 @@ MORE = (
     "/registers/suggestions/",
     "/registers/suggestions/same/",
     "/registers/suggestions/fields/",
-    "/registers/suggestions/?edit=1",
+    "/registers/suggestions/block/",
     "/registers/subsidies/period/?months=7-9",
     "/registers/deputies/",
     "/registers/deputies/paste/",

@@ -21,7 +21,7 @@ def test_a_clerk_finds_rows_and_hands_them_on(desk: Desk, tmp_path: Path) -> Non
     page.locator("#q").fill("灯")
     page.locator("#q").press("Enter")
     expect(page.locator(".page-head .sub")).to_contain_text("找“灯”")
-    titles = page.locator("tbody .row-link").all_inner_texts()
+    titles = page.locator("tbody .title").all_inner_texts()
     assert titles
     assert all("灯" in title for title in titles)
     page.locator(".tools .chips .chip", has_text="办结").first.click()
@@ -32,7 +32,7 @@ def test_a_clerk_finds_rows_and_hands_them_on(desk: Desk, tmp_path: Path) -> Non
     page.get_by_label("备注", exact=True).check()
     desk.submit("按所选的显示")
     expect(page.locator(".list thead")).to_contain_text("备注")
-    number = page.locator(".list tbody tr").count()
+    number = page.locator(".list .row-link").count()
     workbook = exported(desk, tmp_path / "b.xlsx", number)
     town = Township.objects.get(code="qingshan")
     verdict = preview(wish=ImportRequest(township=town, year=2025, files=[("b.xlsx", workbook)]))

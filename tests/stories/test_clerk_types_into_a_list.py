@@ -28,7 +28,12 @@ def clerk(desk: Desk) -> Desk:
 
 
 def rows_of(desk: Desk) -> Locator:
-    return desk.page.locator("[data-new-rows] tr")
+    """The empty row, then those typed before it, the last first."""
+    return desk.page.locator("tr[data-seen]")
+
+
+def note_of(desk: Desk) -> Locator:
+    return desk.page.locator(".book-note")
 
 
 def type_cells(desk: Desk, *texts: str) -> None:
@@ -38,6 +43,17 @@ def type_cells(desk: Desk, *texts: str) -> None:
         desk.page.keyboard.press("Tab" if position < len(texts) else "Enter")
 
 
+def compose_with_enter_and_arrow(desk: Desk, letters: str, text: str) -> None:
+    """Both keys belong to the input method while it composes."""
+    input_method = desk.page.context.new_cdp_session(desk.page)
+    caret = {"selectionStart": len(letters), "selectionEnd": len(letters)}
+    input_method.send("Input.imeSetComposition", {"text": letters, **caret})
+    for key in ("ArrowUp", "Enter"):
+        pressed = {"type": "rawKeyDown", "key": key, "windowsVirtualKeyCode": 229}
+        input_method.send("Input.dispatchKeyEvent", pressed)
+    input_method.send("Input.insertText", {"text": text})
+
+
 def new_visits(last: int) -> list[tuple[Any, ...]]:
     rows = Visit.objects.filter(pk__gt=last, standing="confirmed").order_by("pk")
     return [*rows.values_list("deputy__name", "visited_on__day", "head", "matter")]
@@ -45,41 +61,37 @@ def new_visits(last: int) -> list[tuple[Any, ...]]:
 
 def test_visits_are_typed_corrected_and_undone(clerk: Desk) -> None:
     page, last = clerk.page, Visit.objects.latest("pk").pk
-    clerk.open("/registers/visits/")
-    rows = rows_of(clerk)
-    rows.get_by_label("走访代表").focus()
+    clerk.open("/registers/visits/?all=1")
+    rows, count = rows_of(clerk), page.locator(".sub b")
+    listed = int(count.inner_text())
+    rows.first.get_by_label("走访代表").focus()
     type_cells(clerk, "王建国", "1118", "甲大山", "看秋收")
-    rows.first.get_by_role("button", name="没错").click()
-    expect(rows.first).to_contain_text("不是联系户")
     # Enter returns to the column where the row began.
-    page.keyboard.press("Enter")
-    expect(rows.nth(1).get_by_label("走访代表")).to_be_focused()
-    rows.nth(1).get_by_label("走访户主").focus()
+    expect(rows.first.get_by_label("走访代表")).to_be_focused()
+    note_of(clerk).get_by_role("button", name="没错").click()
+    expect(rows.nth(1)).to_contain_text("已保存 不是联系户")
+    expect(count).to_have_text(str(listed + 1))
+    rows.first.get_by_label("走访户主").focus()
     expect(page.locator("#offered-head option")).not_to_have_count(0)
 
-    # Enter and the arrows belong to the input method while it composes.
-    input_method = page.context.new_cdp_session(page)
-    composing = {"text": "yi", "selectionStart": 2, "selectionEnd": 2}
-    input_method.send("Input.imeSetComposition", composing)
-    for key in ("ArrowUp", "Enter"):
-        pressed = {"type": "rawKeyDown", "key": key, "windowsVirtualKeyCode": 229}
-        input_method.send("Input.dispatchKeyEvent", pressed)
-    input_method.send("Input.insertText", {"text": "乙"})
+    compose_with_enter_and_arrow(clerk, "yi", "乙")
     type_cells(clerk, "春梅", "问用水")
-    rows.nth(1).get_by_role("button", name="没错").click()
-    expect(rows.nth(1)).to_contain_text("已登记")
-    assert new_visits(last) == [
-        ("王建国", 18, "甲大山", "看秋收"),
-        ("王建国", 18, "乙春梅", "问用水"),
-    ]
+    note_of(clerk).get_by_role("button", name="没错").click()
+    expect(rows.nth(1)).to_contain_text("已保存")
+    assert new_visits(last)[1] == ("王建国", 18, "乙春梅", "问用水")
 
-    rows.nth(1).get_by_label("联系事项").select_text()
+    matter = rows.nth(1).locator("[data-name=matter]")
+    matter.click()
+    page.keyboard.insert_text("手滑")
+    page.keyboard.press("Escape")
+    expect(matter.get_by_label("联系事项")).to_have_value("问用水")
     type_cells(clerk, "问用电")
-    expect(rows.nth(1).get_by_label("联系事项")).to_have_js_property("defaultValue", "问用电")
-    assert new_visits(last)[1][3] == "问用电"
-    page.get_by_role("button", name="撤销刚才的1行").click()
-    expect(page.locator("[data-undo]")).to_be_hidden()
-    assert new_visits(last)[1][3] == "问用水"
+    expect(rows.nth(2).get_by_label("联系事项")).to_be_focused()
+    expect(matter).to_have_text("问用电")
+    for undone, words in ((matter, "问用水"), (rows.nth(1), "已撤销 作废")):
+        page.get_by_role("button", name="撤销刚才的保存").click()
+        expect(undone).to_contain_text(words)
+    assert new_visits(last) == [("王建国", 18, "甲大山", "看秋收")]
     assert all("422" in complaint for complaint in clerk.complaints)  # the two questions
 
 
@@ -87,7 +99,8 @@ def test_offered_names_do_not_break_a_composition(clerk: Desk) -> None:
     page, held = clerk.page, list[Route]()
     clerk.open("/registers/visits/")
     page.route("**/typed/", lambda route: held.append(route))  # noqa: PLW0108 - needs a function
-    cell, input_method = rows_of(clerk).get_by_label("走访代表"), page.context.new_cdp_session(page)
+    cell = rows_of(clerk).first.get_by_label("走访代表")
+    input_method = page.context.new_cdp_session(page)
 
     def compose(letters: str) -> None:
         caret = {"selectionStart": len(letters), "selectionEnd": len(letters)}
@@ -106,30 +119,50 @@ def test_offered_names_do_not_break_a_composition(clerk: Desk) -> None:
     cell.first.fill("")
 
 
-def test_a_block_fills_rows_and_a_refused_one_stays(clerk: Desk) -> None:
+def test_an_opinion_goes_to_a_unit_and_back_in_its_line(clerk: Desk) -> None:
+    page, rows = clerk.page, rows_of(clerk)
+    page.set_viewport_size({"width": 1366, "height": 768})
+    clerk.open("/registers/opinions/")
+    rows.first.get_by_label("日期").click()
+    type_cells(clerk, "今天", "王建国", "赵金锁", "", "桥头的灯不亮", "", "镇路灯管护队")
+    note_of(clerk).get_by_role("button", name="没错").click()
+    with page.expect_download():
+        rows.nth(1).get_by_role("link", name="交办单").click()
+    rows.nth(1).locator("[data-name=resulted_on]").click()
+    type_cells(clerk, "今天", "换了灯", "满意")
+    expect(rows.nth(1)).to_contain_text("已办结，已反馈")
+    assert Opinion.objects.latest("pk").unit.name == "镇路灯管护队"
+    assert page.locator(".book-scroll").evaluate("one => one.scrollWidth <= one.clientWidth")
+
+
+def test_a_block_is_previewed_written_and_taken_back(clerk: Desk) -> None:
     page, last = clerk.page, Opinion.objects.latest("pk").pk
     clerk.open("/registers/opinions/")
-    rows, first = rows_of(clerk), rows_of(clerk).first.get_by_label("日期")
-    first.focus()
-    first.evaluate(PASTE, "1110\t王建国\t\t\t路灯不亮\t否\t多出来的\r\n")
-    clerk.reads("表里没有放“多出来的”的一栏")
+    cell = rows_of(clerk).first.get_by_label("反映内容")
+    cell.focus()
+    cell.evaluate(PASTE, '"一格里的\n""两行"""\r\n')
+    expect(cell).to_have_value('一格里的\n"两行"')
+    page.keyboard.press("Escape")
     block = (
         '序号\t反映内容\t接待代表\t日期\r\n1\t"桥头""一号""灯不亮\n晚上看不见"\t王建国\t1110\r\n'
     )
-    first.evaluate(PASTE, f"{block}2\t水渠堵了\t王建果\t\r\n3\t要个垃圾桶\t王建国\t1111\r\n")
-    expect(rows.nth(2)).to_contain_text("已登记")
-    expect(rows.nth(1)).to_contain_text("名册中没有“王建果”")
-    expect(rows.nth(1).get_by_label("反映内容")).to_have_value("水渠堵了")
-    stored = Opinion.objects.filter(pk__gt=last, standing="confirmed").order_by("pk")
-    assert [row.content for row in stored] == ['桥头"一号"灯不亮\n晚上看不见', "要个垃圾桶"]
-    page.get_by_role("button", name="撤销刚才的2行").click()
-    expect(rows).to_have_count(2)
-    rows.get_by_role("button", name="改成 王建国").click()
-    expect(rows.first).to_contain_text("请填“日期”")  # an empty cell of a block stays empty
-    rows.first.get_by_label("日期").fill("1110")
-    page.keyboard.press("Enter")
-    expect(rows.first).to_contain_text("已登记")
-    assert [*stored.values_list("content", "received_on__day")] == [("水渠堵了", 10)]
+    with page.expect_navigation():
+        cell.evaluate(PASTE, f"{block}2\t水渠堵了\t王建果\t\r\n3\t要个垃圾桶\t王建国\t1111\r\n")
+    clerk.reads("名册中没有“王建果”")
+    clerk.submit("改成 王建国")
+    clerk.reads("请填“日期”")  # an empty cell of a block stays empty
+    clerk.submit("沿用上一行")
+    stored = Opinion.objects.filter(pk__gt=last).counted().order_by("pk")
+    assert not stored.all()
+    clerk.submit("登记这 3 行")
+    assert [*stored.values_list("content", "received_on__day")] == [
+        ('桥头"一号"灯不亮\n晚上看不见', 10),
+        ("水渠堵了", 10),
+        ("要个垃圾桶", 11),
+    ]
+    page.reload()
+    clerk.submit("撤销这次粘贴")
+    assert not stored.all()
 
 
 def test_a_lost_answer_and_an_ended_login_lose_and_double_nothing(clerk: Desk) -> None:
@@ -147,18 +180,18 @@ def test_a_lost_answer_and_an_ended_login_lose_and_double_nothing(clerk: Desk) -
     clerk.open("/registers/visits/")
     page.route("**/typed/", lose_answer)
     rows = rows_of(clerk)
-    rows.get_by_label("走访代表").focus()
+    rows.first.get_by_label("走访代表").focus()
     type_cells(clerk, "王建国", "1118", head, "看秋收")
-    expect(rows.first).to_contain_text("没有连上")
+    expect(note_of(clerk)).to_contain_text("没有连上")
     page.unroute("**/typed/")
     # On the server: an answer that is still on its way could set a cleared cookie again.
     Session.objects.all().delete()
-    rows.first.get_by_label("联系事项").fill("看秋收和用工")
+    rows.nth(1).get_by_label("联系事项").fill("看秋收和用工")
     page.keyboard.press("Enter")
-    expect(rows.first).to_contain_text("登录已经到期")
+    expect(note_of(clerk)).to_contain_text("登录已经到期")
     other_tab = Desk(page.context.new_page(), clerk.address)
     other_tab.open("/")
     other_tab.log_in("maxiaoyun")
-    rows.first.get_by_label("联系事项").press("Enter")
-    expect(rows.first).to_contain_text("已登记")
+    rows.nth(1).get_by_label("联系事项").press("Enter")
+    expect(rows.nth(1)).to_contain_text("已保存")
     assert new_visits(last) == [("王建国", 18, head, "看秋收和用工")]

@@ -54,5 +54,5 @@ def press(desk: Desk, link: Locator, address: str, here: str) -> None:
     link.click()
     page.wait_for_function("() => !document.querySelector('#list')?.isOld")
     expect(page.get_by_role("heading", level=1).first).to_be_visible()
-    is_in_place = urlsplit(address).path == here and "edit=1" not in address  # another kind of list
+    is_in_place = urlsplit(address).path == here
     assert page.evaluate("Boolean(window.isSamePage)") == is_in_place, address

@@ -177,7 +177,7 @@ def _column_plans(
     matches = [first, *(match_as(first.kind, p.headings, rows, workbook.hints) for p in parts[1:])]
     for match in matches:
         assign_villages(match, rows, workbook.villages)
-        _find_full_text(match)
+        find_full_text(match)
         _free_misread_choices(match, rows)
         _find_secrecy(match, rows)
         assign_rota(match, table.name, rows)
@@ -212,7 +212,7 @@ def _other_use(match: Match, heading: Heading) -> str:
     return IGNORE if is_serial or heading.column in match.left_out else EXTRA
 
 
-def _find_full_text(match: Match) -> None:
+def find_full_text(match: Match) -> None:
     """Of two columns that could be the title (建议标题, 建议内容), the second is the full text."""
     title, content = match.kind.field("title"), match.kind.field("content")
     if title is not None and content is not None and content in match.open:

@@ -54,6 +54,28 @@ def read(data: bytes, name: str) -> Workbook:
     return Workbook([sheet], "csv", named=False, damage=damage)
 
 
+def read_copied_cells(text: str) -> list[list[str]]:
+    """Return the rows of cells that a spreadsheet has put on the clipboard.
+
+    It quotes only a cell with a line break or a tab, so any other quotes are the cell's own.
+    """
+    lines, rows, start = io.StringIO(text, newline=None).readlines(), [], 0
+    while start < len(lines):
+        cells = lines[start].rstrip("\n").split("\t")
+        length = 1
+        if any(cell.startswith('"') for cell in cells):
+            reader = csv.reader(
+                map(lines.__getitem__, range(start, len(lines))), "excel-tab", strict=True
+            )
+            with suppress(csv.Error):
+                quoted = next(reader)
+                if any("\n" in cell or "\t" in cell for cell in quoted):
+                    cells, length = quoted, reader.line_num
+        rows.append(cells)
+        start += length
+    return rows
+
+
 def _ends_short(rows: list[list[Any]]) -> bool:
     """Whether the last row has fewer cells than the rows before it, which agree."""
     widths = {len(row) for row in rows[-COMPARED_ROWS - 1 : -1]}

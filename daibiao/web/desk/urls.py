@@ -52,13 +52,19 @@ from daibiao.web.desk.plans import paper as plan_paper
 from daibiao.web.desk.plans import views as plan_items
 from daibiao.web.desk.plans import views as plan_starting
 from daibiao.web.desk.plans import views as plans
-from daibiao.web.desk.registers import bulk_actions, index, pasted_roster, printing
+from daibiao.web.desk.registers import (
+    bulk_actions,
+    column_choice,
+    index,
+    pasted_blocks,
+    pasted_roster,
+    printing,
+    typed_saves,
+)
 from daibiao.web.desk.registers import views as registers
-from daibiao.web.desk.registers import views as registers_views
 from daibiao.web.desk.registers.commendations import commend
 from daibiao.web.desk.registers.household_names import show_names
 from daibiao.web.desk.registers.stale_values import decide_stale_rows, list_stale_rows
-from daibiao.web.desk.registers.typed_saves import save_typed_row
 from daibiao.web.desk.registers.views import review_suggestion_topics
 from daibiao.web.desk.report.evidence import show_evidence as report_evidence
 from daibiao.web.desk.roll_call import sign_in_sheet as roll_papers
@@ -173,8 +179,12 @@ urlpatterns = [
     path("settings/accounts/", include("daibiao.web.desk.accounts.urls")),
     path("registers/suggestions/fields/", review_suggestion_topics, name="suggestion_fields"),
     path("registers/<slug:slug>/bulk/", bulk_actions.run_bulk_action, name="register-bulk"),
-    path("registers/<slug:slug>/typed/", save_typed_row, name="register-typed"),
-    path("registers/<slug:slug>/columns/", registers_views.choose_columns, name="register-columns"),
+    path("registers/<slug:slug>/typed/", typed_saves.dispatch_typed_row, name="register-typed"),
+    path("registers/<slug:slug>/block/", pasted_blocks.list_blocks, name="blocks"),
+    path("registers/<slug:slug>/block/preview/", pasted_blocks.preview_block, name="block-preview"),
+    path("registers/<slug:slug>/block/write/", pasted_blocks.write_block, name="block-write"),
+    path("registers/<slug:slug>/block/undo/", pasted_blocks.undo_block, name="block-undo"),
+    path("registers/<slug:slug>/columns/", column_choice.choose_columns, name="register-columns"),
     path("registers/<slug:slug>/export/", bulk_actions.export_rows, name="register-export"),
     path("registers/<slug:slug>/print/", printing.print_register, name="register-print"),
     path("registers/<slug:slug>/template/", printing.download_template, name="register-template"),

@@ -1,212 +1,214 @@
-/* 代表之家 typed-rows.js: moving and pasting in the table of inputs above a list, as in WPS. */
+/* 代表之家 typed-rows.js: moving, typing and pasting in a list, as in WPS. */
 (function () {
   "use strict";
-  const { cellsOf, cellOf, sectionOf, isUnsaved, connect, offer, post, save, undo } =
-    window.daibiao.typedRows;
-  const MAX_PASTED_ROWS = 500,
-    COMPOSING = 229; // the key code of any key that an input method takes
-  /* WPS quotes a cell that holds a line break or a tab, and doubles the quotes in it. */
-  const PASTED_CELL = /(?:"((?:[^"]|"")*[\n\t](?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)/y;
-  let firstColumn = 0, // where the clerk began the row; Enter returns there
-    isTabbing = false;
+  const { table, rowOf, noteOf, cellsOf, cellOf, isUnsaved, open, close, whilePressed } =
+      window.daibiao.typedCells,
+    { connect, offer, post, save, drop, undo } = window.daibiao.typedSaving;
+  const COMPOSING = 229, // the key code of any key that an input method takes
+    WIDE = window.matchMedia("(min-width: 48rem)"),
+    /* WPS quotes a cell that holds a line break, and doubles the quotes in it. */
+    QUOTED_CELL = /^"((?:[^"]|"")*\n(?:[^"]|"")*)"$/;
+  let emptyRow = null,
+    firstColumn = "", // where the clerk began the row; Enter returns there
+    isTabbing = false,
+    isConnected = false,
+    offeredFor = null;
 
-  const isCell = (element) => element.matches?.("[data-typed] tbody [name]");
-  const isNewRows = (body) => "newRows" in body.dataset;
+  const isCell = (element) => element.matches?.("[data-typed] [data-cell]");
+  const rows = () => Array.from(table().querySelectorAll("tr[data-seen]"));
 
-  function complain(section, words) {
-    const line = section.querySelector("[data-typed-says]");
-    line.textContent = words;
-    line.hidden = !words;
+  /* The first row is always empty. The one that was typed before moves down into the list. */
+  function addEmptyRow(before) {
+    const row = emptyRow.cloneNode(true);
+    table().tBodies[0].prepend(row);
+    open(row);
+    before?.classList.remove("is-new");
+    if (before) row.repeated = before.querySelectorAll("[data-repeated]");
+    return row;
   }
 
-  function rowBelow(row) {
-    const body = row.parentNode;
-    if (!row.nextElementSibling && isNewRows(body)) body.append(body.emptyRow.cloneNode(true));
-    return row.nextElementSibling;
+  function start() {
+    const pattern = table()?.querySelector(".is-new[hidden]");
+    if (!pattern) return;
+    emptyRow = pattern;
+    pattern.remove();
+    pattern.hidden = false;
+    addEmptyRow();
   }
+  start();
+  document.addEventListener("htmx:afterSettle", start);
 
-  function takeFromAbove(row) {
-    const above = row.previousElementSibling;
-    if (!above || row.dataset.row) return;
-    for (const cell of row.querySelectorAll("[data-repeated]"))
-      if (!cell.value || cell.value === cell.dataset.taken)
-        cell.value = cell.dataset.taken = cellOf(above, cell.name).value;
-  }
-
-  /* A pasted row takes nothing from the row above: its empty cells are empty. */
-  function dropTaken(row) {
-    for (const cell of row.querySelectorAll("[data-taken]")) {
-      if (!row.dataset.row && cell.value === cell.dataset.taken) cell.value = "";
-      delete cell.dataset.taken;
+  function takeRepeated(row) {
+    for (const former of row.repeated || []) {
+      const cell = cellOf(row, former.dataset.cell);
+      if (!cell.value) cell.value = cell.dataset.taken = former.value;
     }
+    row.repeated = null;
   }
 
-  function focusCell(row, column) {
-    const cell = row && cellsOf(row)[column];
+  function focusCell(row, name) {
+    if (row) open(row);
+    const cell = row && cellOf(row, name);
     cell?.focus();
     cell?.select();
+    return Boolean(cell);
   }
 
-  async function prepare(section) {
-    const body = section.querySelector("[data-new-rows]");
-    if (body.emptyRow) return;
-    body.emptyRow = body.rows[0].cloneNode(true);
-    await connect(section).catch(() => null); // without offers the cells still work
+  /* Goes to the same column in the nearest row above or below that has an input there. */
+  function focusAlong(row, name, step) {
+    const all = rows();
+    for (let at = all.indexOf(row) + step; all[at]; at += step)
+      if (all[at].querySelector(`[data-name="${name}"][data-open]`))
+        return focusCell(all[at], name);
+    return false;
   }
 
   async function offerHouseholds(row) {
-    const section = sectionOf(row),
-      deputy = cellOf(row, "deputy").value.trim();
-    if (section.offeredFor === deputy) return;
-    section.offeredFor = deputy;
+    const deputy = cellOf(row, "deputy")?.value.trim();
+    if (offeredFor === deputy) return;
+    offeredFor = deputy;
     offer("head", []);
     if (!deputy) return;
-    const body = new URLSearchParams({ households_of: deputy }),
-      found = await post(section, body)
-        .then((answer) => answer.json())
-        .catch(() => null);
-    if (found && section.offeredFor === deputy) offer("head", found.heads);
+    const found = await post(new URLSearchParams({ households_of: deputy }))
+      .then((answer) => answer.json())
+      .catch(() => null);
+    if (found && offeredFor === deputy) offer("head", found.heads);
   }
+
+  /* The first press on a cell selects its text, so that typing replaces it. */
+  document.addEventListener("mousedown", (event) => {
+    const place = event.target.closest?.("[data-typed] td[data-open]");
+    if (!place || !WIDE.matches || event.button || place.contains(document.activeElement)) return;
+    event.preventDefault();
+    isTabbing = false;
+    focusCell(rowOf(place), place.dataset.name);
+  });
 
   document.addEventListener("focusin", (event) => {
     const cell = event.target;
     if (!isCell(cell)) return;
-    const row = cell.closest("tr"),
-      isEntering = !row.contains(event.relatedTarget);
-    prepare(sectionOf(row));
-    if (isEntering && !isUnsaved(row)) takeFromAbove(row);
-    if (isEntering || !isTabbing) firstColumn = cellsOf(row).indexOf(cell);
-    if (cell.name === "head") offerHouseholds(row);
+    const row = rowOf(cell);
+    if (!isConnected) connect().catch(() => null); // without offers the cells still work
+    isConnected = true;
+    takeRepeated(row);
+    cell.valueAtFocus = cell.value;
+    const isBeginning = rowOf(event.relatedTarget) !== row || !(isTabbing || isUnsaved(row));
+    if (isBeginning && row.contains(cell)) firstColumn = cell.dataset.cell;
+    if (cell.dataset.cell === "head") offerHouseholds(row);
   });
-  document.addEventListener("focusout", (event) => {
-    const row = event.target.closest?.("[data-typed] tbody tr");
+
+  document.addEventListener("focusout", async (event) => {
+    const row = rowOf(event.target);
     /* Turning to another window, to look something up, does not finish the row. */
-    if (row && !row.contains(event.relatedTarget) && document.hasFocus()) save([row]);
-  });
-  document.addEventListener("input", (event) => {
-    if (isCell(event.target)) rowBelow(event.target.closest("tr"));
+    if (!row || rowOf(event.relatedTarget) === row || !document.hasFocus()) return;
+    save(row);
+    await whilePressed();
+    if (row.isConnected && row === rows()[0] && (row.dataset.row || isUnsaved(row)))
+      addEmptyRow(row);
+    close(row);
   });
 
   function finishRow(row) {
-    save([row], true);
-    if (!row.dataset.row && !isUnsaved(row)) return;
-    const below = rowBelow(row);
-    if (!below) return;
-    const isUntouched = !below.dataset.row && !isUnsaved(below);
-    if (isUntouched) takeFromAbove(below);
-    focusCell(below, firstColumn);
+    const name = firstColumn;
+    save(row, true);
+    if (row !== rows()[0]) focusAlong(row, name, 1) || focusCell(row, name);
+    else if (row.dataset.row || isUnsaved(row)) focusCell(addEmptyRow(row), name);
+  }
+
+  /* Esc takes back what was typed since the cell was entered, and then all that is not saved. */
+  function cancel(cell) {
+    const row = rowOf(cell);
+    if (cell.value === cell.valueAtFocus && row.dataset.row) cell.valueAtFocus = cell.defaultValue;
+    cell.value = cell.valueAtFocus;
+    cell.select();
+    if (row.dataset.row && !row.isSending && !isUnsaved(row)) drop(row);
   }
 
   function move(cell, key) {
-    const row = cell.closest("tr"),
-      rows = Array.from(row.closest("table").querySelectorAll("tbody tr")),
-      column = cellsOf(row).indexOf(cell),
+    const row = rowOf(cell),
+      name = cell.dataset.cell,
+      beside = (step) => cellsOf(row)[cellsOf(row).indexOf(cell) + step]?.dataset.cell,
       isAtStart = cell.selectionStart === 0,
       isAtEnd = cell.selectionEnd === cell.value.length,
       hasOneLine = !cell.value.includes("\n");
-    if (key === "ArrowUp" && (hasOneLine || isAtStart))
-      focusCell(rows[rows.indexOf(row) - 1], column);
-    else if (key === "ArrowDown" && (hasOneLine || isAtEnd))
-      focusCell(rows[rows.indexOf(row) + 1], column);
-    else if (key === "ArrowLeft" && isAtStart) focusCell(row, column - 1);
-    else if (key === "ArrowRight" && isAtEnd) focusCell(row, column + 1);
-    return document.activeElement !== cell;
+    if (!row.contains(cell)) return false;
+    if (key === "ArrowUp" && (hasOneLine || isAtStart)) return focusAlong(row, name, -1);
+    if (key === "ArrowDown" && (hasOneLine || isAtEnd)) return focusAlong(row, name, 1);
+    if (key === "ArrowLeft" && isAtStart) return focusCell(row, beside(-1));
+    return key === "ArrowRight" && isAtEnd && focusCell(row, beside(1));
   }
 
   document.addEventListener("keydown", (event) => {
-    const cell = event.target;
+    const cell = event.target,
+      isPlain = !(event.shiftKey || event.altKey || event.ctrlKey);
     isTabbing = event.key === "Tab";
     if (!isCell(cell) || event.isComposing || event.keyCode === COMPOSING) return;
+    const row = rowOf(cell),
+      isEndOfNewRow = row === rows()[0] && cell === cellsOf(row).pop() && isUnsaved(row);
     if (event.key === "Enter" && event.altKey && cell.matches("textarea"))
       cell.setRangeText("\n", cell.selectionStart, cell.selectionEnd, "end");
-    else if (event.key === "Enter") finishRow(cell.closest("tr"));
-    else if (event.shiftKey || event.altKey || event.ctrlKey || !move(cell, event.key)) return;
+    else if (event.key === "Enter" || (isTabbing && isPlain && isEndOfNewRow)) finishRow(row);
+    else if (event.key === "Escape") cancel(cell);
+    else if (!isPlain || !move(cell, event.key)) return;
     event.preventDefault();
   });
 
-  function parseBlock(text) {
-    const whole = text.replace(/\r\n?/g, "\n"),
-      lines = [[]];
-    PASTED_CELL.lastIndex = 0;
-    while (PASTED_CELL.lastIndex < whole.length) {
-      const [, quoted, plain, end] = PASTED_CELL.exec(whole);
-      lines[lines.length - 1].push((quoted?.replace(/""/g, '"') ?? plain).trim());
-      if (end === "\n") lines.push([]);
+  /* The server reads a block, and shows what it will write. */
+  function sendBlock(text, cell) {
+    const form = document.querySelector("[data-paste]"),
+      row = rowOf(cell),
+      places = Array.from(row.querySelectorAll("td[data-name]")),
+      beneath = places.slice(places.indexOf(cell.parentNode)).map((place) => place.dataset.name),
+      stored = row.dataset.row ? rows().slice(rows().indexOf(row)) : [],
+      values = [
+        ["text", text],
+        ["beneath", beneath.join(".")],
+      ];
+    for (const { dataset } of stored.filter((one) => one.dataset.row))
+      values.push(["onto", dataset.row], ["seen", dataset.seen]);
+    for (const former of form.querySelectorAll("[data-pasted]")) former.remove();
+    for (const [name, value] of values) {
+      const input = Object.assign(document.createElement("input"), { type: "hidden", name, value });
+      form.appendChild(input).dataset.pasted = "";
     }
-    return lines;
-  }
-
-  /* Returns the table's column for each of the block's: by its headings if it has them. */
-  function columnsOf(lines, cell) {
-    const headings = Array.from(cell.closest("table").querySelectorAll("[data-headings]")),
-      named = lines[0].map((word) =>
-        headings.findIndex((one) => one.dataset.headings.split(" ").includes(word)),
-      );
-    if (named.filter((column) => column >= 0).length > 1) return [lines.shift(), named];
-    const first = cellsOf(cell.closest("tr")).indexOf(cell);
-    return [[], Array.from(headings.slice(first), (_, step) => first + step)];
-  }
-
-  /* Returns why the block cannot go into the table whole; nothing if it can. */
-  function refusalOf(lines, headings, columns, row) {
-    const room = row.parentNode.rows.length - row.sectionRowIndex;
-    if (lines.length > MAX_PASTED_ROWS)
-      return `一次最多粘贴${MAX_PASTED_ROWS}行，更多的请用“从 Excel 导入”`;
-    if (!isNewRows(row.parentNode) && lines.length > room) return `下面只有${room}行`;
-    const hasNoPlace = (at) =>
-      headings[at] !== "序号" && !(columns[at] >= 0 && columns.indexOf(columns[at]) === at);
-    for (const line of lines) {
-      const at = line.findIndex((text, place) => text && hasNoPlace(place));
-      if (at >= 0)
-        return `表里没有放“${headings[at] || line[at]}”的一栏。请少复制几栏，或者用“从 Excel 导入”`;
-    }
-    return "";
+    window.daibiao.say("正在核对粘贴的内容");
+    form.submit();
   }
 
   document.addEventListener("paste", (event) => {
-    const cell = event.target,
-      text = event.clipboardData.getData("text/plain");
-    /* Several lines without a tab are one cell's text where a cell can have several. */
-    if (!isCell(cell) || !(cell.matches("textarea") ? /\t/ : /\t|\n./s).test(text)) return;
+    const cell = event.target;
+    if (!isCell(cell) || !cell.parentNode.matches("td")) return;
+    const copied = event.clipboardData.getData("text/plain").replace(/\r\n?/g, "\n"),
+      text = copied.replace(/\n$/, ""),
+      quoted = QUOTED_CELL.exec(text),
+      /* A sheet ends what it copies with a line break; other lines may be one cell's text. */
+      isColumn = text.includes("\n") && (text !== copied || !cell.matches("textarea"));
+    const isBlock = !quoted && (text.includes("\t") || isColumn);
+    if (!isBlock && !quoted && text === copied) return;
     event.preventDefault();
-    let row = cell.closest("tr"),
-      lines = parseBlock(text);
-    if (isNewRows(row.parentNode)) lines = lines.filter((line) => line.some(Boolean));
-    else if (!lines[lines.length - 1].length) lines.pop();
-    if (!lines.length) return;
-    const [headings, columns] = columnsOf(lines, cell),
-      refusal = refusalOf(lines, headings, columns, row),
-      filled = [];
-    complain(sectionOf(row), refusal && `没有粘贴：${refusal}。`);
-    if (refusal) return;
-    for (const line of lines) {
-      dropTaken(row);
-      line.forEach((words, at) => {
-        const target = words && cellsOf(row)[columns[at]];
-        if (target) target.value = target.matches("textarea") ? words : words.replace(/\n/g, " ");
-      });
-      filled.push(row);
-      row = rowBelow(row);
-    }
-    save(filled, true);
+    if (isBlock) return sendBlock(copied, cell);
+    const words = quoted ? quoted[1].replace(/""/g, '"') : text,
+      line = cell.matches("textarea") ? words : words.replace(/\n/g, " ");
+    cell.setRangeText(line, cell.selectionStart, cell.selectionEnd, "end");
   });
 
   document.addEventListener("click", (event) => {
-    const button = event.target.closest("[data-typed] button"),
-      row = button?.closest("tr");
-    if (button && !row) undo(sectionOf(button));
+    if (event.target.closest("[data-undo]")) return undo();
+    const button = event.target.closest("[data-typed] .book-note button"),
+      row = rowOf(button);
     if (!row) return;
-    if (button.dataset.use) cellOf(row, button.dataset.use).value = button.value;
+    if ("drop" in button.dataset) drop(row);
     else {
-      const asked = Array.from(row.querySelectorAll("[data-question]"));
-      row.confirmed = [...(row.confirmed || []), ...asked.map((one) => one.dataset.question)];
+      const asked = Array.from(noteOf(row).querySelectorAll("[data-question]"));
+      if (button.dataset.use) cellOf(row, button.dataset.use).value = button.value;
+      else row.confirmed = [...(row.confirmed || []), ...asked.map((one) => one.dataset.question)];
+      save(row, true);
     }
-    save([row], true);
-    focusCell(row, 0);
+    if (row.isConnected && row.dataset.row) focusCell(row, firstColumn);
+    else focusCell(rows()[0], firstColumn);
   });
 
-  const hasUnsaved = () =>
-    Array.from(document.querySelectorAll("[data-typed] tbody tr")).some(isUnsaved);
+  const hasUnsaved = () => Boolean(table()) && rows().some(isUnsaved);
   window.addEventListener("beforeunload", (event) => {
     if (!hasUnsaved()) return;
     event.preventDefault();

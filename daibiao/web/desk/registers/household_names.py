@@ -1,4 +1,4 @@
-"""Show the heads' names throughout the lists of households and of their plans, for ten minutes."""
+"""Show the heads' names in the lists of households, their plans and visits, for ten minutes."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.rows.access import heads_key, is_opened, remember_opened
 from daibiao.web.form_input import cleaned_or_refused
 
-LISTS = ("households", "assistance-plans")
+LISTS = ("households", "assistance-plans", "visits")
 
 
 class ListForm(forms.Form):
@@ -44,9 +44,13 @@ def are_names_shown(request: HttpRequest, desk: Desk, register: Register) -> boo
     return may_show_names(desk, register) and is_opened(request, heads_key(desk))
 
 
-def with_names(columns: Sequence[Column]) -> list[Column]:
-    """Return the columns with the head unmasked; incomes and hardships stay hidden."""
-    return [replace(one, restricted=False) if one.field == "head" else one for one in columns]
+def as_drawn(
+    request: HttpRequest, desk: Desk, register: Register, columns: Sequence[Column]
+) -> tuple[Column, ...]:
+    """Return the columns, with the head unmasked while names are shown; hardships stay hidden."""
+    if not are_names_shown(request, desk, register):
+        return tuple(columns)
+    return tuple(replace(one, restricted=False) if one.field == "head" else one for one in columns)
 
 
 @require_POST

@@ -17,16 +17,13 @@ from daibiao.web.desk.registers.facets import EMPTY_VALUE, build_facets
 MAX_SEARCH_LENGTH = 40
 MAX_SEARCH_TERMS = 6
 PAGE_SIZES = (50, 100, 200)
-RESERVED_PARAMS = ("q", "all", "sort", "size", "edit")  # names that no facet may have
+RESERVED_PARAMS = ("q", "all", "sort", "size", "pasted")  # names that no facet may have
 UNSORTED = {Kind.PERSONS, Kind.VILLAGES, Kind.CHOICES, Kind.ITEMS}
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListQuery:
-    """A list query. `picks` are (facet, value); `sort` is a field, with "-" for descending.
-
-    With `in_place` the rows are shown as inputs.
-    """
+    """A list query. `picks` are (facet, value); `sort` is a field, with "-" for descending."""
 
     search: str = ""
     every_year: bool = False
@@ -34,7 +31,6 @@ class ListQuery:
     deputy: int | None = None
     sort: str = ""
     size: int = PAGE_SIZES[0]
-    in_place: bool = False
 
     @classmethod
     def read(cls, register: Register, query: QueryDict) -> Self:
@@ -48,7 +44,6 @@ class ListQuery:
             deputy=_deputy(register, query.get("deputy", "")),
             sort=sort if sort.removeprefix("-") in sortable_fields else "",
             size=int(size) if size in map(str, PAGE_SIZES) else PAGE_SIZES[0],
-            in_place="edit" in query and bool(register.typed_fields),
         )
 
     @property
@@ -76,8 +71,6 @@ class ListQuery:
             pairs.append(("deputy", str(self.deputy)))
         if self.sort:
             pairs.append(("sort", self.sort))
-        if self.in_place:
-            pairs.append(("edit", "1"))
         return pairs + ([("size", str(self.size))] if self.size != PAGE_SIZES[0] else [])
 
     @property

@@ -67,16 +67,19 @@ class ListRow:
     heading: str = ""
 
 
-def _render_cell(row: Any, text: str, column: Column, css: str) -> str:
-    """Render a cell as plain text or as a state badge."""
+def render_content(row: Any, text: str, column: Column) -> str:
+    """Render what a cell holds, as plain text or as a state badge."""
     state = WRITTEN.get(text, "") if column.choices else ""
     if column is TIME_LEFT:
         state = urgency_badge(row.list_status)
     text = worded(text) if column.choices else text
-    inside = _render_state(state, text) if state else escape(text)
+    return _render_state(state, text) if state else escape(text)
+
+
+def _render_cell(row: Any, text: str, column: Column, css: str) -> str:
     needs_label = column.kind in NUMBERS or text in YES_OR_NO  # meaningless without a heading
     heading = f' data-h="{escape(column.heading)}"' if needs_label else ""
-    return f'<td class="{css}"{heading}>{inside}</td>'
+    return f'<td class="{css}"{heading}>{render_content(row, text, column)}</td>'
 
 
 @lru_cache(maxsize=1024)
@@ -179,14 +182,34 @@ def build_rows(
     day: date | None = None,
 ) -> list[ListRow]:
     """Render the rows with these keys, as they were on a past `day` if one is given."""
+    looks = _styled_columns(register, columns)
+    title = [column.field for column in columns].index(title_column(register, columns))
+    rows = load_rows(register, columns, keys, town, day)
+    return [_line(register, looks, title, row, year) for row in rows]
+
+
+def load_rows(
+    register: Register,
+    columns: Sequence[Column],
+    keys: Sequence[int],
+    town: Township,
+    day: date | None = None,
+) -> list[Any]:
+    """Return the rows in the order of their keys, with all that these columns read."""
     found = _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
     stored = rewind(register.past_view, found, day)
     by_key = {row.pk: in_present_round(row) for row in load_rounds(register, town, stored)}
     if any(column in columns for column in status_columns(register)):
         attach_statuses(list(by_key.values()), town)
-    looks = _styled_columns(register, columns)
-    title = [column.field for column in columns].index(title_column(register, columns))
-    return [_line(register, looks, title, by_key[key], year) for key in keys if key in by_key]
+    return [by_key[key] for key in keys if key in by_key]
+
+
+def standing_in(register: Register, row: object) -> Standing:
+    """Return the standing of a row, which may be its event's."""
+    standing = row
+    for name in register.standing.split("__"):
+        standing = getattr(standing, name, Standing.CONFIRMED)
+    return Standing(str(standing))
 
 
 @cache
@@ -221,12 +244,8 @@ def _line(
     register: Register, looks: Sequence[StyledColumn], title: int, row: Any, year: int | None
 ) -> ListRow:
     """`title` is the index of the column that links to the row."""
-    standing: object = row
-    for name in register.standing.split("__"):
-        standing = getattr(standing, name, Standing.CONFIRMED)
-    label = (
-        "" if standing == Standing.CONFIRMED else register.standing_label(Standing(str(standing)))
-    )
+    standing = standing_in(register, row)
+    label = "" if standing == Standing.CONFIRMED else register.standing_label(standing)
     texts = [format_cell(row, column, year) for column, _ in looks]
     cells = [_render_cell(row, text, *look) for text, look in zip(texts, looks, strict=True)]
     return ListRow(

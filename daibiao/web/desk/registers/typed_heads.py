@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Container
+
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -35,12 +37,17 @@ class UnknownHead(Exception):
 def offer_heads(request: HttpRequest, desk: Desk, known: TownLookups, name: str) -> list[str]:
     """Return the heads of the named deputy's households, for one who may see them."""
     deputy = next((one for one in known.persons if known.called(one) == name), None)
-    return _revealed(request, desk, _heads_of(deputy, desk))
+    if heads := _heads_of(deputy, desk):
+        log_heads_shown(request, desk)
+    return heads
 
 
-def near_heads(request: HttpRequest, desk: Desk, visit: Visit) -> list[str]:
-    """Return the heads of the visitor's households that differ in one character from the typed."""
-    return _revealed(request, desk, SimilarNames(_heads_of(visit.deputy, desk)).to(visit.head))
+def near_heads(desk: Desk, visit: Visit) -> list[str]:
+    """Return the heads of the visitor's households that differ in one character from the typed.
+
+    Whoever shows them calls `log_heads_shown`, outside any transaction that is rolled back.
+    """
+    return SimilarNames(_heads_of(visit.deputy, desk)).to(visit.head)
 
 
 def _heads_of(deputy: Person | None, desk: Desk) -> list[str]:
@@ -49,13 +56,12 @@ def _heads_of(deputy: Person | None, desk: Desk) -> list[str]:
     return [household.head for household, _ in households_of(deputy, timezone.localdate())]
 
 
-def _revealed(request: HttpRequest, desk: Desk, heads: list[str]) -> list[str]:
-    """Return the heads, having logged that names were shown."""
+def log_heads_shown(request: HttpRequest, desk: Desk) -> None:
+    """Log that names of households were shown, once in ten minutes."""
     key = f"offered heads:{desk.town.pk}"
-    if heads and not is_opened(request, key):
+    if not is_opened(request, key):
         log_names_shown(township=desk.town.pk, by=desk.author)
         remember_opened(request, key)
-    return heads
 
 
 def refuse_day_as_head(form: SubmittedForm) -> None:
@@ -66,22 +72,20 @@ def refuse_day_as_head(form: SubmittedForm) -> None:
         raise InvalidForm(ParsedForm(dict(form.texts), wrong=wrong))
 
 
-def ask_about_head(entry: RegisterRow, form: SubmittedForm) -> None:
-    """Raise UnknownHead if a typed head found no household, although the deputy has some."""
+def deputies_with_households(desk: Desk) -> frozenset[int]:
+    pairings = pairings_on(timezone.localdate()).filter(household__township=desk.town)
+    return frozenset(pairings.values_list("deputy", flat=True))
+
+
+def ask_about_head(
+    entry: RegisterRow, form: SubmittedForm, paired: Callable[[], Container[int]]
+) -> None:
+    """Raise UnknownHead if the saved row found no household, although its deputy is `paired`."""
     visit = entry.row
     if not (isinstance(visit, Visit) and form.texts.get(HEAD)):
         return
-    visit = Visit.objects.get(pk=visit.pk)
     if visit.household_id:
         return
     doubt = UnknownHead(visit)
-    pairings = pairings_on(timezone.localdate()).filter(deputy=visit.deputy_id)
-    if doubt.question.mark not in form.confirmed and pairings.exists():
+    if doubt.question.mark not in form.confirmed and visit.deputy_id in paired():
         raise doubt
-
-
-def describe_household(entry: RegisterRow) -> str:
-    """Say whether a visit found a household; "" for any other row."""
-    if not isinstance(entry.row, Visit):
-        return ""
-    return "是联系户。" if entry.row.household_id else "不是联系户。"

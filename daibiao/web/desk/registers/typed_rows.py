@@ -1,138 +1,205 @@
-"""The rows of a list into which the clerk types: their cells, and what is offered for each."""
+"""The rows of a list that is typed into: their cells and states, and the words to offer."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Sequence
+from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from daibiao.catalogue import BY_SLUG
+from django.utils.safestring import SafeString
+
 from daibiao.entries.edit_conflicts import seal_form
-from daibiao.entries.form_fields import FormField, InputType, get_form_field, links_of
-from daibiao.entries.form_parser import FieldError
+from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow, wrap_row
-from daibiao.registers.columns import Kind
-from daibiao.registers.masking import mask_value
+from daibiao.entries.opinion_lines import OPINIONS, ROUTE_BY_WORD, word_for_unit
+from daibiao.entries.register_row import wrap_row
+from daibiao.households.models import Visit
+from daibiao.matters.kinds.opinions import ROUND_FIELDS
+from daibiao.matters.models import Dispute, Opinion, Suggestion
+from daibiao.matters.status import REOPENED
+from daibiao.matters.steps.disputes import state_of_dispute
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.matters.steps.suggestions import state_of_suggestion
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Question
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import Desk
+from daibiao.session_papers.opinion_letters import has_slip
+from daibiao.web.desk.registers.cells import format_cell
+from daibiao.web.desk.registers.status_columns import STATE, TIME_LEFT, status_columns
+from daibiao.web.desk.registers.table_rows import load_rows, render_content, standing_in
 from daibiao.web.desk.rows.widgets import build_datalists, widget_options
+from daibiao.web.office_wording import worded
 
-_REPEATED_INPUTS = frozenset({InputType.PERSON, InputType.HOME})
-_LONG_INPUTS = frozenset({InputType.TEXT, InputType.ITEMS})
-_CHOSEN_INPUTS = frozenset({InputType.ONE, InputType.YES_NO})
+REPEATED_INPUTS = frozenset({InputType.PERSON, InputType.HOME})
+IN_HAND = frozenset({OpinionState.HANDLED, REOPENED})
+LONG_INPUTS = frozenset({InputType.TEXT, InputType.ITEMS})
 
 
 @dataclass(frozen=True)
 class TypedColumn:
-    """A new row takes a cell that `is_repeated` from the row above."""
+    """A column of the list. Without a `form_field` it is only shown."""
 
-    form_field: FormField
-    is_repeated: bool
-
-    @property
-    def name(self) -> str:
-        return self.form_field.name
+    column: Column
+    form_field: FormField | None
+    is_repeated: bool  # a new row takes it from the one typed before
+    is_title: bool
 
     @property
     def is_long(self) -> bool:
         """Whether its text may have several lines."""
-        return self.form_field.how in _LONG_INPUTS
+        return bool(self.form_field and self.form_field.how in LONG_INPUTS)
 
     @property
-    def is_wide(self) -> bool:
-        return self.is_long or self.form_field.column.kind is Kind.TEXT
+    def names_its_row(self) -> bool:
+        """Whether it tells which row this is, so that a phone needs no heading beside it."""
+        return self.is_title or self.is_repeated
 
     @property
-    def headings(self) -> str:
-        """The words by which the first line of a pasted block may name it."""
-        return " ".join((self.form_field.column.heading, *self.form_field.column.aliases))
+    def look(self) -> str:
+        """The class that gives the column its width."""
+        is_prose = self.column.kind in {Kind.TEXT, Kind.ITEMS} and self.column.field != "number"
+        if self.form_field and (self.is_long or is_prose):
+            return "is-main" if self.is_title else "is-prose"
+        return "is-number" if self.column.field == "number" else f"is-{self.column.kind}"
 
 
 @dataclass(frozen=True)
-class Cell:
-    """One cell of a row. Of personal data it has only the `mask`."""
+class TypedLine:
+    """One stored row as the list shows it. `cells` are pre-rendered, as a template loop is slow."""
 
-    column: TypedColumn
-    text: str = ""
-    mask: str = ""
+    row: int
+    title: str
+    state: str
+    cells: SafeString
+    seen: str
+    is_void: bool
+    files: int
+    has_slip: bool
 
 
-@dataclass(frozen=True)
-class TypedRow:
-    """A row as it is stored, with what came of saving it. A new one has no `entry`."""
-
-    cells: Sequence[Cell]
-    entry: RegisterRow | None = None
-    seen: str = ""
-    notice: str = ""
-    wrong: Mapping[str, FieldError] = field(default_factory=dict)
-    questions: Sequence[Question] = ()
-    near_heads: Sequence[str] = ()
-    act: str = ""  # the token by which the save can be taken back
+def book_columns(register: Register) -> tuple[Column, ...]:
+    """Return the columns that a writer's list has by default: the line of the paper book."""
+    deadline = (column for column in status_columns(register) if column is TIME_LEFT)
+    return (*map(register.column, register.typed_fields), *deadline)
 
 
 @cache
-def typed_columns(slug: str) -> tuple[TypedColumn, ...]:
-    register = BY_SLUG[slug]
-    form_fields = (get_form_field(slug, name) for name in register.typed_fields)
-    return tuple(
-        TypedColumn(one, one.name == register.day or one.how in _REPEATED_INPUTS)
-        for one in form_fields
+def typed_columns(register: Register, columns: tuple[Column, ...]) -> tuple[TypedColumn, ...]:
+    """Return the columns with their inputs, without the state, which has its own place."""
+    on_form = {one.name: one for one in get_form_fields(register.slug)}
+    typed = []
+    for column in (column for column in columns if column is not STATE):
+        form_field = on_form.get(column.field)
+        # Nearly every suggestion has another deputy than the one before.
+        is_usual = register.model is not Suggestion
+        is_repeated = bool(is_usual and form_field and form_field.how in REPEATED_INPUTS)
+        is_day, is_title = column.field == register.day, column.field == register.title
+        typed.append(TypedColumn(column, form_field, is_repeated or is_day, is_title))
+    return tuple(typed)
+
+
+def build_lines(
+    register: Register,
+    columns: Sequence[TypedColumn],
+    keys: Sequence[int],
+    known: TownLookups,
+    year: int | None,
+) -> list[TypedLine]:
+    """Return the rows with these keys, in a fixed number of queries; days of `year` omit it."""
+    loaded = (*(one.column for one in columns), *status_columns(register)[:1])
+    rows = load_rows(register, loaded, keys, known.township)
+    return [_line(register, columns, row, known, year) for row in rows]
+
+
+def _line(
+    register: Register,
+    columns: Sequence[TypedColumn],
+    row: Any,
+    known: TownLookups,
+    year: int | None,
+) -> TypedLine:
+    standing = standing_in(register, row)
+    closed = _closed_fields(row)
+    names = {
+        one.column.field
+        for one in columns
+        if one.form_field and standing != Standing.VOID and one.column.field not in closed
+    }
+    texts = [_text_of(row, one.column, year) for one in columns]
+    cells = (
+        _render_cell(row, text, one, is_open=one.column.field in names)
+        for text, one in zip(texts, columns, strict=True)
+    )
+    stored = build_form_texts(
+        wrap_row(register.slug, row, known.township, known.year), known, names
+    )
+    state = state_of(register, row)
+    return TypedLine(
+        row=row.pk,
+        title=" ".join(text for text, one in zip(texts, columns, strict=True) if one.names_its_row),
+        state=worded(state),
+        cells=SafeString("".join(cells)),
+        seen=seal_form(stored, register.slug, row.pk),
+        is_void=standing == Standing.VOID,
+        files=row.files_there,
+        has_slip=isinstance(row, Opinion) and state in IN_HAND and has_slip(row),
     )
 
 
-def empty_row(slug: str) -> TypedRow:
-    return TypedRow([Cell(column) for column in typed_columns(slug)])
+def _text_of(row: Any, column: Column, year: int | None) -> str:
+    if isinstance(row, Opinion) and column.kind is Kind.UNIT and (word := word_for_unit(row)):
+        return word
+    return format_cell(row, column, year)
 
 
-def stored_row(entry: RegisterRow, known: TownLookups) -> TypedRow:
-    texts = build_form_texts(entry, known, entry.register.typed_fields)
-    cells = [_cell(column, texts[column.name], known) for column in typed_columns(entry.slug)]
-    return TypedRow(cells, entry, seal_form(texts, entry.slug, entry.row.pk))
+def _closed_fields(row: Any) -> Sequence[str]:
+    """Return the fields that show a later round of handling, which its own page corrects."""
+    return ROUND_FIELDS if isinstance(row, Opinion) and row.related("reworks") else ()
 
 
-def _cell(column: TypedColumn, text: str, known: TownLookups) -> Cell:
-    form_field = column.form_field
-    if form_field.column.restricted:
-        return Cell(column, mask=mask_value(text, form_field.column) if text else "")
-    if form_field.how in _CHOSEN_INPUTS and text:
-        text = dict(widget_options(form_field, known)).get(text, text)
-    return Cell(column, text)
+def _render_cell(row: Any, text: str, typed: TypedColumn, *, is_open: bool) -> str:
+    """Render a cell; the script gives one that `is_open` an input when the row is entered."""
+    column = typed.column
+    css = "title" if typed.is_title else "none" if _is_plain_no(row, column) else ""
+    heading = "" if typed.names_its_row else f' data-h="{worded(column.heading)}"'
+    inside = f"<span>{render_content(row, text, column)}</span>" if text else ""
+    marks = f' data-name="{column.field}"{" data-open" if is_open else ""}'
+    return f'<td class="{css}"{marks}{heading}>{inside}</td>'
 
 
-def typing_context(desk: Desk, register: Register, keys: Sequence[int]) -> dict[str, Any]:
-    """Return what `typed_table.html` shows: an empty row, and the stored rows with these keys."""
-    columns, known = typed_columns(register.slug), TownLookups(desk.town, desk.year)
-    lists = [one.name for one in columns if one.form_field.how is InputType.PERSONS]
-    rows = register.model._default_manager.select_related(*links_of(register.slug))
-    stored = rows.prefetch_related(*lists).in_bulk(keys)
-    entries = (wrap_row(register.slug, stored[key], desk.town, desk.year) for key in keys)
-    return {
-        "columns": columns,
-        "empty": empty_row(register.slug),
-        "stored": [stored_row(one, known) for one in entries if standing_of(one) != Standing.VOID],
-        "asks_decider": not desk.decides
-        and any(one.form_field.column.presidium_only for one in columns),
-    }
+def _is_plain_no(row: Any, column: Column) -> bool:
+    return column.kind is Kind.YES_NO and getattr(row, column.field, None) is False
+
+
+def state_of(register: Register, row: Any) -> str:
+    """Return how far a row has come, or what it was matched to."""
+    if (standing := standing_in(register, row)) != Standing.CONFIRMED:
+        return register.standing_label(standing)
+    if isinstance(row, Opinion):
+        return REOPENED if getattr(row, "in_hand_again", False) else state_of_opinion(row)
+    if isinstance(row, Suggestion):
+        return state_of_suggestion(row)
+    if isinstance(row, Dispute):
+        return state_of_dispute(row)
+    if isinstance(row, Visit):
+        return "联系户" if row.household_id else "不是联系户"
+    return "已登记"
 
 
 def find_offers(slug: str, known: TownLookups) -> dict[str, list[str]]:
     """Return the words to offer in each cell, by its field. No personal data is among them."""
     names = build_datalists(slug, known)
+    routes = [*ROUTE_BY_WORD] if slug == OPINIONS else []
     by_input = {
         InputType.PERSON: names.get("known-persons", []),
         InputType.PERSONS: [*map(known.called, known.persons)],
         InputType.VILLAGE: names.get("known-villages", []),
-        InputType.UNIT: names.get("known-units", []),
+        InputType.UNIT: [*names.get("known-units", []), *routes],
     }
     return {
-        one.name: by_input.get(one.form_field.how)
-        or [label for value, label in widget_options(one.form_field, known) if value]
-        for one in typed_columns(slug)
+        one.name: by_input.get(one.how)
+        or [label for value, label in widget_options(one, known) if value]
+        for one in get_form_fields(slug)
     }

@@ -1,117 +1,174 @@
-"""Save one row that was typed into a list, through the same write path as the register's form."""
+"""The requests of a list that is typed into: offer words, save a row, take that back."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from hashlib import sha256
 from http import HTTPStatus
 
 from django import forms
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.middleware.csrf import get_token
 from django.shortcuts import render
 from django.utils import timezone
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.actions import (
-    NON_FIELD,
-    EditConflict,
-    InvalidForm,
-    SubmittedForm,
-    register_row,
-)
-from daibiao.entries.form_fields import get_form_field
-from daibiao.entries.form_hints import find_similar_row, warning_of_row
-from daibiao.entries.form_parser import FieldError, ParsedForm
-from daibiao.entries.lookups import TownLookups
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_fields import get_form_fields
+from daibiao.entries.form_hints import warning_of_row
+from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.models import Ticket
-from daibiao.entries.next_records import correct_row
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.undo import may_take_back, take_back
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.kinds.suggestions import CLASSES_WITH_COMMITMENT, Suggestion
-from daibiao.registers.author import Author
-from daibiao.registers.rules import Question
+from daibiao.matters.models import Opinion
 from daibiao.registers.standing import Standing
-from daibiao.registers.undoing import CannotUndo, load_act, with_parts
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField
-from daibiao.web.desk.registers.typed_heads import (
-    UnknownHead,
-    ask_about_head,
-    describe_household,
-    near_heads,
-    offer_heads,
-    refuse_day_as_head,
+from daibiao.web.desk.registers.column_choice import columns_named
+from daibiao.web.desk.registers.household_names import as_drawn
+from daibiao.web.desk.registers.typed_heads import log_heads_shown, offer_heads
+from daibiao.web.desk.registers.typed_rows import build_lines, find_offers, typed_columns
+from daibiao.web.desk.registers.typed_writing import (
+    DECIDER,
+    LineWriter,
+    Outcome,
+    filled,
+    refused,
+    undo_line,
 )
-from daibiao.web.desk.registers.typed_rows import TypedRow, empty_row, find_offers, stored_row
-from daibiao.web.desk.rows import defaults
-from daibiao.web.desk.rows.access import (
-    get_register,
-    get_row,
-    lookups_for,
-)
+from daibiao.web.desk.rows.access import get_register, get_row, lookups_for
 from daibiao.web.desk.rows.edit import NOT_YET
-from daibiao.web.desk.rows.figure_impact import missing_headings
+from daibiao.web.desk.rows.figure_impact import missing_headings, year_of
 from daibiao.web.desk.rows.forms import TICKET_LENGTH, RowForm
 from daibiao.web.desk.rows.reception_details import describe_missing_credit
 from daibiao.web.desk.rows.workflow_steps import MAX_NAME_LENGTH
 from daibiao.web.form_input import MALFORMED, PresenceField
 
 OTHER_TOWN = "别的窗口里换了乡镇，没有保存。请换回来再按回车"
-DECIDER_MISSING = "这一栏由主席团决定，请先在表的上方填“批示人”"
-SAME_AS_STORED = Question("same_as_stored", "这一天已有一条同样的记录，再登记就是两条")
+
+
+class VerbForm(forms.Form):
+    """The fields by which a post to the list's address says what it wants, if not to save."""
+
+    households_of = forms.CharField(required=False)
+    undo = PresenceField()
 
 
 class TypedRowForm(RowForm):
-    """A row's changed cells. With `undo` it takes back the `act`, or what its ticket did.
-
-    With `households_of` it only asks for the heads of that deputy's households.
-    """
+    """A row's changed cells. `shown` names the list's columns, to draw the row with them."""
 
     ticket = forms.CharField(max_length=TICKET_LENGTH, required=False)
     town = KeyField()
     decided_by = forms.CharField(max_length=MAX_NAME_LENGTH, required=False)
-    undo = PresenceField()
     act = forms.CharField(max_length=32, required=False)
     households_of = forms.CharField(max_length=100, required=False)
+    shown = forms.CharField(required=False)
 
-    @property
-    def texts(self) -> dict[str, str]:
-        typed = get_register(self.slug).typed_fields
-        return {name: text for name, text in super().texts.items() if name in typed}
+    def obstacle(self, desk: Desk) -> Outcome | None:
+        """Return the refusal of a form that is malformed or was drawn for another town."""
+        if not self.is_valid():
+            return refused(MALFORMED)
+        return None if self.cleaned_data["town"] == desk.town.pk else refused(OTHER_TOWN)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-def save_typed_row(request: HttpRequest, slug: str) -> HttpResponse:
-    """Answer a POST with the row as a part of the table, and a GET with the words to offer.
-
-    The GET also gives the CSRF token, which a new login has replaced.
-    """
+def get_typing_desk(request: HttpRequest, slug: str) -> Desk:
+    """Return the desk of one who may write. Raises Http404 if the list takes no typing."""
     desk = get_desk(request)
     must_write(desk)
     if not get_register(slug).typed_fields:
         raise Http404
-    known = lookups_for(desk)
+    return desk
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def dispatch_typed_row(request: HttpRequest, slug: str) -> HttpResponse:
+    """Hand a request to the view for its verb: all four were released under one address."""
     if request.method != "POST":
-        return JsonResponse({"token": get_token(request), "offers": find_offers(slug, known)})
-    posted = TypedRowForm(request.POST, slug)
-    if not posted.is_valid() or posted.cleaned_data["town"] != desk.town.pk:
-        reason = FieldError(MALFORMED if posted.errors else OTHER_TOWN)
-        row = replace(empty_row(slug), wrong={NON_FIELD: reason})
-        return _answer(request, row, HTTPStatus.UNPROCESSABLE_ENTITY)
-    if deputy := posted.cleaned_data["households_of"]:
-        return JsonResponse({"heads": offer_heads(request, desk, known, deputy)})
-    if posted.cleaned_data["undo"]:
-        return _answer(request, *_undo(desk, posted, known))
-    return _answer(request, *_save(request, desk, posted, known))
+        return list_offers(request, slug)
+    verbs = VerbForm(request.POST)
+    if verbs["households_of"].data:
+        return list_heads(request, slug)
+    return (undo_row if verbs["undo"].data else save_row)(request, slug)
 
 
-def _answer(request: HttpRequest, row: TypedRow, status: HTTPStatus) -> HttpResponse:
-    return render(request, "desk/registers/typed_row.html", {"row": row}, status=status)
+@require_safe
+def list_offers(request: HttpRequest, slug: str) -> HttpResponse:
+    """Answer with the words to offer, and the CSRF token, which a new login has replaced."""
+    known = lookups_for(get_typing_desk(request, slug))
+    return JsonResponse({"token": get_token(request), "offers": find_offers(slug, known)})
+
+
+@require_POST
+def list_heads(request: HttpRequest, slug: str) -> HttpResponse:
+    """Answer with the heads of one deputy's households."""
+    desk, posted = get_typing_desk(request, slug), TypedRowForm(request.POST, slug)
+    if obstacle := posted.obstacle(desk):
+        return _answer(request, desk, posted, None, obstacle)
+    deputy = posted.cleaned_data["households_of"]
+    return JsonResponse({"heads": offer_heads(request, desk, lookups_for(desk), deputy)})
+
+
+@require_POST
+def save_row(request: HttpRequest, slug: str) -> HttpResponse:
+    """Save a row's cells, and answer with the row as it is stored and what came of it."""
+    desk, posted = get_typing_desk(request, slug), TypedRowForm(request.POST, slug)
+    if obstacle := posted.obstacle(desk):
+        return _answer(request, desk, posted, None, obstacle)
+    known, form = lookups_for(desk), posted.submitted()
+    entry, is_made = _find_row(desk, posted)
+    if entry and is_made and not form.seen:  # its first answer was lost, and she may have typed on
+        seen = digest_fields(build_form_texts(entry, known))
+        form = replace(form, seen=seen, texts=filled(form.texts))
+    act = "" if posted.cleaned_data["row"] else _act_of_ticket(posted)
+    writer = LineWriter(desk, known, posted.cleaned_data[DECIDER])
+    outcome = writer.write(form, entry, act)
+    if outcome.near_heads:
+        log_heads_shown(request, desk)
+    if saved := outcome.entry:
+        notice = outcome.notice + _notice(saved, entry, desk)
+        return _answer(request, desk, posted, saved, replace(outcome, notice=notice))
+    return _answer(request, desk, posted, entry, outcome)
+
+
+@require_POST
+def undo_row(request: HttpRequest, slug: str) -> HttpResponse:
+    """Take back the posted act, or what the posted ticket did."""
+    desk, posted = get_typing_desk(request, slug), TypedRowForm(request.POST, slug)
+    if obstacle := posted.obstacle(desk):
+        return _answer(request, desk, posted, None, obstacle)
+    entry, _ = _find_row(desk, posted)
+    act = posted.cleaned_data["act"] or _act_of_ticket(posted)
+    outcome = undo_line(entry, act, desk.author) if entry else Outcome(HTTPStatus.OK)
+    return _answer(request, desk, posted, entry, outcome)
+
+
+def _answer(
+    request: HttpRequest,
+    desk: Desk,
+    posted: TypedRowForm,
+    entry: RegisterRow | None,
+    outcome: Outcome,
+) -> HttpResponse:
+    register = get_register(posted.slug)
+    shown = columns_named(register, posted.cleaned_data.get("shown", ""), is_typed=True)
+    columns = typed_columns(register, as_drawn(request, desk, register, shown))
+    keys = [entry.row.pk] if entry else []
+    lines = build_lines(register, columns, keys, lookups_for(desk), desk.year)
+    headings = {one.name: one.column.heading for one in get_form_fields(posted.slug)}
+    headings[DECIDER] = "批示人"
+    in_sight = {column.field for column in shown}
+    context = {
+        "register": register,
+        "line": lines[0] if lines else None,
+        "outcome": outcome,
+        # A cell that must be filled, but has no column in this list, is asked for beside its row.
+        "lacking": [
+            (name, headings[name]) for name in outcome.wrong if name in headings.keys() - in_sight
+        ],
+    }
+    return render(request, "desk/registers/typed_answer.html", context, status=outcome.status)
 
 
 def _find_row(desk: Desk, posted: TypedRowForm) -> tuple[RegisterRow | None, bool]:
@@ -128,120 +185,30 @@ def _act_of_ticket(posted: TypedRowForm) -> str:
     return ticket and sha256(f"{posted.slug} {ticket}".encode()).hexdigest()[:32]
 
 
-def _undo(desk: Desk, posted: TypedRowForm, known: TownLookups) -> tuple[TypedRow, HTTPStatus]:
-    entry, _ = _find_row(desk, posted)
-    if entry is None:
-        return empty_row(posted.slug), HTTPStatus.OK
-    act, wrong = load_act(posted.cleaned_data["act"] or _act_of_ticket(posted)), {}
-    if act and may_take_back(act, desk.author) and act.concerns(with_parts(entry.places)):
-        try:
-            take_back(entry=entry, act=act, by=desk.author)
-        except CannotUndo as error:
-            wrong = {NON_FIELD: FieldError(str(error))}
-    else:
-        wrong = {NON_FIELD: FieldError(str(CannotUndo.__doc__))}
-    row = replace(stored_row(get_row(desk, posted.slug, entry.row.pk), known), wrong=wrong)
-    return row, HTTPStatus.CONFLICT if wrong else HTTPStatus.OK
-
-
-def _save(
-    request: HttpRequest, desk: Desk, posted: TypedRowForm, known: TownLookups
-) -> tuple[TypedRow, HTTPStatus]:
-    slug, form = posted.slug, posted.submitted()
-    entry, made = _find_row(desk, posted)
-    shown = stored_row(entry, known) if entry else empty_row(slug)
-    if made and not form.seen:  # its first answer was lost, and the clerk may have typed on
-        form = replace(form, seen=shown.seen, texts=_filled(form.texts))
-    try:
-        by = _author(desk, form, posted.cleaned_data["decided_by"])
-        with undoable("" if posted.cleaned_data["row"] else _act_of_ticket(posted)) as act:
-            refuse_day_as_head(form)
-            saved, followed = _write(entry, form, known, by)
-            ask_about_head(saved, form)
-    except UnknownHead as error:
-        near = near_heads(request, desk, error.visit)
-        return replace(
-            shown, questions=(error.question,), near_heads=near
-        ), HTTPStatus.UNPROCESSABLE_ENTITY
-    except InvalidForm as error:
-        refused = replace(shown, wrong=error.typed.wrong, questions=error.typed.questions)
-        return refused, HTTPStatus.UNPROCESSABLE_ENTITY
-    except ValidationError as error:
-        refused = replace(shown, wrong={NON_FIELD: FieldError("".join(error.messages))})
-        return refused, HTTPStatus.UNPROCESSABLE_ENTITY
-    except EditConflict as error:
-        return replace(shown, wrong=_clashes(shown, error, form)), HTTPStatus.CONFLICT
-    saved = get_row(desk, slug, saved.row.pk)
-    notice = followed + _notice(saved)
-    return replace(stored_row(saved, known), notice=notice, act=act), HTTPStatus.OK
-
-
-def _filled(texts: Mapping[str, str]) -> dict[str, str]:
-    """An empty cell of a new row leaves its field to the register's default."""
-    return {name: text for name, text in texts.items() if text.strip()}
-
-
-def _author(desk: Desk, form: SubmittedForm, decided_by: str) -> Author:
-    """Return who writes; a cell that the presidium decides needs its signer. Raises InvalidForm."""
-    decided = [
-        name
-        for name, text in form.texts.items()
-        if get_form_field(form.slug, name).column.presidium_only and (text or form.seen)
-    ]
-    if desk.decides or not decided:
-        return desk.author
-    if not decided_by:
-        wrong = dict.fromkeys(decided, FieldError(DECIDER_MISSING))
-        raise InvalidForm(ParsedForm(dict(form.texts), wrong=wrong))
-    return desk.author.on_paper(desk.town.pk, decided_by)
-
-
-def _write(
-    entry: RegisterRow | None, form: SubmittedForm, known: TownLookups, by: Author
-) -> tuple[RegisterRow, str]:
-    """Return the row, and what followed from saving it. Raises InvalidForm, EditConflict."""
-    if entry:
-        return entry, correct_row(entry=entry, form=form, known=known, by=by)[1]
-    texts = defaults.default_values(form.slug, known)
-    # The form shows today as its day; a row that was left without one is asked for it.
-    texts |= {get_register(form.slug).day: "", **_filled(form.texts)}
-    form = replace(form, texts=defaults.with_home(texts, form.slug, known))
-    # Registering a reception asks by itself, unless it completes a planned day.
-    is_asked = SAME_AS_STORED.mark in form.confirmed or form.slug == "receptions"
-    if not is_asked and find_similar_row(form, known):
-        raise InvalidForm(ParsedForm(dict(texts), questions=(SAME_AS_STORED,)))
-    return register_row(form=form, known=known, by=by), ""
-
-
-def _clashes(shown: TypedRow, error: EditConflict, form: SubmittedForm) -> dict[str, FieldError]:
-    return {
-        cell.column.name: FieldError(
-            f"“{cell.column.form_field.column.heading}”刚被改成“{cell.text or cell.mask or '空'}”，"
-            "您写的还没有保存。要用您写的，再按回车"
-        )
-        for cell in shown.cells
-        if cell.column.name in error.theirs and cell.column.name in form.texts
-    }
-
-
-def _notice(entry: RegisterRow) -> str:
-    """Return what the register's form says after saving, beyond that it was saved."""
+def _notice(entry: RegisterRow, before: RegisterRow | None, desk: Desk) -> str:
+    """Return what followed from saving, beyond what the row's cells and state show."""
     lacks = "、".join(f"“{heading}”" for heading in missing_headings(entry))
+    is_moved = before is None or year_of(before) != year_of(entry)
     notices = (
+        f"记在{year_of(entry)}年。" if is_moved and year_of(entry) != desk.year else "",
         NOT_YET if standing_of(entry) == Standing.PLANNED else "",
         lacks and f"没有填{lacks}，暂不计入统计。",
         describe_missing_credit(entry),
-        describe_household(entry),
-        _describe_closing(entry.row),
+        _describe_promise(entry.row),
+        _describe_deadline(entry.row, before.row if before else None),
         warning_of_row(entry, timezone.localdate()),
     )
     return "".join(notices)
 
 
-def _describe_closing(row: object) -> str:
-    """Say what a suggestion's reply and rating have led to; "" for any other row."""
-    if not isinstance(row, Suggestion):
+def _describe_promise(row: object) -> str:
+    is_promised = isinstance(row, Suggestion) and row.result_class in CLASSES_WITH_COMMITMENT
+    return "承诺待跟踪。" if is_promised else ""
+
+
+def _describe_deadline(row: object, before: object) -> str:
+    """Say which deadline a hand-over has set; the list has no column for it."""
+    if not isinstance(row, Opinion) or row.resulted_on or not row.due_on:
         return ""
-    if row.concluded_on:
-        return "已办结。"
-    return "承诺待跟踪。" if row.result_class in CLASSES_WITH_COMMITMENT else ""
+    is_new = row.due_on != getattr(before, "due_on", None)
+    return f"要求{format_month_day(row.due_on)}前办结。" if is_new else ""

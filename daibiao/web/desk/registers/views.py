@@ -1,15 +1,17 @@
-"""One register's list, with its column chooser and topic review."""
+"""One register's list, and the review of the suggestions' topics."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import zip_longest
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.entries.rating_meetings import KINDS
@@ -28,34 +30,36 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.budget_review import offer_budget_review
 from daibiao.web.desk.fund_balance import load_balance
 from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.column_choice import chosen_columns
 from daibiao.web.desk.registers.deputy_filter import count_by_deputy, has_deputy_filter
 from daibiao.web.desk.registers.filter_groups import build_filter_bar
 from daibiao.web.desk.registers.forms import (
-    ColumnsForm,
     TopicsForm,
 )
-from daibiao.web.desk.registers.household_names import are_names_shown, may_show_names, with_names
+from daibiao.web.desk.registers.household_names import are_names_shown, as_drawn, may_show_names
 from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery
 from daibiao.web.desk.registers.list_query import sortable_columns as sortable
 from daibiao.web.desk.registers.listing import ListedRows, query_page, shown_past_day, year_path
+from daibiao.web.desk.registers.pasted_blocks import just_pasted
 from daibiao.web.desk.registers.search import MANY, search_hint
+from daibiao.web.desk.registers.status_columns import STATE
 from daibiao.web.desk.registers.table_rows import (
     NUMBERS,
     build_rows,
-    default_columns,
     shown_columns,
 )
 from daibiao.web.desk.registers.table_rows import hidden_in_large_print as spared
-from daibiao.web.desk.registers.typed_rows import typing_context
+from daibiao.web.desk.registers.typed_rows import build_lines, typed_columns
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.row_urls import WORKPLACE_FLAG
+from daibiao.web.desk.rows.access import lookups_for
 from daibiao.web.form_input import (
-    describe_errors,
     posted_data,
     status_of,
 )
 
-COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
+JANUARY = 1
+FEW_ROWS = 20  # fewer leave room on the page for last year's
 
 # The other pages of a register: URL name, label and icon.
 RELATED_PAGES = {
@@ -68,46 +72,6 @@ RELATED_PAGES = {
     "subsidies": (("period-pay", "按期发放", "money"),),
     "suggestions": (("promises", "承诺跟踪", "flow"),),
 }
-
-
-# Which columns of a register are shown: chosen on this device, kept in a cookie.
-
-
-def _cookie_name(register: Register) -> str:
-    return f"columns-{register.slug}"
-
-
-def chosen_columns(register: Register, request: HttpRequest) -> tuple[Column, ...]:
-    """Return the chosen columns in register order, or the default ones."""
-    requested = request.COOKIES.get(_cookie_name(register), "").split(".")
-    chosen = tuple(column for column in shown_columns(register) if column.field in requested)
-    return chosen or default_columns(register)
-
-
-@require_http_methods(["GET", "POST"])
-def choose_columns(request: HttpRequest, slug: str) -> HttpResponse:
-    get_desk(request)
-    register = get_register(slug)
-    query = ListQuery.read(register, request.GET)
-    response = redirect(f"{reverse('register', args=[slug])}{query.address}")
-    form = ColumnsForm(posted_data(request), shown_columns(register))
-    if form.is_valid():
-        fields = [
-            c.field for c in shown_columns(register) if c.field in form.cleaned_data["column"]
-        ]
-        if fields and not form.cleaned_data["usual"]:
-            response.set_cookie(
-                _cookie_name(register),
-                ".".join(fields),
-                COOKIE_MAX_AGE,
-                httponly=True,
-                samesite="Lax",
-            )
-        else:
-            response.delete_cookie(_cookie_name(register))
-    elif form.errors:
-        messages.error(request, describe_errors(form))
-    return response
 
 
 # The column headings of a list, with their sort links.
@@ -173,21 +137,47 @@ def new_row_url(slug: str) -> str:
     return reverse("rating-new" if slug == "appraisals" else "row-new", args=[slug])
 
 
+def _last_years_rows(
+    request: HttpRequest, desk: Desk, register: Register, query: ListQuery, listed: ListedRows
+) -> ListedRows | None:
+    """Return the first page of last year's rows, if it is January and this year has but few."""
+    is_by_year = year_path(register) and not (query.every_year or desk.is_year_chosen)
+    if not is_by_year or timezone.localdate().month != JANUARY or listed.total >= FEW_ROWS:
+        return None
+    earlier = query_page(register, desk.town, desk.year - 1, query, request)
+    # A row with days in both years is listed once.
+    keys = [key for key in earlier.keys if key not in listed.keys]
+    return replace(earlier, keys=keys) if keys else None
+
+
 def _context(
     request: HttpRequest, desk: Desk, definition: Register, query: ListQuery, listed: ListedRows
 ) -> dict[str, object]:
     year = None if query.every_year or not year_path(definition) else desk.year
-    columns = chosen_columns(definition, request)
+    is_typed = bool(definition.typed_fields) and desk.may_write
+    columns = chosen_columns(definition, request, is_typed=is_typed)
     day = None if query.every_year else shown_past_day(definition, desk.year)
     deputies = count_by_deputy(desk.town, day) if has_deputy_filter(definition) else ()
     shows_names = are_names_shown(request, desk, definition)
-    drawn = with_names(columns) if shows_names else columns
-    is_typed = bool(definition.typed_fields) and desk.may_write
-    typed_keys = listed.keys if query.in_place else ()
+    drawn = as_drawn(request, desk, definition, columns)
+    typed, known = typed_columns(definition, drawn) if is_typed else (), lookups_for(desk)
+
+    def lines_of(keys: Sequence[int], of_year: int | None) -> Sequence[object]:
+        if is_typed:
+            return build_lines(definition, typed, keys, known, of_year)
+        return build_rows(definition, drawn, keys, of_year, desk.town, day)
+
+    earlier = _last_years_rows(request, desk, definition, query, listed)
+    heads = build_headings(
+        definition,
+        query,
+        [column for column in columns if not (is_typed and column is STATE)],
+        sorts=not listed.is_many and listed.total <= MANY,
+    )
     return {
         "desk": desk,
-        "typing": typing_context(desk, definition, typed_keys) if is_typed else None,
-        "in_place_switch": query.with_changes(in_place=not query.in_place),
+        "is_typed": is_typed,
+        "pasted": just_pasted(request) if is_typed else "",
         "offers_names": may_show_names(desk, definition) and not shows_names,
         "row_query": f"?{WORKPLACE_FLAG}" if definition.slug == "sessions" else "",
         "new_url": new_row_url(definition.slug),
@@ -197,10 +187,12 @@ def _context(
         "wanted": query,
         "listed": listed,
         "page": listed.page,
-        "heads": build_headings(
-            definition, query, columns, sorts=not listed.is_many and listed.total <= MANY
-        ),
-        "lines": build_rows(definition, drawn, listed.keys, year, desk.town, day),
+        "heads": zip_longest(heads, typed),
+        "typed": typed,
+        "width": len(heads) + 1 + is_typed,
+        "lines": lines_of(listed.keys, year),
+        "earlier": earlier,
+        "earlier_lines": lines_of(earlier.keys, desk.year - 1) if earlier else (),
         "past_day": day,
         "period_end": past_day(desk.period.last) if definition.volume_view and year else None,
         "sessions": sessions_of_year(desk.town, desk.year) if definition is REGISTER else (),
@@ -219,9 +211,7 @@ def _context(
         "beside": RELATED_PAGES.get(definition.slug, ()),
         "other_years": query.with_changes(every_year=not query.every_year),
         "sizes": [(size, query.with_changes(size=size)) for size in PAGE_SIZES],
-        "everything": ListQuery(
-            every_year=query.every_year, size=query.size, in_place=query.in_place
-        ).address,
+        "everything": ListQuery(every_year=query.every_year, size=query.size).address,
         "has_masked": any(column.restricted for column in drawn),
     }
 

@@ -77,7 +77,7 @@ def test_chips_narrow_and_say_how_many_rows_they_would_leave(clerk: Client, town
     assert '饮水水利<span class="num' in shown
     both = unindented(clerk.get(f"{LIST}?topic=roads&topic=water&month=3").content.decode())
     assert '<b class="num">2</b> 条' in both
-    assert "乙</a>" not in both
+    assert ">乙<" not in both
 
 
 def test_unknown_filter_values_are_ignored(clerk: Client, town: Township) -> None:
@@ -107,13 +107,13 @@ def test_a_heading_sorts_and_says_so(clerk: Client, town: Township) -> None:
 
 
 def test_chosen_columns_are_kept_on_this_device(clerk: Client, town: Township) -> None:
-    opinion(town, "甲", answer="只在答复里")
-    assert "只在答复里" not in page(clerk)
-    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "answer"]})
+    opinion(town, "甲", outcome_line="只在结果里")
+    assert "只在结果里" not in page(clerk)
+    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "outcome_line"]})
     assert answer.status_code == 302
-    assert "只在答复里" in page(clerk)
+    assert "只在结果里" in page(clerk)
     clerk.post(f"{LIST}columns/", {"usual": "1"})
-    assert "只在答复里" not in page(clerk)
+    assert "只在结果里" not in page(clerk)
 
 
 @pytest.mark.slow

@@ -16,12 +16,14 @@ from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.households.models import Household, Pairing, Visit
-from daibiao.matters.models import Opinion, Suggestion
+from daibiao.lib.date_ranges import is_year_only
+from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from tests.support.builders import (
     OPERATOR,
+    a_county,
     a_deputy,
     a_home,
     a_township,
@@ -54,7 +56,7 @@ class Table:
 
     def change(self, slug: str, row: str, status: int = 200, **values: Any) -> str:
         """Send changed cells of the row that an earlier answer drew."""
-        key, seen = re.findall(r'data-row="(\d+)" data-seen="(.*?)">', row)[0]
+        key, seen = re.findall(r'data-row="(\d+)" data-seen="(.*?)">', unescape(row))[0]
         return self.send(slug, status, row=key, seen=seen, **values)
 
 
@@ -79,7 +81,7 @@ def table() -> Table:
 @pytest.mark.parametrize("register", [r for r in REGISTERS if r.typed_fields], ids=lambda r: r.slug)
 def test_a_row_is_registered_and_listed_for_correction(table: Table, register: Any) -> None:
     assert "已登记" in table.send(register.slug, ticket="a", **ROWS[register.slug])
-    page = table.client.get(f"/registers/{register.slug}/?edit=1").text
+    page = table.client.get(f"/registers/{register.slug}/").text
     assert f'data-row="{register.model.objects.get().pk}"' in page
     assert not any(name in page for name in ("梁玉花", "赵金锁", "钱满囤"))
 
@@ -88,8 +90,7 @@ def test_a_visit_finds_its_household_and_takes_the_forms_defaults(table: Table) 
     row = table.send("visits", ticket="a", **VISIT)
     visit = Visit.objects.get()
     assert (visit.household.head, visit.form, visit.visited_on.day) == ("梁玉花", "home", 18)
-    assert 'value="柳湾村"' in row
-    assert 'value="入户走访"' in row
+    assert all(f">{words}<" in row for words in ("柳湾村", "入户走访", "联系户"))
 
 
 def test_a_row_without_a_day_does_not_get_today(table: Table) -> None:
@@ -229,3 +230,153 @@ def test_a_form_of_an_earlier_release_saves_and_still_notices_a_change(table: Ta
 
 def opinion_keys() -> list[int]:
     return [*Opinion.objects.values_list("pk", flat=True)]
+
+
+def marks_in(answer: str) -> list[str]:
+    return re.findall(r'data-question="(.*?)"', answer)
+
+
+def test_a_released_address_for_correcting_shows_the_one_table(table: Table) -> None:
+    table.send("visits", ticket="a", **VISIT)
+    page = table.client.get("/registers/visits/?edit=1").text
+    assert page.count("<table") == 1
+    assert f'data-row="{Visit.objects.get().pk}"' in page
+
+
+def test_a_reader_gets_no_cell_to_type_into(table: Table) -> None:
+    Township.objects.update(county=a_county())
+    table.town.refresh_from_db()
+    table.send("visits", ticket="a", **VISIT)
+    table.client.force_login(an_account(Role.COUNTY, table.town))
+    page = table.client.get("/registers/visits/").text
+    assert "看秋收" in page
+    assert "data-open" not in page
+
+
+def test_a_cell_with_a_starred_telephone_is_corrected_and_keeps_the_number(table: Table) -> None:
+    row = table.send("opinions", **ROWS["opinions"] | {"content": "路灯不亮，电话13909311234"})
+    assert "13909311234" not in row
+    table.change("opinions", row, content="路灯坏了，电话139****1234")
+    assert Opinion.objects.get().content == "路灯坏了，电话13909311234"
+
+
+def test_a_telephone_with_spaces_is_not_put_back_at_a_guess(table: Table) -> None:
+    row = table.send("opinions", **ROWS["opinions"] | {"content": "电话139 0931 1234，路灯不亮"})
+    assert "用“修改”" in table.change("opinions", row, 422, content="电话139****1234，路灯坏了")
+
+
+@pytest.mark.parametrize("words", ["调解成功", "已化解"])
+def test_a_dispute_takes_the_paper_books_words(table: Table, words: str) -> None:
+    values = ROWS["disputes"] | {"found_on": "3。5", "outcome": words, "settled_on": "3.9"}
+    table.send("disputes", **values)
+    assert [*Dispute.objects.values_list("found_on", "outcome")] == [(date(2025, 3, 5), "settled")]
+
+
+def test_a_cell_has_a_limit_in_words(table: Table) -> None:
+    values = ROWS["opinions"] | {"content": "长" * 10_001}
+    assert "一格最多10000个字" in table.send("opinions", 422, **values)
+
+
+@pytest.mark.today("2026-01-04")
+def test_in_january_a_nearly_empty_list_leads_on_into_last_year(table: Table) -> None:
+    assert "记在2025年" in table.send("visits", ticket="a", **VISIT)
+    for query in ("", "?q=秋收"):
+        page = table.client.get(f"/registers/visits/{query}").text
+        assert page.index("以下是2025年的") < page.index("看秋收")
+    assert "看秋收" not in table.client.get("/registers/visits/?year=2026").text
+
+
+HEARD = {"received_on": "1110", "content": "路灯不亮"}
+HANDED = {"unit": "水利站", "handed_over_on": "1112"}
+CLOSED = {"resulted_on": "1118", "answer": "换了灯", "satisfaction": "满意"}
+COMPARED = ("route", "unit__name", "handed_over_on", "result", "resulted_on", "answer", "told_on")
+
+
+def test_an_opinions_line_goes_from_receipt_to_feedback(table: Table) -> None:
+    row = table.send("opinions", **HEARD)
+    assert "交办单" not in row
+    row = table.change("opinions", row, **HANDED)
+    assert all(words in row for words in ("办理中", "交办单", "要求12月12日前办结"))
+    assert Opinion.objects.get().routed_on == date(2025, 11, 12)
+    assert "已办结，已反馈" in table.change("opinions", row, **CLOSED)
+    table.send("opinions", **HEARD | HANDED | CLOSED | {"received_on": "1111"})
+    by_steps, at_once = Opinion.objects.values_list(*COMPARED)
+    assert by_steps == at_once
+    assert at_once[:5] == ("township", "水利站", date(2025, 11, 12), "closed", date(2025, 11, 18))
+
+
+def test_the_day_of_a_hand_over_is_asked_for_unless_the_line_leaves_no_doubt(table: Table) -> None:
+    asked = table.send("opinions", 422, **HEARD, unit="水利站")
+    assert "改成 2025年11月20日" in asked
+    table.send("opinions", **HEARD | {"received_on": "今天"}, unit="水利站")
+    table.send("opinions", **HEARD, **CLOSED, unit="水利站")
+    closed, today = (row.handed_over_on for row in Opinion.objects.all())
+    assert (is_year_only(closed), today) == (True, date(2025, 11, 20))
+
+
+def test_an_old_hand_over_gets_no_deadline_that_nobody_set(table: Table) -> None:
+    table.send("opinions", **HEARD | {"received_on": "3.1"}, **HANDED | {"handed_over_on": "3.2"})
+    assert Opinion.objects.get().due_on is None
+
+
+@pytest.mark.parametrize(
+    ("words", "route", "result"),
+    [("当场答复", "on_spot", "answered"), ("上报县级", "county", "open")],
+)
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_the_units_cell_may_name_a_route(
+    table: Table, words: str, route: str, result: str, *, is_stored: bool
+) -> None:
+    today = HEARD | {"received_on": "今天"}
+    if is_stored:
+        table.change("opinions", table.send("opinions", **today), unit=words)
+    else:
+        table.send("opinions", **today, unit=words)
+    assert [*Opinion.objects.values_list("route", "result", "unit")] == [(route, result, None)]
+
+
+@pytest.mark.parametrize(
+    ("wrong", "mend"),
+    [
+        ({"handed_over_on": "1115"}, {"handed_over_on": "1112"}),
+        ({"unit": "柳湾村村委会"}, {"unit": "水利站"}),
+        ({"resulted_on": "1118"}, {"resulted_on": ""}),
+        ({"unit": "村组办理"}, {"unit": "水利站"}),
+        ({"unit": "当场答复", "handed_over_on": ""}, HANDED),
+    ],
+)
+def test_a_corrected_line_equals_one_typed_rightly(
+    table: Table, wrong: dict[str, str], mend: dict[str, str]
+) -> None:
+    a_unit(table.town, "柳湾村村委会")
+    table.change("opinions", table.send("opinions", **HEARD), **HANDED)
+    row = table.send("opinions", **HEARD | {"received_on": "1111"})
+    row = table.change("opinions", row, **HANDED | wrong)
+    table.change("opinions", row, **mend)
+    right, corrected = Opinion.objects.values_list(*COMPARED, "due_on")
+    assert corrected == right
+
+
+def test_emptying_the_unit_asks_and_then_takes_the_hand_over_back(table: Table) -> None:
+    row = table.change("opinions", table.send("opinions", **HEARD), **HANDED)
+    marks = marks_in(table.change("opinions", row, 422, unit=""))
+    assert "待定处理方式" in table.change("opinions", row, unit="", confirmed=marks)
+    assert [*Opinion.objects.values_list("route", "handed_over_on", "due_on")] == [("", None, None)]
+
+
+def test_a_later_round_is_shown_but_not_typed_over(table: Table) -> None:
+    row = table.send("opinions", **HEARD | HANDED)
+    row = table.change("opinions", row, **CLOSED | {"satisfaction": "不满意"})
+    assert "正在重新办理" in row
+    assert 'data-name="resulted_on" data-open' not in row
+    assert 'data-name="content" data-open' in row
+
+
+def test_a_suggestion_is_found_by_its_number_and_answered_in_three_cells(table: Table) -> None:
+    for number, title in (("7", "修桥"), ("12", "修渠")):
+        values = SUGGESTION | {"number": number, "title": title, "lead_unit": "水利站"}
+        table.send("suggestions", decided_by="陈志远", **values)
+    page = table.client.get("/registers/suggestions/?q=12").text
+    assert ("修桥" in page, "修渠" in page) == (False, True)
+    reply = {"replied_on": "6.2", "result_class": "A", "satisfaction": "满意"}
+    assert "已办结" in table.change("suggestions", page, **reply)
