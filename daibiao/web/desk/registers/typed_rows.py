@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 from typing import Any
 
 from django.utils.safestring import SafeString
@@ -56,7 +56,7 @@ class TypedColumn:
         """Whether it tells which row this is, so that a phone needs no heading beside it."""
         return self.is_title or self.is_repeated
 
-    @property
+    @cached_property
     def look(self) -> str:
         """The class that gives the column its width."""
         is_prose = self.column.kind in {Kind.TEXT, Kind.ITEMS} and self.column.field != "number"
@@ -162,7 +162,7 @@ def _closed_fields(row: Any) -> Sequence[str]:
 def _render_cell(row: Any, text: str, typed: TypedColumn, *, is_open: bool) -> str:
     """Render a cell; the script gives one that `is_open` an input when the row is entered."""
     column = typed.column
-    css = "title" if typed.is_title else "none" if _is_plain_no(row, column) else ""
+    css = "title" if typed.is_title else "none" if _is_plain_no(row, column) else typed.look
     heading = "" if typed.names_its_row else f' data-h="{worded(column.heading)}"'
     inside = f"<span>{render_content(row, text, column)}</span>" if text else ""
     marks = f' data-name="{column.field}"{" data-open" if is_open else ""}'
