@@ -108,6 +108,7 @@ def follow_event(row: Event, before: Mapping[str, Any], by: Author) -> None:
         return
     delete(rows=row.invitations.all(), township=row.township_id, by=by, verb="untell")
     delete(rows=row.sign_ups.all(), township=row.township_id, by=by, verb="drop")
+    delete(rows=row.unclear_replies.all(), township=row.township_id, by=by, verb="drop")
     if excused := list(_leaves(row).values_list("person", flat=True)):
         former = tally_of(row)
         call_roll(event=row, marks=dict.fromkeys(excused), by=by)

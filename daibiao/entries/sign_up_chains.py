@@ -97,6 +97,14 @@ def match_chain(text: str, known: TownLookups) -> MatchedChain:
     return match_entries(read_chain(text), known)
 
 
+def read_in_order(text: str, known: TownLookups) -> list[ChainMatch | ChainQuestion]:
+    """Return what each line says, in order, so that a later line can replace an earlier."""
+    if split_chat(text):
+        chat = match_chain(text, known)
+        return [*chat.meant, *chat.asked]
+    return [reading for link in read_chain(text) for reading in _read_link(link, known)]
+
+
 def as_leave(entry: ChainEntry) -> ChainEntry:
     """Whoever writes 去不了 has given notice; the clerk confirms the leave on the page."""
     return replace(entry, kind=ReplyKind.LEAVE) if entry.kind is ReplyKind.STAYS_AWAY else entry

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from django.db import transaction
@@ -11,22 +11,41 @@ from django.utils import timezone
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.roll import expected_of, presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.entries.sign_up_chains import ChainMatch
+from daibiao.entries.sign_up_chains import (
+    ChainMatch,
+    ChainQuestion,
+    match_chain,
+    read_in_order,
+    remember_nicknames,
+)
 from daibiao.events.actions import Mark
-from daibiao.events.models import ON_LEAVE, Attendance, Event, Presence, SignUp, Way
+from daibiao.events.models import ON_LEAVE, Attendance, Event, Presence, SignUp, UnclearReply, Way
+from daibiao.lib.personal_numbers import PHONE_KINDS, replace_numbers
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
-from daibiao.registers.actions import delete, save_new
+from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 
 
 @dataclass(frozen=True)
+class OpenLine:
+    """An unclear line that waits for the clerk, with the persons whom it may mean."""
+
+    reply: UnclearReply
+    candidates: Sequence[Person]
+
+
+@dataclass(frozen=True)
 class Replies:
-    """Everybody who was asked or has answered is in one of these, in the order of the roster."""
+    """The answers to a notice; persons are in the order of the roster.
+
+    Whoever may have written an `unclear` line is not `silent`, and whom it names not `signed_up`.
+    """
 
     signed_up: Sequence[Person]
     on_leave: Sequence[Person]
     silent: Sequence[Person]
+    unclear: Sequence[OpenLine] = ()
 
 
 def replies_to(event: Event, known: TownLookups) -> Replies:
@@ -35,10 +54,118 @@ def replies_to(event: Event, known: TownLookups) -> Replies:
     asked = expected_of(event) or set(
         seats.filter(person__township=event.township_id).values_list("person", flat=True)
     )
+    waiting = event.unclear_replies.filter(is_settled=False).select_related("person__village")
+    unclear = [OpenLine(reply, _candidates(reply, known)) for reply in waiting]
     excused = {person for person, presence in presences(event).items() if presence in ON_LEAVE}
     coming = set(event.sign_ups.values_list("person", flat=True)) - excused
-    groups = (coming, excused, asked - coming - excused)
-    return Replies(*([one for one in known.persons if one.pk in keys] for keys in groups))
+    coming -= {line.reply.person_id for line in unclear}
+    heard = {person.pk for line in unclear for person in line.candidates}
+    signed_up, on_leave, silent = (
+        [one for one in known.persons if one.pk in keys]
+        for keys in (coming, excused, asked - coming - excused - heard)
+    )
+    return Replies(signed_up, on_leave, silent, unclear)
+
+
+def _candidates(reply: UnclearReply, known: TownLookups) -> list[Person]:
+    if reply.person:
+        return [reply.person]
+    return [match.person for asked in _questions_of(reply, known) for match in asked.may_be]
+
+
+def _questions_of(reply: UnclearReply, known: TownLookups) -> Sequence[ChainQuestion]:
+    return match_chain(reply.line, known).asked
+
+
+@transaction.atomic
+def record_chain(*, event: Event, text: str, known: TownLookups, by: Author) -> None:
+    """Store the replies of a pasted chain, and keep its unclear lines. Raises NotAllowed.
+
+    A person's last line counts. A line that was settled before says what the clerk made of it.
+    """
+    by.must_write(event.township_id)
+    Event.objects.select_for_update().get(pk=event.pk)
+    stored = list(event.unclear_replies.select_related("person"))
+    clear: dict[int, ChainMatch] = {}
+    unclear: list[UnclearReply] = []
+    for reading in _with_stored_lines(read_in_order(text, known), event, stored, known):
+        if isinstance(reading, ChainMatch):
+            clear[reading.person.pk] = reading
+            unclear = [line for line in unclear if line.person_id != reading.person.pk]
+        elif not any(line is reading for line in unclear):
+            unclear.append(reading)
+    still_open = {line.person_id for line in unclear}
+    _store_replies(event, list(clear.values()), (), by)
+    _set_aside_lines(event, clear.keys() - still_open, by)
+    save_new(rows=[line for line in unclear if not line.pk], township=event.township_id, by=by)
+
+
+def _with_stored_lines(
+    readings: Iterable[ChainMatch | ChainQuestion],
+    event: Event,
+    stored: list[UnclearReply],
+    known: TownLookups,
+) -> Iterator[ChainMatch | UnclearReply]:
+    """Replace each question by the clerk's answer, or by its open line, which may be new."""
+    longest = UnclearReply._meta.get_field("line").max_length
+    for reading in readings:
+        if isinstance(reading, ChainMatch):
+            yield reading
+            continue
+        # A telephone number says nothing of who comes, and is not kept.
+        text = replace_numbers(reading.line, PHONE_KINDS, lambda _: "")
+        text = " ".join(text.split())[:longest]
+        for person in _named_in(reading, known) or [None]:
+            same = (one for one in stored if one.line == text and person in {None, one.person})
+            line = next(same, None)
+            if line is None:
+                line = UnclearReply(event=event, line=text, person=person)
+                stored.append(line)
+            if not line.is_settled:
+                yield line
+            elif line.person and line.presence:
+                yield ChainMatch(line.person, line.presence)
+
+
+def _named_in(question: ChainQuestion, known: TownLookups) -> list[Person | None]:
+    """Return those of the persons on offer whom the line names beyond doubt."""
+    offered = [match.person for match in question.may_be]
+    return [
+        person
+        for person in offered
+        if person.name in question.line
+        and (person.name not in known.namesakes or len(offered) == 1)
+    ]
+
+
+@transaction.atomic
+def settle_line(
+    *, line: UnclearReply, person: Person | None, presence: str, known: TownLookups, by: Author
+) -> None:
+    """Store that the line means this of this person; without a presence, it is set aside.
+
+    An unknown name that turns out to be theirs is remembered. Raises NotAllowed.
+    """
+    event = line.event
+    by.must_write(event.township_id)
+    if person and presence:
+        questions = _questions_of(line, known)
+        if line.person is None:
+            nicknames = {asked.nickname: person for asked in questions if asked.nickname}
+            remember_nicknames(nicknames, known.township, by)
+        reason = next((match.reason for asked in questions for match in asked.may_be), "")
+        record_replies(event=event, replies=[ChainMatch(person, presence, reason)], by=by)
+        line.refresh_from_db()
+        line.person, line.presence = person, presence
+    line.is_settled = True
+    save(row=line, township=event.township_id, by=by)
+
+
+def _set_aside_lines(event: Event, persons: Collection[int], by: Author) -> None:
+    """Close the open lines of those who have since answered clearly."""
+    for line in event.unclear_replies.filter(is_settled=False, person__in=persons):
+        line.is_settled = True
+        save(row=line, township=event.township_id, by=by)
 
 
 @transaction.atomic
@@ -52,6 +179,13 @@ def record_replies(
     """
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
+    _store_replies(event, replies, withdrawn, by)
+    _set_aside_lines(event, [one.person.pk for one in replies], by)
+
+
+def _store_replies(
+    event: Event, replies: Sequence[ChainMatch], withdrawn: Collection[int], by: Author
+) -> None:
     seen, longest = presences(event), Attendance._meta.get_field("reason").max_length
     coming = {one.person.pk for one in replies if one.presence == Presence.PRESENT}
     away = {one.person.pk: one for one in replies if one.person.pk not in coming}

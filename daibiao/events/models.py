@@ -12,6 +12,7 @@ from daibiao.lib.more_than import MoreThan
 from daibiao.people.models import Group, Person
 from daibiao.places.models import Home, Township
 from daibiao.registers.corrections import Correction
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row, RowQuerySet
 
 
@@ -291,6 +292,31 @@ class SignUp(models.Model):
 
     def __str__(self) -> str:
         return str(self.person)
+
+
+class UnclearReply(SealingModel):
+    """A line of a sign-up chain that did not say clearly who comes or asks leave.
+
+    `person` is whom it names, or whom the clerk chose. A settled line is kept with its `presence`,
+    so that pasting the chain again does not ask again; without one, it was set aside.
+    """
+
+    event = models.ForeignKey(
+        Event, verbose_name="会议活动", on_delete=models.CASCADE, related_name="unclear_replies"
+    )
+    line = models.CharField("接龙原话", max_length=200)
+    person = models.ForeignKey(
+        Person, verbose_name="代表", null=True, blank=True, on_delete=models.PROTECT
+    )
+    is_settled = models.BooleanField("已确认", default=False)
+    presence = models.CharField("来或请假", max_length=12, choices=Presence.choices, blank=True)
+
+    class Meta:
+        verbose_name = "待确认的回话"
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.person or "")
 
 
 class EventCorrection(Correction):

@@ -1,4 +1,4 @@
-"""Take the replies to a planned event's notice: a pasted 接龙, or ticks."""
+"""Take the replies to a planned event's notice: a pasted 接龙, ticks, or one unclear line."""
 
 from __future__ import annotations
 
@@ -6,17 +6,20 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from daibiao.entries.event_standing import is_planned
-from daibiao.entries.sign_up_chains import ChainMatch, match_chain
-from daibiao.entries.sign_ups import record_replies
-from daibiao.events.models import Presence
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.sign_up_chains import ChainMatch
+from daibiao.entries.sign_ups import record_chain, record_replies, settle_line
+from daibiao.events.models import Event, Presence
 from daibiao.lib.refusal import Refused
-from daibiao.registers.due import shorten
+from daibiao.registers.author import Author
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField, MultilineField
 from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
@@ -24,7 +27,8 @@ from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
 from daibiao.web.form_input import ListField
 
 MAX_CHAIN_CHARS = 20_000
-MAX_LINES_NAMED = 10
+SET_ASIDE = "aside"
+ANSWERS = {Presence.PRESENT: "来", Presence.LEAVE: "请假", SET_ASIDE: "不算回话"}
 
 
 class RepliesForm(forms.Form):
@@ -34,28 +38,57 @@ class RepliesForm(forms.Form):
     coming = ListField(KeyField(), required=False, widget=forms.MultipleHiddenInput)
     was_coming = ListField(KeyField(), required=False, widget=forms.MultipleHiddenInput)
 
+    def store(self, event: Event, known: TownLookups, by: Author) -> None:
+        cleaned = self.cleaned_data
+        coming, was_coming = set(cleaned["coming"]), set(cleaned["was_coming"])
+        ticked = [one for one in known.persons if one.pk in coming - was_coming]
+        replies = [ChainMatch(one, Presence.PRESENT) for one in ticked]
+        record_replies(event=event, replies=replies, withdrawn=was_coming - coming, by=by)
+        record_chain(event=event, text=cleaned["chain"], known=known, by=by)
+
+
+class UnclearLineForm(forms.Form):
+    """What the clerk makes of one unclear `line`. `person` is asked for if it names nobody."""
+
+    line = KeyField()
+    answer = forms.ChoiceField(label="回话", choices=ANSWERS.items(), widget=forms.RadioSelect)
+
+    def __init__(self, data: QueryDict, known: TownLookups) -> None:
+        super().__init__(data)
+        self.persons = {str(one.pk): one for one in known.persons}
+        choices = [(key, known.called(one)) for key, one in self.persons.items()]
+        self.fields["person"] = forms.ChoiceField(
+            label="哪位代表", choices=[("", "请选择"), *choices], required=False
+        )
+
+    def store(self, event: Event, known: TownLookups, by: Author) -> None:
+        cleaned = self.cleaned_data
+        line = event.unclear_replies.filter(pk=cleaned["line"], is_settled=False).first()
+        if line is None:
+            return  # pressed twice, or settled by a colleague
+        person = line.person or self.persons.get(cleaned["person"])
+        presence = "" if cleaned["answer"] == SET_ASIDE else cleaned["answer"]
+        if presence and person is None:
+            raise ValidationError({"person": f"请选“{line.line}”是哪位代表。"})
+        settle_line(line=line, person=person, presence=presence, known=known, by=by)
+
 
 @require_POST
 def save_replies(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     entry, back = get_event_row(desk, slug, pk), f"{reverse('row', args=[slug, pk])}#t-replies"
-    known, form = lookups_for_event(desk, entry.shared), RepliesForm(request.POST)
+    known = lookups_for_event(desk, entry.shared)
+    form: UnclearLineForm | RepliesForm = UnclearLineForm(request.POST, known)
+    if form["line"].data is None:
+        form = RepliesForm(request.POST)
 
-    def write(cleaned: dict[str, Any]) -> None:
+    @transaction.atomic
+    def write(_: dict[str, Any]) -> None:
         if not is_planned(entry):
             raise Refused("这次活动已经办过或取消了，不再登记报名。到会情况请在“点名”里登记。")
-        chain = match_chain(cleaned["chain"], known)
-        coming, was_coming = set(cleaned["coming"]), set(cleaned["was_coming"])
-        ticked = [one for one in known.persons if one.pk in coming - was_coming]
-        replies = [*chain.meant, *(ChainMatch(one, Presence.PRESENT) for one in ticked)]
-        record_replies(
-            event=entry.shared, replies=replies, withdrawn=was_coming - coming, by=desk.author
-        )
+        form.store(entry.shared, known, desk.author)
         messages.success(request, "已记下报名和请假。")
-        if unclear := [*dict.fromkeys(f"“{shorten(one.line)}”" for one in chain.asked)]:
-            named = "".join(unclear[:MAX_LINES_NAMED])
-            messages.warning(request, f"有{len(unclear)}行没有看明白，请手工勾选：{named}")
 
     if write_if_valid(form, write):
         return redirect(back)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.sign_ups import replies_to
+from daibiao.entries.sign_ups import OpenLine, replies_to
 from daibiao.events.models import Event
 
 
@@ -26,5 +26,19 @@ def replies_context(event: Event, known: TownLookups) -> dict[str, Any]:
         "signed_up": replies.signed_up,
         "on_leave": [*map(known.called, replies.on_leave)],
         "silent": [*map(known.called, replies.silent)],
+        "unclear": [_describe_line(line, known) for line in replies.unclear],
         "groups": [{"name": "全选", "people": ticks}],
+    }
+
+
+def _describe_line(line: OpenLine, known: TownLookups) -> dict[str, Any]:
+    """Return an unclear line. One that names nobody offers everybody, the likely ones first."""
+    reply, likely = line.reply, line.candidates
+    offered = [] if reply.person else dict.fromkeys((*likely, *known.persons))
+    return {
+        "key": reply.pk,
+        "words": reply.line,
+        "name": known.called(reply.person) if reply.person else "",
+        "offered": [(one.pk, known.called(one)) for one in offered],
+        "guess": likely[0].pk if len(likely) == 1 else None,
     }

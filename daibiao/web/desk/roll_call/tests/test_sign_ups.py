@@ -8,10 +8,11 @@ from datetime import UTC, datetime
 import pytest
 import time_machine
 from django.test import Client
+from django.urls import reverse
 
 from daibiao.activities.models import Training
-from daibiao.events.models import Attendance, SignUp
-from daibiao.people.models import Person, Role
+from daibiao.events.models import Attendance, SignUp, UnclearReply
+from daibiao.people.models import Nickname, Person, Role
 from tests.support.builders import a_deputy, a_township, an_account
 from tests.support.forms import confirm_questions, open_form
 
@@ -47,7 +48,7 @@ def test_a_growing_chain_leaves_the_names_not_heard_from(clerk: Client) -> None:
     assert "还没有回话的代表：吴海燕、王玉梅。" in reply(clerk, chain=CHAIN)
     page = reply(clerk, chain=f"{CHAIN}4. 吴海燕\n5. 平安是福\n")
     assert "还没有回话的代表：王玉梅。" in page
-    assert "有1行没有看明白" in page
+    assert "待确认 1 行" in page
     assert [*Attendance.objects.values_list("person__name", "reason")] == [("周永强", "住院")]
     assert Training.objects.get().event.standing == "planned"
 
@@ -76,6 +77,64 @@ def test_the_roll_is_preselected_only_on_the_day(clerk: Client) -> None:
 
 
 def test_another_day_needs_new_replies(clerk: Client) -> None:
-    reply(clerk, chain=CHAIN)
+    reply(clerk, chain=f"{CHAIN}4. 吴海燕 待定")
     confirm_questions(clerk, open_form(clerk, f"{address()}edit/", "seen"), event__held_on="1127")
     assert signed_up() == set()
+    assert not UnclearReply.objects.exists()
+
+
+UNCLEAR = """1. 孙建平
+2. 李桂芳
+3. 周永强 有事去不了
+4. 吴海燕 家里有事请个假
+5. 李桂芳 赶不回来"""
+
+
+def settle(clerk: Client, words: str, answer: str, **more: object) -> str:
+    line = UnclearReply.objects.get(line__contains=words)
+    url = reverse("roll-replies", args=["trainings", Training.objects.get().pk])
+    return str(clerk.post(url, {"line": line.pk, "answer": answer, **more}, follow=True).text)
+
+
+def open_lines(page: str) -> list[str]:
+    return re.findall(r'<q id="line-\d+">(.*?)</q>', page)
+
+
+def test_an_unclear_line_stays_in_the_box_and_counts_as_answered(clerk: Client) -> None:
+    reply(clerk, chain=UNCLEAR)
+    page = reply(clerk, chain=UNCLEAR)
+    assert [line[:3] for line in open_lines(page)] == ["周永强", "吴海燕", "李桂芳"]
+    assert "还没有回话的代表：王玉梅。" in page
+    with time_machine.travel(datetime(2025, 11, 25, 2, tzinfo=UTC)):
+        clerk.force_login(an_account(Role.CLERK, Training.objects.get().event.township, "second"))
+        roll = clerk.get(f"{address()}roll/").text
+    ticked = re.findall(r'<input[^>]*name="here" value="(\d+)"[^>]*\bchecked', roll)
+    assert ticked == [str(Person.objects.get(name="孙建平").pk)]
+
+
+def test_a_settled_line_is_not_asked_about_again(clerk: Client) -> None:
+    reply(clerk, chain=UNCLEAR)
+    settle(clerk, "李桂芳", "leave")
+    settle(clerk, "吴海燕", "present")
+    assert "还没有回话的代表：周永强、王玉梅。" in settle(clerk, "周永强", "aside")
+    page = reply(clerk, chain=f"{UNCLEAR}\n6. 王玉梅")
+    assert open_lines(page) == []
+    assert signed_up() == {"孙建平", "吴海燕", "王玉梅"}
+    assert Attendance.objects.get(standing="confirmed").person.name == "李桂芳"
+
+
+def test_a_later_clear_line_settles_an_unclear_one(clerk: Client) -> None:
+    reply(clerk, chain=UNCLEAR)
+    page = reply(clerk, chain=f"{UNCLEAR}\n6. 周永强 参加\n7. 孙建平 请假")
+    assert [line[:3] for line in open_lines(page)] == ["吴海燕", "李桂芳"]
+    assert "周永强" in signed_up()
+    assert "孙建平" not in signed_up()
+
+
+def test_a_line_without_a_name_is_given_to_a_deputy(clerk: Client) -> None:
+    page = reply(clerk, chain="1. 孙建平\n2. 平安是福\n3. 老周")
+    assert "还没有回话的代表：李桂芳、吴海燕、王玉梅。" in page
+    assert "请选“平安是福”是哪位代表" in settle(clerk, "平安是福", "present")
+    settle(clerk, "平安是福", "present", person=Person.objects.get(name="王玉梅").pk)
+    assert signed_up() == {"孙建平", "王玉梅"}
+    assert Nickname.objects.get(name="平安是福").person.name == "王玉梅"
