@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
@@ -12,8 +12,11 @@ from daibiao.catalogue.reader import mask_for_outside
 from daibiao.entries.register_row import RegisterRow
 from daibiao.events.models import Event
 from daibiao.lib.news_layout import is_furniture, may_be_headline
+from daibiao.people.visibility import may_see
 from daibiao.places.models import Township
-from daibiao.reports.cleared_news import ClearedNews
+from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
+from daibiao.reports.cleared_news import MAYBE_A_NAME, ClearedNews
 from daibiao.reports.drafting import news_body
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.serialization import from_stored
@@ -76,6 +79,26 @@ def narrative_of(entry: RegisterRow) -> Narrative:
         return Narrative(story, signed.title, news_body(signed), is_pasted=False, is_bound=True)
     drafted = _drafted_news(reports)
     return Narrative(story, *(drafted or split_headline(note.material)), is_pasted=not drafted)
+
+
+def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
+    """Return the paragraphs of a pasted text that nobody has passed, with residents masked.
+
+    Nothing if another news item is bound, or if the viewer may not read pasted originals.
+    """
+    note = note_of(entry)
+    if not (note.material and may_see(viewer, PersonalData.WORKBOOK, entry.township.pk)):
+        return ()
+    if narrative_of(entry).is_bound:
+        return ()
+    residents = ResidentNames(towns_of(entry.township))
+    news = ClearedNews.of(note, residents)
+    if not news.names_someone_in_need:
+        # The sheet is signed as it comes, so a word that only looks like a name (灌渠) stays.
+        guessed = [name.text for name in news.names if name.doubt == MAYBE_A_NAME]
+        corrections = replace(news.corrections, shown=[*news.corrections.shown, *guessed])
+        news = ClearedNews(note.material, residents, corrections)
+    return split_headline(news.text)[1]
 
 
 def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:

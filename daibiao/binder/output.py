@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from daibiao.binder.assembly import Progress, assemble_volume
 from daibiao.binder.evidence import Evidence, Scope
-from daibiao.binder.news import mask_for_events
+from daibiao.binder.news import mask_for_events, unbound_account
 from daibiao.binder.sheets import build_record_sheet
 from daibiao.documents import volume_docx, volume_pdf
 from daibiao.documents.record_sheet import RecordSheet
@@ -18,6 +18,7 @@ from daibiao.exports.rows import namesakes
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_filter import filtering_text
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
 
 WRITERS = {"pdf": volume_pdf.write, "docx": volume_docx.write}
 
@@ -41,10 +42,13 @@ def write_volume(
     return _write(volume, scope.township, ending, events.values_list("pk", flat=True))
 
 
-def write_record_sheet(entry: RegisterRow, ending: str) -> bytes:
-    """Return an event's sheet as the volume binds it. Raises PdfUnavailable."""
+def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:
+    """Return an event's sheet as the volume binds it. Raises PdfUnavailable.
+
+    A `viewer` who may read the pasted account gets it too, although nobody has passed it yet.
+    """
     showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
-    sheet = build_record_sheet(entry, showing)
+    sheet = build_record_sheet(entry, showing, unbound_account(entry, viewer) if viewer else ())
     volume = Volume(entry.shared.title, (Leaf(sheet),))
     return _write(volume, entry.township, ending, [entry.shared.pk])
 

@@ -32,6 +32,7 @@ ROLL_LABELS = {
     "请假人员": ON_LEAVE,
     "缺席人员": (Presence.ABSENT,),
 }
+SIGNATURES = (("记录人签字", "　\n　"), ("负责人签字", "　\n　"))  # two empty lines high
 ONLY_MENTIONED = "信息稿里提到的，不是全部"
 FROM_NEWS = "据信息稿登记，到岗代表可能不全。"
 # A picture with such a word in its caption or name is a document, and gets a page of its own.
@@ -44,8 +45,13 @@ SCALING_THREADS = 3
 MAX_HALF_ROW_CHARS = 14
 
 
-def build_record_sheet(entry: RegisterRow, showing: CellFormatter) -> RecordSheet:
-    """Return the sheet of an event's row; `showing` formats its cells."""
+def build_record_sheet(
+    entry: RegisterRow, showing: CellFormatter, account: Sequence[str] = ()
+) -> RecordSheet:
+    """Return the sheet of an event's row; `showing` formats its cells.
+
+    `account` holds the paragraphs of a pasted text that is not bound with it.
+    """
     event, narrative = entry.shared, narrative_of(entry)
     files = files_of(event)
     scans = [file for file in files if file.is_picture and _scan_title(file)]
@@ -53,6 +59,8 @@ def build_record_sheet(entry: RegisterRow, showing: CellFormatter) -> RecordShee
     others = "、".join(str(file) for file in files if not file.is_picture)
     side = SINGLE_PHOTO_SIDE if len(photos) == 1 else PHOTO_SIDE
     wide = [*roll_names(event, showing), *narrative.story]
+    if account:
+        wide.append(("会议情况" if event.kind in MEETINGS else "活动情况", "\n".join(account)))
     if event.kind == EventKind.RECEPTION and narrative.is_pasted and narrative.news:
         wide.append(("说明", FROM_NEWS))
     if others:
@@ -64,6 +72,7 @@ def build_record_sheet(entry: RegisterRow, showing: CellFormatter) -> RecordShee
             (("名称", event.title),),
             *_in_pairs(list(_facts(entry, showing))),
             *((fact,) for fact in wide),
+            SIGNATURES,
         ),
         photos=_scale_all(photos, side, lambda file: file.words),
         scans=_scale_all(scans, SCAN_SIDE, lambda file: f"附：{_scan_title(file)}"),

@@ -56,7 +56,8 @@ def download_sheet(
             sheet = build_row_sheet(entry, lookups_for(desk), timezone.localdate())
             content, title = write_sheet(sheet, desk.town, ending), title_of(entry)
         else:
-            content, title = write_record_sheet(entry, ending), title_for_file(entry.shared)
+            content = write_record_sheet(entry, ending, desk.author)
+            title = title_for_file(entry.shared)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("row", slug, pk)
