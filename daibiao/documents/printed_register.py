@@ -99,6 +99,28 @@ def without_empty_columns(register: PrintedRegister) -> PrintedRegister:
     if len(lay_out_tables(register)) == 1:
         return register
     kept = [at for at in range(len(register.columns)) if any(row[at] for row in register.rows)]
+    return _with_columns(register, kept)
+
+
+def on_one_sheet(register: PrintedRegister, spare: Sequence[str]) -> PrintedRegister:
+    """Leave out the empty columns, then as few as needed of those headed `spare`, in that order.
+
+    If it is still too wide without them, they stay.
+    """
+    narrowed = register = without_empty_columns(register)
+    waiting = list(spare)
+    while len(lay_out_tables(narrowed)) > 1:
+        if not waiting:
+            return register
+        heading = waiting.pop(0)
+        kept = [at for at, column in enumerate(narrowed.columns) if column.heading != heading]
+        narrowed = _with_columns(narrowed, kept)
+    if narrowed.columns == register.columns:
+        return register
+    return replace(narrowed, title=f"{narrowed.title}（主要栏目）")
+
+
+def _with_columns(register: PrintedRegister, kept: Sequence[int]) -> PrintedRegister:
     return replace(
         register,
         columns=tuple(register.columns[at] for at in kept),

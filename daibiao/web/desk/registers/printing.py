@@ -13,11 +13,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.binder.tables import build_printout
 from daibiao.documents import pdf, word_register
-from daibiao.documents.printed_register import PrintedColumn, PrintedRegister, without_empty_columns
+from daibiao.documents.printed_register import PrintedColumn, PrintedRegister, on_one_sheet
 from daibiao.exports.audit_log import log_export
 from daibiao.exports.blank_sheet import build_blank_sheet
 from daibiao.exports.printed_rows import PrintedRows, format_printed_rows
 from daibiao.exports.sheet import SheetPart
+from daibiao.exports.spare_columns import spare_headings
 from daibiao.lib.sheets.table import write
 from daibiao.money.models import Subsidy
 from daibiao.money.payments import STANDS, total
@@ -89,9 +90,9 @@ def _file(
     printout = build_printout(register, desk.town, year, _by_number(register, rows, year))
     if register.model is Subsidy:
         printout = _as_pay_list(printout, keys)
-    content = WRITERS[ending](
-        printout if chosen["every_column"] else without_empty_columns(printout)
-    )
+    if not chosen["every_column"]:
+        printout = on_one_sheet(printout, spare_headings(register.slug, rows))
+    content = WRITERS[ending](printout)
     if unmasked:
         log_export(register, desk.town, year, len(rows.rows), author_of(desk.user))
     filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.{ending}"
