@@ -15,7 +15,7 @@ from daibiao.entries.sign_up_chains import (
     match_entries,
 )
 from daibiao.events.models import Presence
-from daibiao.lib.names import read_names
+from daibiao.lib.names import Name, read_names
 from daibiao.lib.sign_up_chain import ChainEntry, parse_entry, read_chain
 from daibiao.pasting.source import Source
 
@@ -37,11 +37,19 @@ def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
     if source.chat:
         return match_chat(source.chat, known)
     readings = [] if source.is_notice else list(_from_prose(source.sentences, known))
+    # The list of who came has its own question about a name that two deputies share.
+    on_list = {name.text for name in _listed_names(source)}
+    readings = [one for one in readings if isinstance(one, ChainMatch) or one.line not in on_list]
     listed = match_entries(_listed_entries(source), known)
     readings += [*listed.meant, *listed.asked]
     matches = {one.person.pk: one for one in readings if isinstance(one, ChainMatch)}
     questions = {one.line: one for one in readings if isinstance(one, ChainQuestion)}
     return MatchedChain(tuple(matches.values()), tuple(questions.values()))
+
+
+def _listed_names(source: Source) -> list[Name]:
+    lists = (source.present, source.excused)
+    return [name for names in lists for name in read_names(names.partition("等")[0])]
 
 
 def _listed_entries(source: Source) -> list[ChainEntry]:

@@ -15,6 +15,7 @@ from daibiao.reports.models import StoryPart
 REPORT = "report"
 SESSION = "session"
 OTHER = "other"
+GROUP = "group"
 RECEPTION = "reception"
 STORY_REGISTER = "bulletins"
 # 述职报告 and 培训经费 name a paper or money, and 视察的建议 an earlier event.
@@ -130,7 +131,7 @@ EVENT_TYPES = {
     "training": EventType(
         name="学习培训", part="履职", cue="培训|讲座", rank=0, register="trainings"
     ),
-    "group": _named("小组活动", "履职", "小组.{0,6}活动", 2),
+    GROUP: _named("小组活动", "履职", "小组.{0,6}活动", 2),
     REPORT: EventType(
         name="代表述职",
         part="履职",

@@ -22,9 +22,8 @@ def write_notice(entry: RegisterRow) -> str:
         "地点": event.place or str(event.home or ""),
     }
     lines = (f"{label}：{value}" for label, value in facts.items() if value)
-    return "\n".join(
-        ["#接龙", "各位代表：现将有关安排通知如下。", *lines, ASK_FOR_REPLIES, "", "1. "]
-    )
+    opening = f"{event.group or ''}各位代表：现将有关安排通知如下。"
+    return "\n".join(["#接龙", opening, *lines, ASK_FOR_REPLIES, "", "1. "])
 
 
 def _subject(entry: RegisterRow) -> str:

@@ -1,16 +1,20 @@
-"""Propose an event's title: the headline or the file's name, whole. None is cut out of prose."""
+"""Propose an event's title: the headline, the file's name or a notice's clause, each whole."""
 
 from __future__ import annotations
 
 import re
 from pathlib import PurePath
 
-from daibiao.pasting.event_types import SESSION, find_cues
+from daibiao.pasting.event_types import GROUP, OTHER, SESSION, find_cues
 from daibiao.pasting.findings import Finding
 from daibiao.pasting.source import Source
 from daibiao.reports.facts.phrases import full_session_name, session_numbers
 
 MAX_TITLE_LENGTH = 200
+MAX_SUBJECT_LENGTH = 30
+_CLAUSE_END = re.compile(r"[，。；！!\n]")
+# What follows the verb in 学习代表法, but not in 学习时间：上午 or 培训结束后.
+_OBJECT = re.compile(r"(?![时地期结对人])[^：:请]{2,}")
 _LABELLED = re.compile(r"^(?:内容|主题)[：:]([^，。；]+)$")  # as our own notices have it
 # What is left of a file's name without these says what the item is about: not so 信息12.docx.
 _FILING_WORDS = re.compile(r"信息|简报|新闻|新建|文本|文档|副本|[稿第期号年月日]|[^一-鿿]")
@@ -43,6 +47,25 @@ def find_titles(source: Source, file_name: str) -> list[Finding]:
         Finding("title", title, title, is_offer=is_doubtful or at > 0)
         for at, title in enumerate(whole)
     ]
+
+
+def find_subjects(source: Source) -> list[Finding]:
+    """Return a notice's clauses that say what will be done, such as 学习新修改的代表法.
+
+    Such a clause opens with the word for a kind of event. All but the first are offers.
+    """
+    clauses = (part for text in source.sentences for part in _CLAUSE_END.split(text))
+    subjects = [
+        clause
+        for clause in dict.fromkeys(clauses)
+        if len(clause) <= MAX_SUBJECT_LENGTH
+        and any(
+            cue.match.start() == 0 and _OBJECT.fullmatch(clause, cue.match.end())
+            for cue in find_cues(clause)
+            if cue.key not in {OTHER, GROUP}
+        )
+    ]
+    return [Finding("title", one, one, is_offer=at > 0) for at, one in enumerate(subjects)]
 
 
 def find_session_name(*texts: str) -> list[Finding]:
