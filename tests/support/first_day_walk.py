@@ -99,6 +99,11 @@ def confirm_tables(hand: Hand) -> None:
     page = hand.page
     while True:
         expect(page.locator("#figures:not([hx-get]), #dock")).to_be_visible(timeout=PATIENCE)
+        together = page.get_by_role("button", name="一起确认")
+        if together.count():
+            with page.expect_navigation(timeout=PATIENCE):
+                hand.press(together, "confirm")
+            continue
         if not page.locator("#figures").count():
             return
         for select in page.locator(".imp-choice.is-open select").all():

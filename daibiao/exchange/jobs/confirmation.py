@@ -5,12 +5,15 @@ It is kept among the job's answers, and so is remembered when the import is writ
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import Any
 
 from django.db import transaction
 
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.execute.table_facts import TableFact
 from daibiao.exchange.jobs.answers import NotUnderstood
 from daibiao.exchange.jobs.lifecycle import save_answers
 from daibiao.exchange.kinds.jobs import ImportJob, JobSheet
@@ -20,6 +23,7 @@ from daibiao.registers.author import Author
 
 CONFIRMED = "已确认"
 LATER = "暂不答复"
+_MONEY_UNIT = re.compile(r"（万?元）$")
 
 
 def table_key(file: str, sheet: str, table: int) -> str:
@@ -49,19 +53,57 @@ def _is_undecided(guess: Mapping[str, Any], given: Collection[str]) -> bool:
 
 def unconfirmed_tables(job: ImportJob, sheets: Iterable[JobSheet]) -> list[JobSheet]:
     """Return the first sheet of each table with a heading, word or guess that is unconfirmed."""
-    given, waiting = general_answers(job), []
+    return [pages[0] for pages in _unconfirmed(job, sheets)]
+
+
+def tables_with_own_headings(job: ImportJob, sheets: Iterable[JobSheet]) -> list[list[JobSheet]]:
+    """Return the sheets of each unconfirmed table that may be confirmed without being opened.
+
+    Such a table has only its register's headings and words, and nothing about it was guessed.
+    A single one is opened like any other.
+    """
+    given = general_answers(job)
+    plain = [
+        pages
+        for pages in _unconfirmed(job, sheets)
+        if not _has_guess(pages, given) and all(map(_is_in_own_words, pages))
+    ]
+    return plain if len(plain) > 1 else []
+
+
+def _unconfirmed(job: ImportJob, sheets: Iterable[JobSheet]) -> Iterator[list[JobSheet]]:
+    given = general_answers(job)
     read = (sheet for sheet in sheets if sheet.register)
     for place, group in groupby(read, key=lambda sheet: (sheet.file, sheet.sheet, sheet.table)):
         pages = list(group)
-        has_guess = any(_is_undecided(guess, given) for page in pages for guess in page.guesses)
+        has_guess = _has_guess(pages, given)
         if table_key(*place) in given:
             # An outdated preview may still show what the clerk has just corrected.
             is_waiting = has_guess and not job.is_stale
         else:
             is_waiting = has_guess or any(mark not in given for mark in _new_marks(pages))
         if is_waiting:
-            waiting.append(pages[0])
-    return waiting
+            yield pages
+
+
+def _has_guess(pages: Iterable[JobSheet], given: Collection[str]) -> bool:
+    return any(_is_undecided(guess, given) for page in pages for guess in page.guesses)
+
+
+def _is_in_own_words(page: JobSheet) -> bool:
+    """Whether each heading is its field's own, and each new word means what it says."""
+    columns = page.summary.get("columns", ())
+    if not columns or page.cuts or page.summary.get("warnings"):
+        return False
+    facts = (TableFact(**fact) for fact in page.summary.get("facts", ()))
+    if any(fact.is_preselected and fact.is_set for fact in facts):
+        return False
+    own = {one.field: "".join(one.heading.split()) for one in BY_CODE[page.register].columns}
+    words = (word for column in columns for word in column["words"] if word["is_new"])
+    return all(
+        own.get(column["use"]) in {column["name"], _MONEY_UNIT.sub("", column["name"])}
+        for column in columns
+    ) and all(word["text"] in {word["effect"], word["effect"].partition("（")[0]} for word in words)
 
 
 def _new_marks(pages: Iterable[JobSheet]) -> list[str]:

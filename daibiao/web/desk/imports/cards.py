@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.exchange.jobs.confirmation import unconfirmed_tables
+from daibiao.exchange.jobs.confirmation import tables_with_own_headings, unconfirmed_tables
 from daibiao.exchange.models import ImportJob, JobSheet
 
 
@@ -53,5 +53,6 @@ def build_cards(job: ImportJob, sheets: Collection[JobSheet]) -> dict[str, Any]:
     return {
         "cards": sorted(by_register.values(), key=lambda card: -card.waiting),
         "unconfirmed": unconfirmed_tables(job, sheets),
+        "together": tables_with_own_headings(job, sheets),
         "missing": [(sheet, record) for sheet in sheets for record in sheet.missing],
     }

@@ -81,8 +81,10 @@ class BulkAnswerForm(forms.Form):
     """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them).
 
     With `guesses`, the guesses whose keys are in `guess` get the answer `pick`, or are confirmed.
+    `together` confirms the tables that have only their registers' own headings.
     """
 
+    together = PresenceField()
     backed = PresenceField()
     missing = forms.Field(required=False, widget=forms.HiddenInput)  # None if it was not sent
     void = PresenceField()

@@ -30,7 +30,11 @@ from daibiao.exchange.jobs.answers import (
     take_suggestions,
     workbook_of,
 )
-from daibiao.exchange.jobs.confirmation import unconfirmed_tables
+from daibiao.exchange.jobs.confirmation import (
+    confirm_table,
+    tables_with_own_headings,
+    unconfirmed_tables,
+)
 from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.layouts.tables.election_tables import election_table_kind
 from daibiao.exchange.models import ImportBatch, ImportJob, JobQuestion, JobRow, JobSheet, JobState
@@ -56,7 +60,13 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.imports.access import LEADS_TO_GRID, get_job, get_job_for_grid, get_job_status
+from daibiao.web.desk.imports.access import (
+    LEADS_TO_GRID,
+    get_job,
+    get_job_for_grid,
+    get_job_status,
+    lead_to_grid,
+)
 from daibiao.web.desk.imports.cards import build_cards
 from daibiao.web.desk.imports.forms import (
     AnswerFileForm,
@@ -116,7 +126,8 @@ def show_job(request: HttpRequest, pk: int) -> HttpResponse:
         # A wrong year would change every reading, so the overview asks about it first.
         if request.session.get(LEADS_TO_GRID) == job.ticket and not job.likely_year:
             del request.session[LEADS_TO_GRID]
-            if waiting := unconfirmed_tables(job, sheets.values()):
+            waiting = unconfirmed_tables(job, sheets.values())
+            if waiting and not tables_with_own_headings(job, sheets.values()):
                 return redirect("import-grid", pk=pk, sheet=waiting[0].pk)
         context |= _preview_context(request, job, sheets)
         return render(request, "desk/imports/preview.html", context)
@@ -326,8 +337,11 @@ def _find_current_row(job: ImportJob, pk: int, form: RowAnswerForm) -> JobRow | 
 def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
     """Answer a question for all its rows, accept backed suggestions, or settle missing records."""
     _, job, by = get_job(request, pk)
+    bulk = BulkAnswerForm(request.POST)
     try:
-        message = _answer_in_bulk(job, by, BulkAnswerForm(request.POST))
+        if cleaned_or_refused(bulk)["together"]:
+            return _confirm_together(request, job, by)
+        message = _answer_in_bulk(job, by, bulk)
     except Refused as error:
         messages.error(request, str(error))
         return redirect(ReturnForm(request.POST).return_url(pk))
@@ -345,6 +359,15 @@ def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
             return _answered(request, job, by, f"{rows} 行都记下“{form.reply}”。")
     asked = (q.told["message"] for q in open_questions(job) if q.mark == form["question"].data)
     return _reject_answer(request, form, form.return_url(pk), "", next(asked, ""))
+
+
+def _confirm_together(request: HttpRequest, job: ImportJob, by: Author) -> HttpResponse:
+    """Confirm the tables with our own headings, and go on to the others. Raises Refused."""
+    if tables := tables_with_own_headings(job, job.sheets.filter(round=job.round)):
+        confirm_table(job=job, pages=[page for pages in tables for page in pages], by=by)
+        messages.success(request, f"已确认 {len(tables)} 张表的读法。")
+    lead_to_grid(request, job.ticket)
+    return redirect("import-job", pk=job.pk)
 
 
 def _answer_in_bulk(job: ImportJob, by: Author, form: BulkAnswerForm) -> str:
