@@ -10,6 +10,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
+from daibiao.reports import sample_template
 from daibiao.reports.actions import add_chart, dress_report, save_text
 from daibiao.reports.county_tables.workbooks import create_table
 from daibiao.reports.creation import Start, start_report
@@ -44,7 +45,7 @@ REPORT_TEMPLATE = """{town}人大{year}年上半年做了这些事
 
 
 def generate_report(builder: DemoBuilder, written: int) -> None:
-    """Two reports of the year, one of them ready to be sent, and a bulletin of its last quarter."""
+    """Two reports of the year, one ready to be sent, a quarter's bulletin and a filled sample."""
     year, sent = shifted_year(written), demo_date(written, 12, 22)
     period = period_of(builder.town, year)
     *_, quarter = (
@@ -56,6 +57,14 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
         township=builder.town, year=year, period=quarter.period, span=quarter, form="bulletin"
     )
     start_report(start=bulletin, by=builder.by)
+    sample = Start(
+        township=builder.town,
+        year=year,
+        period=period,
+        name=sample_template.NAME,
+        words=sample_template.sample_text(builder.town.name, year),
+    )
+    start_report(start=sample, by=builder.by)
     speech = Start(township=builder.town, year=year, period=period, form="presidium")
     start_report(start=speech, by=builder.by)
     briefing = Start(township=builder.town, year=year, period=period, form="briefing")

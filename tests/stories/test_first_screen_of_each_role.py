@@ -54,6 +54,7 @@ def the_chairperson_decides_on_the_first_screen(desk: Desk, asked: Opinion) -> N
     box = desk.page.locator(".decide li").first.bounding_box()
     assert box is not None
     assert box["y"] + box["height"] < PHONE["height"]
+    desk.page.locator(".decide summary").click()
     leave = desk.page.locator(".decide li").filter(has_text="王建国请假")
     leave.get_by_role("button").click()
     desk.reads("已批准：王建国请假")

@@ -48,6 +48,7 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
 
 
 def star_and_draft(desk: Desk) -> None:
+    desk.page.locator(".more-menu > summary").click()
     desk.submit("☆ 写进报告")
     desk.page.get_by_label("结果或下一步").fill(OUTCOME)
     desk.submit("保存事例")

@@ -57,7 +57,7 @@ def hand_over(page: Page, opinion: Opinion) -> None:
     mine = page.locator(f"a[href^='/registers/opinions/{opinion.pk}/']").first
     mine.click()
     tap(page, "镇级交办")
-    page.get_by_label("办理单位").select_option(UNIT)
+    page.get_by_label("办理单位").fill(UNIT)
     register(page)
 
 

@@ -52,6 +52,7 @@ def test_a_letter_goes_through_two_rounds_and_the_county(desk: Desk, browser: Br
     pick_up(hands, "wangjianguo").submit("转交镇人大")
     pick_up(hands, "maxiaoyun").reads("下一步：定处理方式")
     chair = pick_up(hands, "zhuxi")
+    chair.page.get_by_text("其他办法").click()
     expect(chair.page.get_by_role("link", name="上报县级")).to_be_in_viewport()
     follow(chair, "上报县级")
     with chair.page.expect_navigation(wait_until="domcontentloaded"):

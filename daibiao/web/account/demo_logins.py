@@ -6,6 +6,7 @@ A press is an ordinary login with that password, so it opens nothing that the ma
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from django import forms
 from django.http import HttpRequest
@@ -17,6 +18,7 @@ from daibiao.ops import shared_demo
 from daibiao.people.models import User
 from daibiao.places.models import Door
 from daibiao.places.queries import DEMO_COUNTY
+from daibiao.reports import sample_template
 from daibiao.reports.models import Report
 from daibiao.web.site import is_from_this_computer
 
@@ -32,19 +34,32 @@ ROLES = {
     "jianshe": "承办单位",
     "gaomin": "县人大",
 }
+ROLES_IN_ENGLISH = {
+    CLERK: "Clerk",
+    "zhuxi": "Chairperson",
+    "wangjianguo": "Deputy",
+    "jianshe": "Government office",
+    "gaomin": "County congress",
+}
 MIN_MONTHS_OF_A_FULL_YEAR = 10
+
+
+class Try(NamedTuple):
+    """Something to try as the clerk: its title, what it gives, and both in English."""
+
+    title: str
+    result: str
+    english: str
+    address: str
 
 
 @dataclass(frozen=True)
 class DemoLogins:
-    """`roles` are pairs of login and label; `public_page` is what a villager's phone opens.
+    """`roles` are login, label and English label; a villager's phone opens `public_page`."""
 
-    Each of `tries` has a title, what it gives, and its address.
-    """
-
-    roles: tuple[tuple[str, str], ...]
+    roles: tuple[tuple[str, str, str], ...]
     public_page: str
-    tries: tuple[tuple[str, str, str], ...]
+    tries: tuple[Try, ...]
     clerk: str = CLERK
 
 
@@ -75,11 +90,13 @@ def find_demo_logins() -> DemoLogins | None:
     users = User.objects.filter(username__in=ROLES, is_active=True).in_bulk(field_name="username")
     if CLERK not in users or not shared_demo.is_published(users[CLERK].password):
         return None
-    roles = tuple(role for role in ROLES.items() if role[0] in users)
+    roles = tuple(
+        (login, label, ROLES_IN_ENGLISH[login]) for login, label in ROLES.items() if login in users
+    )
     return DemoLogins(roles, door.path, _things_to_try())
 
 
-def _things_to_try() -> tuple[tuple[str, str, str], ...]:
+def _things_to_try() -> tuple[Try, ...]:
     """The speech and the question are about the newest year whose records are nearly whole."""
     speeches = Report.objects.filter(
         township__code=MAIN_TOWN_CODE,
@@ -94,8 +111,31 @@ def _things_to_try() -> tuple[tuple[str, str, str], ...]:
         question = f"{speech.year}年接待群众多少人"
     else:
         question = "今年接待群众多少人"
+    samples = Report.objects.filter(township__code=MAIN_TOWN_CODE, name=sample_template.NAME)
+    sample = samples.order_by("pk").values_list("pk", flat=True).first()
     return (
-        ("读一份按台账写成的工作报告", "点开任何一个数字，都能看到记录", speech_address),
-        ("粘贴一条活动通知", "得到台账、签到表和信息稿", "/paste/"),
-        (f"问“{question}”", "得到数字、记录和一句可以复制的话", f"/search/?q={question}"),
+        Try(
+            "填一份模板",
+            "样例里的 XX 照台账填上，每个数都列出依据",
+            "Fill a template: each XX gets its number from the records",
+            f"/report/{sample}/values/" if sample else "/report/new/?template",
+        ),
+        Try(
+            "读一份按台账写成的工作报告",
+            "点开任何一个数字，都能看到记录",
+            "Read a work report: click any number for its records",
+            speech_address,
+        ),
+        Try(
+            "粘贴一条活动通知",
+            "得到台账、签到表和信息稿",
+            "Paste a notice: get its record and its papers",
+            "/paste/",
+        ),
+        Try(
+            f"问“{question}”",
+            "得到数字、记录和一句可以复制的话",
+            "Ask how many residents were received",
+            f"/search/?q={question}",
+        ),
     )

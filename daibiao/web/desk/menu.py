@@ -198,7 +198,11 @@ class OpenMenuSection:
 
 
 def build_menu(desk: Desk, request: HttpRequest) -> tuple[OpenMenuSection, ...]:
-    """Return the user's menu: a short one unfolded, a long one open at the current page."""
+    """Return the user's menu: a short one unfolded, a long one open at the current page.
+
+    Beside a single record it is folded, so that the record's next step stands out.
+    """
+    is_record = request.resolver_match is not None and request.resolver_match.url_name == "row"
     used = _used_by(desk.town) | ({PHONES} if site_url(request) else set())
     shown = [(entry, [one for one in entry.parts if _is_shown(one, desk, used)]) for entry in MENU]
     is_short = sum(len(parts) for _, parts in shown) <= MAX_UNFOLDED
@@ -209,7 +213,7 @@ def build_menu(desk: Desk, request: HttpRequest) -> tuple[OpenMenuSection, ...]:
             entry.icon,
             tuple(_line(part, current_prefix, request.path) for part in parts),
             is_here=(is_here := current_prefix in _url_prefixes(entry)),
-            is_open=is_here or is_short,
+            is_open=(is_here or is_short) and not is_record,
         )
         for entry, parts in shown
     )

@@ -25,6 +25,7 @@ from daibiao.messages.queries import unread
 from daibiao.ops import health, network
 from daibiao.ops.backup import second_copy
 from daibiao.ops.id_key import must_be_printed
+from daibiao.people.models import Role
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import year_without_holidays
@@ -37,7 +38,13 @@ from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 from daibiao.web.desk.home.decisions import pending_decisions
 from daibiao.web.desk.home.due_items import group_of
-from daibiao.web.desk.home.week import PLANNED_EVENT, ComingSession, find_coming_session, plan_week
+from daibiao.web.desk.home.week import (
+    PLANNED_EVENT,
+    ComingSession,
+    find_coming_session,
+    list_late,
+    plan_week,
+)
 from daibiao.web.desk.report_notices import desk_notices
 from daibiao.web.identity import BY_PUBLISHED_PASSWORD
 from daibiao.web.write_cache import cached_until_write
@@ -62,6 +69,7 @@ PROGRESS = (
 Points = Sequence[MonthValue]
 QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
+OFFICE_FLAG = "office"  # the parameter by which the chairperson opens the clerk's desk
 QUICK_ENTRY_LINKS = (("opinions", "chat"), ("receptions", "calendar"), ("visits", "visit"))
 
 
@@ -167,26 +175,37 @@ def _load_records(desk: Desk, reported: Desk, today: date) -> DeskRecords:
 
 @require_safe
 def show_dashboard(request: HttpRequest) -> HttpResponse:
+    """Show the clerk her desk, and the chairperson a shorter page that links to it."""
     desk, today = get_desk(request), timezone.localdate()
     reported = desk.for_reporting()
     records = _load_records(desk, reported, today)
     decides = desk.decides and desk.may_write
     decisions = pending_decisions(desk, records.dues, today) if decides else []
     shown_above = {one.clock for one in decisions if one.clock}
-    if records.session:
-        shown_above.add(("sessions", records.session.row, f"{PLANNED_EVENT}sessions"))
-    week = plan_week(records.dues, today, records.urged, shown_above)
-    last = request.session.get("last_login")
-    context = {
+    shared = {
         "desk": desk,
         "today": today,
         "has_overdue_badges": True,
         "is_demo": BY_PUBLISHED_PASSWORD in request.session,
-        "from_county": unread_by(desk.town) if desk.may_write else (),
         "computer": _computer_status(desk),
+        "session": records.session,
+        "report_notices": desk_notices(desk),
+        "lines": [line for line in records.lines if line.has_numbers],
+        "reported": reported,
+        "before": reported.period_last_year,
+    }
+    if desk.scope.role == Role.PRESIDIUM and OFFICE_FLAG not in request.GET:
+        late = list_late(records.dues, today, shown_above)
+        context = shared | {"decisions": decisions, "late": late}
+        return render(request, "desk/home/chair.html", context)
+    if records.session:
+        shown_above.add(("sessions", records.session.row, f"{PLANNED_EVENT}sessions"))
+    week = plan_week(records.dues, today, records.urged, shown_above)
+    last = request.session.get("last_login")
+    context = shared | {
+        "from_county": unread_by(desk.town) if desk.may_write else (),
         "no_holidays_of": records.no_holidays_of if desk.may_write else None,
         "published": records.published if desk.may_write else (),
-        "session": records.session,
         "week": week,
         "parts": (
             ("今天", "calendar", week.today),
@@ -194,11 +213,7 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
             ("本周", "list", week.pressing),
         ),
         "decisions": decisions,
-        "report_notices": desk_notices(desk),
         "main": None if decisions or records.session else next(iter(week.lines), None),
-        "lines": [line for line in records.lines if line.has_numbers],
-        "reported": reported,
-        "before": reported.period_last_year,
         "plan": records.plan,
         "quick": [(BY_SLUG[slug], icon) for slug, icon in QUICK_ENTRY_LINKS],
         "last_login": datetime.fromisoformat(last) if last else None,

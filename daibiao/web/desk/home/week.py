@@ -94,6 +94,18 @@ def plan_week(
     return Week(first, second, third, rest, backlog=sum(due.is_backlog for due in dues))
 
 
+def list_late(dues: Sequence[Due], today: date, shown_above: Collection[Clock]) -> list[DueLine]:
+    """Return the complaints, then what is overdue with the oldest first."""
+    late = [
+        due
+        for due in dues
+        if (due.kind in COMPLAINTS or group_of(due, today) is Urgency.LATE)
+        and not (due.is_backlog or clock_of(due) in shown_above)
+    ]
+    late.sort(key=lambda due: (due.kind not in COMPLAINTS, due.ends or date.max))
+    return [build_due_line(due, today) for due in late]
+
+
 def _is_event_of(due: Due, day: date) -> bool:
     return due.kind.startswith(PLANNED_EVENT) and due.ends == day
 

@@ -20,6 +20,7 @@ from daibiao.lib.excerpts import excerpt
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
+from daibiao.reports import sample_template
 from daibiao.reports.approval import describe_approval, may_approve
 from daibiao.reports.case_choice import likely_cases, takes_cases
 from daibiao.reports.counting import totals_of
@@ -178,6 +179,8 @@ def create_report(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "form": form,
         "templates": templates,
+        "sample": sample_template.sample_text(desk.town.name, desk.year),
+        "sample_name": sample_template.NAME,
         "budget_review": offer_budget_review(desk.town),
         "kinds": [
             kind

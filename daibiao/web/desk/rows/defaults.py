@@ -11,6 +11,7 @@ from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
 from daibiao.lib.date_text import format_day
+from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.people.queries import usual_level
 from daibiao.places.models import HomeState
 
@@ -93,6 +94,8 @@ def next_row_defaults(last: RegisterRow, known: TownLookups) -> dict[str, str]:
         for b in get_form_fields(last.slug)
         if b.name == day or b.name in REPEATED_FIELDS or b.how in REPEATED_INPUTS
     }
+    if last.slug == "opinions" and last.row.channel == Channel.RECEPTION:
+        copied["deputy"] = last_texts["deputy"]  # one deputy hears several visitors in a day
     if _follows_village(last.slug):
         copied.pop("home", None)
     return default_values(last.slug, known) | copied

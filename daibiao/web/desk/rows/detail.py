@@ -28,7 +28,7 @@ from daibiao.entries.prefill import follow_up_registers
 from daibiao.entries.queries import describe_row, standing_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.sealed_numbers import numbers_of, unsealed_texts
-from daibiao.events.models import Attendance, Event
+from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.events.queries import CALLED
 from daibiao.exchange.queries import find_source_lines
 from daibiao.homes.models import Reception
@@ -95,6 +95,7 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
     cells = [replace(cell, words=desk.mask_text(cell.words)) for cell in cells]
     period, shares = figures_counting(entry, desk)
     today, history = timezone.localdate(), history_of(entry, with_rounds=True)
+    roll, progress = _attendance(entry), build_progress(desk, entry, texts, today)
     return {
         "desk": desk,
         "register": entry.register,
@@ -119,7 +120,8 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
         "may_undo": desk.may_write and any(past.is_undoable for past in history),
         "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
         **_notice_and_replies(desk, entry, known),
-        "roll": [(known.called(row.person), row) for row in _attendance(entry)],
+        "roll": [(known.called(row.person), row) for row in roll],
+        "next_action": "step" if progress and progress.main_step else _next_for_event(entry, roll),
         "next_books": _offered_registers(entry) if desk.may_write else [],
         "seat_steps": seat_steps(entry.shared, [entry.row])
         if slug == "deputies" and desk.may_write
@@ -137,7 +139,7 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
         "warning": warning_of_row(entry, timezone.localdate()),
         "reception": reception_details(entry, known, today),
         "paper": suggestion_context(entry),
-        "way": build_progress(desk, entry, texts, today),
+        "way": progress,
         "card": build_opinion_card(request, desk, entry),
         "letters": _letters(entry) if desk.may_write else [],
         "case": dispute_context(entry.row, today) if desk.may_unmask(entry.register) else None,
@@ -147,6 +149,19 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
         "has_sheet": slug in SHEET_TITLES and standing_of(entry) == Standing.CONFIRMED,
         "group": load_group_records(entry.row, desk.period) if slug == "groups" else None,
     }
+
+
+def _next_for_event(entry: RegisterRow, roll: list[Attendance]) -> str:
+    """Return which of an event's buttons is the filled one: meeting, notice, roll or none."""
+    event = entry.shared
+    if not (isinstance(event, Event) and standing_of(entry) in CALLED):
+        return ""
+    if event.kind in {EventKind.SESSION, EventKind.PRESIDIUM}:
+        return "meeting" if is_planned(entry) else ""
+    if event.held_on and event.held_on > timezone.localdate():
+        return "notice"
+    has_names = any(row.presence == Presence.PRESENT for row in roll)
+    return "roll" if is_planned(entry) and not has_names else ""
 
 
 def _offered_registers(entry: RegisterRow) -> list[Register]:

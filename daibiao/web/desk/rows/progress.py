@@ -10,6 +10,7 @@ from daibiao.entries.form_fields import get_form_field
 from daibiao.entries.queries import standing_of
 from daibiao.entries.record_steps import ALL_WORKFLOWS
 from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.workflow_steps import TO_A_UNIT
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.registers.standing import Standing
@@ -17,6 +18,8 @@ from daibiao.registers.status import Status
 from daibiao.registers.workflow import Step
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.home.due_items import DueLine, build_due_line
+
+MAX_SHOWN_STEPS = 4
 
 
 @dataclass(frozen=True)
@@ -45,8 +48,20 @@ class MatterProgress:
         if self.has_ended or self.status.relay_to or not self.marks:
             return None
         if self.status.due:
-            return next((step for step in self.steps if step.verb == self.status.due.step), None)
+            verb = self.status.due.step or TO_A_UNIT  # the usual one of a new opinion's routes
+            return next((step for step in self.steps if step.verb == verb), None)
         return next(iter(self.steps), None)
+
+    @property
+    def shown_steps(self) -> list[Step]:
+        """The main step first. Of many steps, only one more stands beside it."""
+        steps = sorted(self.steps, key=lambda step: step is not self.main_step)
+        return steps if len(steps) <= MAX_SHOWN_STEPS else steps[:2]
+
+    @property
+    def folded_steps(self) -> list[Step]:
+        shown = self.shown_steps
+        return [*(step for step in self.steps if step not in shown), *self.rare]
 
 
 def build_progress(
@@ -72,7 +87,7 @@ def build_progress(
         is_reworked=is_reworked,
         has_ended=has_ended,
         marks=_milestones(entry.slug, texts, workflow.timeline_fields, has_ended=has_ended),
-        steps=[step for step in usual if desk.may_take_step(step)],
+        steps=[step for step in usual if desk.may_write and desk.may_take_step(step)],
         rare=[step for step in steps if state in step.rare_in and desk.may_write],
         decided=[step for step in usual if step.presidium_only and not desk.decides],
         line=build_due_line(due, today, terms.days) if due else None,

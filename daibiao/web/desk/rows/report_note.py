@@ -17,6 +17,7 @@ from daibiao.entries.register_row import RegisterRow
 from daibiao.events.models import Event
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.pasting.own_news import as_topic, count_news
 from daibiao.people.visibility import may_see
 from daibiao.registers.author import Author
@@ -141,8 +142,21 @@ class NoteForm(forms.Form):
 
     @property
     def is_shown(self) -> bool:
-        """Most records of a register need no story, so the card waits for a star or a proposal."""
-        return bool(self.papers or self.story.parts or self.note.pk)
+        """Most records of a register need no story, so the card waits for a star or a proposal.
+
+        A matter has no story to propose before it has a result.
+        """
+        if self.note.pk or self.papers:
+            return True
+        row = self.entry.row
+        if isinstance(row, Opinion | Suggestion | Dispute):
+            has_result = bool(self.story["result"] or getattr(row, "resulted_on", None))
+            return has_result and bool(self.story.parts)
+        return bool(self.story.parts)
+
+    @property
+    def is_empty(self) -> bool:
+        return not (self.story.parts or self.note.pk)
 
     def store(self, by: Author) -> None:
         """Raises NamesResident, NotAllowed."""

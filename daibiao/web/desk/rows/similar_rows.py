@@ -8,7 +8,13 @@ from django.views.decorators.http import require_safe
 
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion
-from daibiao.matters.similarity import TABLES, find_duplicates, find_similar, query_for
+from daibiao.matters.similarity import (
+    MIN_DUPLICATE_SCORE,
+    TABLES,
+    find_duplicates,
+    find_similar,
+    query_for,
+)
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_register, get_row, title_of
@@ -16,20 +22,23 @@ from daibiao.web.desk.rows.access import get_register, get_row, title_of
 
 @require_safe
 def list_similar_rows(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """List matters similar to a row; the row's page embeds the list from this one."""
+    """List matters similar to a row. The row's own page asks by htmx, and gets only close ones."""
     desk = get_desk(request)
     entry = get_row(desk, slug, pk)
     if slug not in TABLES:
         raise Http404
+    is_embedded = "HX-Request" in request.headers
+    least = MIN_DUPLICATE_SCORE if is_embedded else 0
     context = {
         "desk": desk,
         "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
-        "same": find_similar(query_for(entry.row)),
+        "same": [one for one in find_similar(query_for(entry.row)) if one.score >= least],
         "joins": pk if desk.may_write and _may_join(entry.row) else None,
     }
-    return render(request, "desk/rows/similar.html", context)
+    name = "desk/rows/similar_card.html" if is_embedded else "desk/rows/similar.html"
+    return render(request, name, context)
 
 
 def _may_join(row: object) -> bool:
