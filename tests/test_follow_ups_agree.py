@@ -22,7 +22,7 @@ from daibiao.supervision.models import (
     FollowUp,
     SpecialReport,
 )
-from tests.support.builders import OPERATOR
+from tests.support.builders import OPERATOR, a_unit
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read
 
@@ -162,6 +162,7 @@ def check_figures(roles: Roles, notes: dict[FollowUp, list[Noted]], day: date) -
 @pytest.mark.parametrize("seed", range(12))
 def test_lists_figures_and_letters_agree(seed: int) -> None:
     roles, random = Roles(), Random(seed)  # noqa: S311 - repeatable on purpose
+    a_unit(roles.town, OTHER)
     report = record(
         row=SpecialReport(township=roles.town, topic="村务", heard_on=START), by=OPERATOR
     )

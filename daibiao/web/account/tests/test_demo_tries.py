@@ -1,4 +1,4 @@
-"""The demo's three things to try show a full year, on whichever day the demo is loaded."""
+"""The demo's things to try show a full year, on whichever day the demo is loaded."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from django.utils import timezone
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.people.models import User
 from daibiao.places.models import ReportYear
-from daibiao.reports.queries import review_of
+from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.web.account.demo_logins import CLERK, find_demo_logins
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -27,7 +27,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
     ],
 )
 @pytest.mark.sweep(1)
-def test_the_three_things_open_a_full_year_and_a_clean_speech(day: str) -> None:
+def test_the_tries_open_a_full_year_and_a_clean_speech(day: str) -> None:
     assert timezone.localdate() == date.fromisoformat(day)
     generate_county(DemoOptions(towns=1, as_of=timezone.localdate()))
     assert all(row.cut_off.year == row.year for row in ReportYear.objects.all())
@@ -35,7 +35,11 @@ def test_the_three_things_open_a_full_year_and_a_clean_speech(day: str) -> None:
     clerk.force_login(User.objects.get(username=CLERK))
     logins = find_demo_logins()
     assert logins is not None
-    speech, paste, answer = (clerk.get(address) for _, _, address in logins.tries)
+    filled, speech, paste, answer = (clerk.get(one.address) for one in logins.tries)
+
+    sample = filled.context["report"]
+    assert (sample.first, sample.last) == (date(2026, 1, 1), date(2026, 12, 31))
+    assert "XX" not in draft_of_report(sample).text
 
     report = speech.context["report"]
     assert (report.first, report.last) == (date(2026, 1, 1), date(2026, 12, 31))

@@ -32,7 +32,7 @@ from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.worklists import open_in_town
-from tests.support.builders import OPERATOR
+from tests.support.builders import OPERATOR, a_unit
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles, read, submit
 from tests.support.outputs import outputs_of
@@ -232,6 +232,7 @@ class Handling(RuleBasedStateMachine):
 @pytest.mark.longer_at_night
 def test_open_matter_is_always_on_its_holders_list(book: str) -> None:
     roles, compared = Roles(), set[tuple[str, ...]]()
+    a_unit(roles.town, UNITS[1])
     limits = settings(
         settings.get_profile("long"),
         phases=[Phase.generate],
