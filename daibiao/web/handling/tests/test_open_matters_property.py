@@ -232,7 +232,8 @@ class Handling(RuleBasedStateMachine):
 @pytest.mark.longer_at_night
 def test_open_matter_is_always_on_its_holders_list(book: str) -> None:
     roles, compared = Roles(), set[tuple[str, ...]]()
-    a_unit(roles.town, UNITS[1])
+    for name in (UNITS[1], "卫生院"):
+        a_unit(roles.town, name)
     limits = settings(
         settings.get_profile("long"),
         phases=[Phase.generate],

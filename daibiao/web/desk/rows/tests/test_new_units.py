@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
+from daibiao.entries.form_parser import parse_form
+from daibiao.entries.lookups import TownLookups
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.row_creation import record
 from daibiao.supervision.models import SpecialReport
@@ -119,3 +121,11 @@ def test_a_near_name_leaves_the_other_assisting_units(roles: Roles) -> None:
 
 def test_a_session_of_long_ago_offers_its_own_day(roles: Roles) -> None:
     assert 'value="2025年3月5日"' in read(roles.chair, session_hand_over(roles).address)
+
+
+@pytest.mark.parametrize(("name", "questions"), [("镇水管站", 0), ("建设办", 1)])
+def test_lookups_that_trust_a_new_name_still_ask_about_a_near_one(
+    roles: Roles, name: str, questions: int
+) -> None:
+    known = TownLookups(roles.town, 2025, confirms_every_new_unit=False)  # as the API has them
+    assert len(parse_form("opinions", {"unit": name}, known, SESSION_DAY).questions) == questions
