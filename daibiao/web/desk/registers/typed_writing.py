@@ -75,8 +75,9 @@ class Outcome:
     @property
     def instead(self) -> list[tuple[str, str, str]]:
         near = [(head, HEAD, head) for head in self.near_heads]
-        errors = self.wrong.items()
-        return near + [(label, name, text) for name, one in errors for label, text in one.instead]
+        doubts = [(name, error.instead) for name, error in self.wrong.items()]
+        doubts += [(question.field, question.instead) for question in self.questions]
+        return near + [(label, name, text) for name, instead in doubts for label, text in instead]
 
 
 def refused(message: str, status: HTTPStatus = HTTPStatus.UNPROCESSABLE_ENTITY) -> Outcome:

@@ -380,3 +380,11 @@ def test_a_suggestion_is_found_by_its_number_and_answered_in_three_cells(table: 
     assert ("修桥" in page, "修渠" in page) == (False, True)
     reply = {"replied_on": "6.2", "result_class": "A", "satisfaction": "满意"}
     assert "已办结" in table.change("suggestions", page, **reply)
+
+
+def test_a_unit_near_a_known_one_is_offered_or_confirmed_in_its_row(table: Table) -> None:
+    values = HEARD | HANDED | {"unit": "水力站"}
+    asked = table.send("opinions", 422, **values)
+    assert "改成 水利站" in asked
+    table.send("opinions", confirmed=marks_in(asked), **values)
+    assert Opinion.objects.get().unit.name == "水力站"
