@@ -15,7 +15,7 @@ from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
 from daibiao.documents.reader import parse_document
 from daibiao.entries.attendance_counts import NOT_HELD, event_register_rows, main_register_slug
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import wrap_row
+from daibiao.entries.register_row import RegisterRow, wrap_row
 from daibiao.events.models import Event
 from daibiao.files.actions import IncomingFile, attach, copy_attachments
 from daibiao.files.models import Attachment
@@ -168,6 +168,25 @@ def mark_recorded(*, item: NewsItem, event: Event | Bulletin, has_more: bool, by
             item.event = event
     if has_more:
         item.doubt = "已登记一件，还要再记一件。"
+        save(row=item, township=item.township_id, by=by)
+    else:
+        _close(item, by)
+
+
+@transaction.atomic
+def mark_pasted(*, text: str, entry: RegisterRow, by: Author) -> None:
+    """Give a waiting item the record that was made by pasting its text. Raises NotAllowed.
+
+    Otherwise papers and the volume would have the text twice. Its photographs keep it waiting.
+    """
+    unrecorded = waiting_items(entry.township).filter(event=None, story=None)
+    item = unrecorded.filter(digest=digest_of_text(text)).first()
+    if item is None:
+        return
+    hand_over_material(item=item, by=by)
+    item.event, item.story = (entry.shared, None) if entry.shared else (None, entry.row)
+    if files_of(item) or item.photos.exists():
+        item.doubt = "文字已经粘贴登记，照片还没有放进记录。"
         save(row=item, township=item.township_id, by=by)
     else:
         _close(item, by)

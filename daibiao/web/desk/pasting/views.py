@@ -14,6 +14,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.lib.refusal import Refused
 from daibiao.pasting.drops import MAX_FILES, names_an_item
 from daibiao.pasting.file_kinds import PICTURE_ENDINGS
+from daibiao.pasting.news_items import mark_pasted
 from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.pasting.folders import take_folder, year_of_news
@@ -104,6 +105,7 @@ def _record(request: HttpRequest, desk: Desk, box: PasteForm) -> HttpResponse:
     outcomes = [(event, record_pasted(event, desk.author)) for event in wanted]
     saved = [(event, entry) for event, entry in outcomes if entry]
     for event, entry in saved:
+        mark_pasted(text=event.form.pasted.text, entry=entry, by=desk.author)
         messages.success(request, describe_recorded(event, entry))
     unsaved = [event for event, entry in outcomes if entry is None]
     if len(saved) == 1 and not unsaved and box.cleaned_data["further"]:

@@ -32,6 +32,7 @@ from daibiao.files.queries import files_of
 from daibiao.files.tests.samples import a_photo
 from daibiao.lib.periods import Period
 from daibiao.pasting.models import NewsItem
+from daibiao.pasting.unsorted_news import keep_as_material
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
@@ -41,6 +42,7 @@ from daibiao.reports.models import RecordNote, Template
 from daibiao.reports.queries import wanted
 from daibiao.reports.tests.drafting import drafted, text_of
 from daibiao.supervision.models import Inspection
+from daibiao.web.desk.pasting.tests.test_pasting import paste
 from tests.support.builders import OPERATOR, a_deputy, a_township, some_opinions
 from tests.support.forms import PageForm, form_having, open_form
 from tests.support.html import complaints
@@ -467,3 +469,11 @@ def test_a_visit_without_a_count_of_deputies_claims_none(clerk: Client, town: To
     drop(clerk, upload("走访慰问.docx", "节前走访慰问\n4月12日，驻村工作队开展走访慰问活动。"))
     open_row(clerk).send(clerk, **{"e0-told": ""})
     assert "4月，开展走访慰问活动。" in text_of(drafted(town))
+
+
+def test_a_waiting_item_that_is_pasted_too_is_material_once(clerk: Client) -> None:
+    drop(clerk, upload("市场.docx", MARKET))
+    keep_as_material(item=NewsItem.objects.get(), by=OPERATOR)
+    paste(clerk, MARKET).send(clerk, event__held_on="2025年1月8日")
+    assert NewsItem.objects.get().event == Event.objects.get()
+    assert RecordNote.objects.exclude(material="").count() == 1
