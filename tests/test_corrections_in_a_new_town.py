@@ -9,12 +9,14 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.households.models import Household
+from daibiao.matters.models import Suggestion
 from daibiao.registers.row_creation import record
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_unit, a_village
 from tests.support.corrections.allowed import wrong_among
 from tests.support.corrections.examples import Clerk
 from tests.support.corrections.observer import Observer
 from tests.support.corrections.trials import Trials
+from tests.support.desk import imported, write_workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.today("2025-11-20")]
 TODAY = date(2025, 11, 20)
@@ -68,3 +70,26 @@ def test_an_imported_row_is_the_same_after_a_change_is_put_back(slug: str, tmp_p
     outcomes = trials_in_a_new_town(slug).imported(LEDGERS[slug], tmp_path)
     assert outcomes
     assert wrong_among(f"imported.{slug}", outcomes) == []
+
+
+@pytest.mark.parametrize(
+    ("cells", "closed_on"),
+    [
+        ({}, date(2025, 1, 1)),
+        ({"办理结果": "B"}, None),
+        ({"代表评价": "不满意"}, None),
+        ({"办结日期": ""}, None),
+        ({"办理状态": "待办结"}, None),
+        ({"是否办结": "否"}, None),
+    ],
+)
+def test_an_imported_rating_closes_a_suggestion_unless_the_table_says_otherwise(
+    cells: dict[str, str], closed_on: date | None, tmp_path: Path
+) -> None:
+    town = a_township()
+    a_deputy(town)
+    row = {"收到时间": "2025-03-05", "建议标题": "关于修桥的建议", "领衔代表": "王建国"}
+    row |= {"办理结果": "A", "代表评价": "满意"} | cells
+    book = write_workbook(tmp_path / "台账.xlsx", "代表建议办理台账", [*row], [*row.values()])
+    imported(town, book, accept=True)
+    assert Suggestion.objects.get().concluded_on == closed_on

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
+from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.date_ranges import YearOnly, is_year_only
@@ -11,6 +12,7 @@ from daibiao.reading.origins import FROM_ANSWER, FROM_STATE, WHOLE_CELL, Origin,
 from daibiao.reading.values import first_of
 
 DENIED_STEPS = "denied_steps"  # line fact: the fields whose own cell says 否 or 未答复
+STATES_ITS_STAGE = "states_its_stage"  # line fact: a column of states has a word for the row
 
 
 def mark_step_done(line: Line, name: str, year: int, origin: Origin = WHOLE_CELL) -> None:
@@ -52,7 +54,26 @@ def imply_earlier_steps(line: Line, year: int) -> bool:
         # A paper that was withdrawn or not accepted is closed without being handled.
         if later and line.facts.get("fate", values.get("fate")) in (None, "accepted"):
             _mark_implied(line, step.field, later, year)
+    _mark_following(line)
     return len(values) > filled
+
+
+def _mark_following(line: Line) -> None:
+    """Mark the steps that follow from other cells, unless the table has its own word on them."""
+    values = line.values
+    if line.facts.get(STATES_ITS_STAGE):
+        return
+
+    def value(name: str) -> Any:
+        stated = line.facts.get(name, values.get(name))
+        return first_of(stated) or stated
+
+    for step in BY_CODE[line.register].import_hints.steps:
+        is_stated = step.field in values or step.field in line.columns
+        if is_stated or values.origin(step.field) is FROM_ANSWER:
+            continue
+        if step.follows and (day := step.follows(value)):
+            values.set(step.field, day, FROM_STATE)
 
 
 def _mark_implied(line: Line, name: str, later: list[str], year: int) -> None:

@@ -26,7 +26,8 @@ def _handed_over_on(row: Any) -> date | None:
     return _year_of(row.received_on) if row.replied_on else None
 
 
-def _concluded_on(row: Any) -> date | None:
+def concluded_on_of(row: Any) -> date | None:
+    """Return the day on which the suggestion's rating closes it, if it does."""
     if not row.is_closed_by_rating():
         return None
     rating = row.ratings.last() if row.pk else None
@@ -53,7 +54,7 @@ OF_A_SUGGESTION = (
     Derived(
         "handed_over_on", ("received_on", "replied_on"), _handed_over_on, triggers=("replied_on",)
     ),
-    Derived("concluded_on", (*_ANSWER, "replied_on", "fate"), _concluded_on, triggers=_ANSWER),
+    Derived("concluded_on", (*_ANSWER, "replied_on", "fate"), concluded_on_of, triggers=_ANSWER),
 )
 OF_AN_OPINION = (
     Derived(

@@ -11,7 +11,7 @@ from daibiao.exchange.layouts.columns.step_columns import find_named_step
 from daibiao.reading.date_cells import TICKED
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
-from daibiao.reading.undated_steps import DENIED_STEPS, step_named
+from daibiao.reading.undated_steps import DENIED_STEPS, STATES_ITS_STAGE, step_named
 from daibiao.reading.validation import Flaw
 
 _SETTLED_BY_STEP = ("says_nothing", "unreadable_date")
@@ -37,6 +37,8 @@ class NamedSteps:
             word = row[column] if column < len(row) else ""
             if not word or not isinstance(word, str):
                 continue
+            if field in {"", self.steps[-1].field}:
+                line.facts[STATES_ITS_STAGE] = True
             if step := step_named(line.register, word.strip()):
                 flaws[:] = [f for f in flaws if f.field != field or f.code not in _SETTLED_BY_STEP]
                 self._tick(line, step, field, flaws)
