@@ -16,6 +16,7 @@ BENCHMARKS = {
     "office": ("Django's admin", ""),
     "first_screens": ("a list page", ""),
     "follow_ups": ("a tenth of the items", ""),
+    "pay_list": ("a tenth of the events", ""),
     "deputy_pages": ("a tenth of the households", ""),
     "after_a_write": ("a list page", ""),
     "signing": ("the signed Word file", ""),
