@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
 from django.test import Client
 
 from daibiao.documents.reader import read
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import filtered_code
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person, Role, Term
 from daibiao.places.models import Township
@@ -18,7 +21,8 @@ from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import Report, StatedFact
 from daibiao.reports.queries import draft_of_report, review_of
-from tests.support.builders import an_account
+from daibiao.reports.rescoping import state_total
+from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
 from tests.support.forms import open_form
 from tests.support.link_answers import answer_to
@@ -181,3 +185,113 @@ def test_a_dropped_line_names_its_blank_and_does_not_leave_it_to_a_guess(run: Ru
 def test_a_sentence_is_not_narrowed_by_the_last_item_of_the_one_before(clerk: Client) -> None:
     text = "工作小结\n全年收到代表建议XX件，已解决XX件。道路交通方面XX件，占XX%。"
     assert body_of(pasted(clerk, text)).endswith("道路交通方面2件，占25%。")
+
+
+def in_a_term(town: Township) -> None:
+    Term.objects.filter(township=town).update(began_on=date(2022, 1, 10))
+
+
+@pytest.mark.parametrize(
+    ("opening", "numbers"),
+    [
+        ("今年，", "4 8"),
+        ("其中，2026年", "4 8"),
+        ("2025年工作扎实。2026年，全年", "4 8"),
+        ("2023年，依法履职，全年", "XX XX"),
+        ("全年", "XX XX"),
+        ("2022—2026年，", "XX XX"),
+        ("截至今年，", "XX XX"),
+    ],
+)
+def test_a_paper_on_a_term_gets_its_last_years_numbers_where_it_names_that_year(
+    clerk: Client, town: Township, opening: str, numbers: str
+) -> None:
+    in_a_term(town)
+    text = f"五年来工作报告\n{opening}召开主席团会议XX次，收到代表建议XX件。"
+    report = pasted(clerk, text)
+    assert (numbers_of(report), alarms_of(report)) == (numbers.split(), [])
+    assert ("4次（2026年）" in clerk.get(values_page(report)).text) is ("4" in numbers)
+
+
+def test_the_last_year_of_a_term_is_counted_as_that_year_is(town: Township) -> None:
+    state_total(
+        town=town.pk,
+        code="visits.household_visits",
+        days=Period.year(2026),
+        value=Decimal(300),
+        by=OPERATOR,
+    )
+    year = Facts(Scope(town, Period.year(2026)))
+    term = Facts(Scope(town, Period(date(2022, 1, 10), date(2026, 12, 31))))
+    codes = {code: filtered_code(code, {"in": "this_year"}) for code in BY_CODE}
+    codes = {code: own for code, own in codes.items() if own != code}
+    year.count_figures(codes)
+    term.count_figures(codes.values())
+    assert "visits.household_visits" in codes
+    for code, own in codes.items():
+        expected, found = year.assessed(code), term.assessed(own)
+        assert (found.value, found.basis) == (expected.value, expected.basis), code
+
+
+def test_a_whole_year_after_an_earlier_one_is_not_this_years(clerk: Client) -> None:
+    report = pasted(clerk, "2026年工作总结\n2025年，依法履职，全年召开主席团会议XX次。")
+    assert numbers_of(report) == ["XX"]
+
+
+@pytest.mark.parametrize("title", ["五年来工作报告", "2026年工作总结"])
+def test_no_total_is_ticked_for_a_sentence_on_an_earlier_year(
+    clerk: Client, town: Township, title: str
+) -> None:
+    Term.objects.filter(township=town).update(began_on=date(2025, 1, 10))
+    days = Period.year(2025)
+    state_total(town=town.pk, code="training.sessions", days=days, value=Decimal(4), by=OPERATOR)
+    report = pasted(clerk, f"{title}\n2025年，举办代表培训XX期。")
+    rows = [row for row, _, _ in clerk.get(values_page(report)).context["rows"]]
+    assert [row.is_ticked for row in rows if row.words == "XX期"] == [False]
+
+
+def test_a_deputys_own_total_is_not_taken_for_the_towns(clerk: Client, run: Run) -> None:  # noqa: F811
+    text = "述职报告\n闭会期间，我参加视察。今年全镇代表共提出建议XX件。\n马成栋"
+    rows = clerk.get(values_page(pasted(clerk, text))).context["rows"]
+    offered = {offer.words for row, _, _ in rows for offer in row.offers}
+    assert ("8件" in offered, "1件" in offered) == (True, False)
+    Path("his.txt").write_text(text, "utf-8")
+    run("report", "his.txt", "--sheet", "request.txt")
+    request = Path("request.txt").read_text("utf-8")
+    for line, filled in (("查|条数(代表建议办理台账)", "XX件"), ("<收到代表建议8件>|8", "8件")):
+        Path("answer.txt").write_text(answer_to(request, line), "utf-8")
+        run("report", "his.txt", "--answer", "answer.txt", "-o", "his.docx")
+        assert f"提出建议{filled}" in read(Path("his.docx"))
+
+
+def test_a_blank_that_is_opened_again_keeps_its_word_for_more(clerk: Client) -> None:
+    text = "述职报告\n一年来，我入户走访XX多户次，收集意见XX余条。\n马成栋"
+    report = pasted(clerk, text)
+    assert "走访2户次，收集意见1条" in body_of(report)
+    rows = clerk.get(values_page(report)).context["rows"]
+    span = next(row.span for row, _, _ in rows if row.words == "2户次")
+    clerk.post(values_page(report), {"version": report.version, "choose": f"{span} none"})
+    assert "走访XX多户次，收集意见1条" in body_of(report)
+    open_form(clerk, values_page(report), "subject").send(clerk, subject="town")
+    assert "走访XX多户次，收集意见XX余条" in body_of(report)
+
+
+def register_opened(clerk: Client, report: Report, words: str) -> str:
+    """Return the register that 另选 shows first for the value with these words."""
+    rows = clerk.get(values_page(report)).context["rows"]
+    place = next(row.place for row, _, _ in rows if row.words == words)
+    query = {"identity": place.sentence.identity, "value": place.mention.start, "row": "1"}
+    choices = clerk.get(f"/report/{report.pk}/sources/", query).context["choices"]
+    return str(next(tab.shown for tab in choices.registers if tab.is_current))
+
+
+def test_the_chooser_opens_on_the_register_that_is_meant(clerk: Client, town: Township) -> None:
+    in_a_term(town)
+    report = pasted(clerk, "工作报告\n五年来，收集群众意见XX条，已办结XX件。评议单位XX个。")
+    assert register_opened(clerk, report, "XX件") == "opinions"
+    assert register_opened(clerk, report, "XX个") == "appraisals"
+    report = pasted(clerk, "2026年工作总结\n代表们提出的好点子有XX条。")
+    span = next(row.span for row, _, _ in clerk.get(values_page(report)).context["rows"])
+    chosen = {"version": report.version, "choose": f"{span} =inspections.opinions"}
+    clerk.post(values_page(report), chosen)
+    assert register_opened(clerk, report, f"{numbers_of(report)[0]}条") == "inspections"

@@ -26,7 +26,13 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.catalogue.deputies import MANDATES, PARTY_KNOWN, SEX_KNOWN
 from daibiao.figures.catalogue.places import TOWNSHIPS_LISTED
 from daibiao.figures.catalogue.suggestions import PAPERS, TOPICS_CONFIRMED
-from daibiao.figures.comparisons import AGAINST, SHARE_OF, YEAR_COMPARISONS, comparison_figure
+from daibiao.figures.comparisons import (
+    AGAINST,
+    SHARE_OF,
+    YEAR_COMPARISONS,
+    comparison_figure,
+    counted_over,
+)
 from daibiao.figures.conditions import PeriodCondition, has, held, linked_to
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import forms_of, list_figure
@@ -34,10 +40,11 @@ from daibiao.figures.needs import Needs, column_in_use, none_blank, somebody_nam
 from daibiao.figures.register_queries.query import is_query, query_figure
 from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
 from daibiao.figures.subjects import OF, Narrowing, Subject, narrowing_of
-from daibiao.figures.subperiods import TIME, Stretch, is_range_of_months, within
+from daibiao.figures.subperiods import TIME, Stretch, is_range_of_months, last_year_of, within
 from daibiao.figures.subsets import AMONG, SUBSETS, has_subset
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.places.models import Township
+from daibiao.prose.claims.scope import THIS_YEAR
 from daibiao.prose.lexicon.times import format_months
 from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
@@ -94,6 +101,8 @@ class Filter:
             return subject.kind.pronoun
         if self.excluded:
             return "、".join(map(self.column.label, self.excluded)) + "以外"
+        if self == OF_THIS_YEAR:
+            return "今年"
         if self.column == TIME and self.value not in Stretch.values:
             return format_months(self.value)
         return self.column.label(self.value)
@@ -160,6 +169,9 @@ class Filter:
         rows = register.model._default_manager
         theirs = rows.filter(**{f"{links}__name": self.value}).values("pk")
         return has(pk__in=theirs)
+
+
+OF_THIS_YEAR = Filter(TIME, THIS_YEAR)
 
 
 def filter_columns(figure: Figure) -> list[Column]:
@@ -301,6 +313,11 @@ def without_township(code: str) -> tuple[str, str]:
     return (_TOWNSHIP_FILTER.sub("", code), names.pop()) if is_of_one else (code, "")
 
 
+def without_this_year(code: str) -> str:
+    """Return the code that counts, for a term's last year as the period, the same as this one."""
+    return code.replace(code_of("", [OF_THIS_YEAR]), "")
+
+
 def subject_of(code: str) -> Subject | None:
     """Return the deputy, group or home to which the code is narrowed, if any."""
     match = _SUBJECT_FILTER.search(code)
@@ -372,7 +389,7 @@ def _build_filters(base: str, values: Mapping[str, str]) -> list[Filter]:
 
 def _is_valid_value(column: Column, value: str) -> bool:
     if column == TIME:
-        return is_range_of_months(value)
+        return is_range_of_months(value) or value == THIS_YEAR
     named = Filter(column, value).excluded or [value]
     return column.choices is None or set(named) <= set(column.choices.values)
 
@@ -397,6 +414,8 @@ def _with_narrowing(figure: Figure, code: str, subject: Subject, narrowing: Narr
 
 
 def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
+    if OF_THIS_YEAR in filters:
+        return _of_this_year(figure, filters)
     *others, last = filters
     if last.subject and (narrowing := narrowing_of(figure, last.subject)):
         part = _filtered_figure(figure, others) if others else figure
@@ -422,6 +441,28 @@ def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
         also=_filtered_figure(figure.also, filters) if figure.also and is_by_time else None,
         numerator=code_of(figure.numerator, filters) if figure.numerator else "",
         denominator=code_of(figure.denominator, of_base) if figure.denominator else "",
+    )
+
+
+def _of_this_year(figure: Figure, filters: Sequence[Filter]) -> Figure:
+    others = [one for one in filters if one != OF_THIS_YEAR]
+    part = _filtered_figure(figure, others) if others else figure
+
+    def in_this_year(code: str) -> str:
+        values = {one.column.field: one.value for one in (*filters_of(code), OF_THIS_YEAR)}
+        return filtered_code(code, values) if code else ""
+
+    return replace(
+        counted_over(part, last_year_of),
+        code=code_of(figure.code, filters),
+        name=f"今年{part.name}",
+        counts=f"{part.counts}；只数最后一年的",
+        also=part.also
+        and replace(
+            counted_over(part.also, last_year_of), code=code_of(part.also.code, [OF_THIS_YEAR])
+        ),
+        numerator=in_this_year(part.numerator),
+        denominator=in_this_year(part.denominator),
     )
 
 

@@ -12,6 +12,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cache
+from typing import Any
 
 from django.db.models import QuerySet
 
@@ -20,7 +21,7 @@ from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, Formula, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.needs import Need
-from daibiao.figures.source import Rows, Source
+from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
@@ -33,6 +34,7 @@ DROP = "drop"
 YEAR_COMPARISONS = frozenset({LAST_YEAR, MORE, FEWER, GROWTH, DROP})
 SHARE_OF = "share_of."
 TENTH = Decimal("0.1")
+OtherDays = Callable[[Period], Period]
 
 
 def comparison_figure(
@@ -81,41 +83,45 @@ def _share(part: Figure, whole: Figure) -> Figure | None:
 
 def _a_year_earlier(figure: Figure) -> Figure:
     return replace(
-        figure,
+        counted_over(figure, same_days_last_year, "上年同期，"),
         code=f"{figure.code}{AGAINST}{LAST_YEAR}",
         name=f"上年同期{figure.name}",
         counts=f"往前一年的同一段时间，{figure.counts}",
-        source=_last_years_source(figure.source),
-        where=_last_years_condition(figure.where),
-        needs=replace(figure.needs, required=tuple(map(_last_years_need, figure.needs.required))),
         also=figure.also and _a_year_earlier(figure.also),
     )
 
 
-def _last_years_need(need: Need) -> Need:
+def counted_over(figure: Figure, days: OtherDays, lead_in: str = "") -> Figure:
+    """Return the figure as counted for other `days`; `lead_in` precedes the reasons of its gaps."""
+    required = tuple(_need_over(need, days, lead_in) for need in figure.needs.required)
+    return replace(
+        figure,
+        source=_source_over(figure.source, days),
+        where=_condition_over(figure.where, days),
+        needs=replace(figure.needs, required=required),
+    )
+
+
+def _need_over(need: Need, days: OtherDays, lead_in: str) -> Need:
     probes = tuple(
-        replace(one, source=_last_years_source(one.source), where=_last_years_condition(one.where))
+        replace(one, source=_source_over(one.source, days), where=_condition_over(one.where, days))
         for one in need.probes
     )
-    source = need.gap.source and _last_years_source(need.gap.source)
-    gap = replace(need.gap, reason=f"上年同期，{need.gap.reason}", source=source)
+    source = need.gap.source and _source_over(need.gap.source, days)
+    gap = replace(need.gap, reason=lead_in + need.gap.reason, source=source)
     return replace(need, gap=gap, probes=probes)
 
 
-def _last_years_condition(where: PeriodCondition) -> PeriodCondition:
-    return PeriodCondition(lambda period: where(same_days_last_year(period)))
+def _condition_over(where: PeriodCondition, days: OtherDays) -> PeriodCondition:
+    return PeriodCondition(lambda period: where(days(period)))
 
 
 @cache
-def _last_years_source(source: Source) -> Source:
-    return replace(source, rows=_last_years_rows(source.rows))
+def _source_over(source: Source, days: OtherDays) -> Source:
+    def rows(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
+        return source.rows(townships, days(period))
 
-
-def _last_years_rows(rows: Rows) -> Rows:
-    def of_last_year(townships: QuerySet[Township], period: Period) -> QuerySet[Township]:
-        return rows(townships, same_days_last_year(period))
-
-    return of_last_year
+    return replace(source, rows=rows)
 
 
 def _change_figure(figure: Figure, comparison: str) -> Figure:

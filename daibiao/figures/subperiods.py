@@ -1,6 +1,7 @@
 """Parts of a year that can filter a flow: 上半年, 第三季度, 7月.
 
-They carry no year, so that the same code works for last year's comparison.
+They carry no year, so that the same code works for last year's comparison. THIS_YEAR is the last
+year of a term, counted as that year's own report counts it.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from django.db.models import Q, TextChoices
 
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.lib.periods import Period
+from daibiao.prose.claims.scope import THIS_YEAR
 from daibiao.registers.columns import Column, Kind
 
 
@@ -56,8 +58,16 @@ def is_range_of_months(value: str) -> bool:
     return value in Stretch.values or value in _RANGES
 
 
+def last_year_of(period: Period) -> Period:
+    """Return the days of a term that lie in its last reporting year; of a year, all of them."""
+    first, last = period.book_years
+    return period if first == last else Period.year(last).until(period.last)
+
+
 def days_of(stretch: str, period: Period) -> Period:
     """In the year in which the middle of the period lies."""
+    if stretch == THIS_YEAR:
+        return last_year_of(period)
     year = (period.first + (period.last - period.first) / 2).year
     first, _, last = stretch.partition("-")
     ends = int(last or first)

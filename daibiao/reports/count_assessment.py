@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from decimal import Decimal
+from functools import cached_property
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
@@ -17,12 +18,13 @@ from daibiao.exchange.queries import waiting_rows_by_town
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import PARTLY_RECORDED, assess
-from daibiao.figures.codes import figure_of, require_figure
+from daibiao.figures.codes import figure_of, require_figure, without_this_year
 from daibiao.figures.count import Counts, FigureResult, count_each, sum_values
 from daibiao.figures.figure import Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.needs import Cause, Gap
 from daibiao.figures.source import Source
+from daibiao.figures.subperiods import last_year_of
 from daibiao.figures.written_up import WrittenUp, written_up_by_town
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.places.models import ReportYear, Township
@@ -61,6 +63,10 @@ class KnownTotals:
     def written_up(self, town: int) -> WrittenUp:
         return self._written_up.get(town, _NO_NEWS)
 
+    @cached_property
+    def _last_year(self) -> KnownTotals:
+        return KnownTotals(self._towns, last_year_of(self._period))
+
     def _add_statement(self, fact: StatedFact, counted: FigureResult) -> None:
         town, figure = fact.township_id, counted.figure
         stated, recorded = normalize_number(Decimal(fact.value)), sum_values([counted.value])
@@ -75,6 +81,9 @@ class KnownTotals:
         figure = counted.figure
         if figure.kind is Kind.NAME:
             return counted
+        if self.term and (code := without_this_year(figure.code)) != figure.code:
+            as_of_year = {code: replace(counted, figure=require_figure(code))}
+            return replace(self._last_year.of_town(town, as_of_year)[code], figure=figure)
         gaps = tuple(
             gap
             for gap in counted.gaps

@@ -23,10 +23,10 @@ from daibiao.reports.drafts.chip_values import current_text
 from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Draft, Piece, Placed, chip
 from daibiao.reports.drafts.review import OpenPlace, open_places
-from daibiao.reports.drafts.template_places import TemplatePlace, follow_edit
+from daibiao.reports.drafts.template_places import BLANK, TemplatePlace, blank_for, follow_edit
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.figure_matching.matching.result import Binding
-from daibiao.reports.linking.filling import BLANK, BLANK_DAY
+from daibiao.reports.linking.filling import BLANK_DAY
 from daibiao.reports.links import NO_LINKS, Link, Links
 from daibiao.reports.paper_scope import PaperSubject, scope_of, subjects_of
 from daibiao.reports.queries import wanted_in
@@ -113,7 +113,8 @@ class SettledPaper:
             changes += (*self._linked_values(one), *self._typed_values())
         draft = self.draft
         for start, end, pieces in sorted(_without_overlaps(changes), key=lambda one: -one[0]):
-            draft = draft.changed(start, end, pieces)
+            blank = blank_for(self.draft.text, start, end, self.places)
+            draft = draft.changed(start, end, (blank,) if pieces == (BLANK,) else pieces)
         places = follow_edit(
             [one for one in self.places if one.is_left], self.draft.text, draft.text
         )

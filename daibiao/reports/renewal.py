@@ -13,6 +13,7 @@ from daibiao.reports.drafts.charts import redraw_charts
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.from_earlier import EarlierReport, recognize_sentences
+from daibiao.reports.drafts.template_places import replaced_values
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.linking.answer import LinkAnswer
 from daibiao.reports.linking.filling import fill_from_links
@@ -76,7 +77,8 @@ def with_links(
 ) -> LinkedRenewal:
     """Fill the draft of a renewal from the answer's links, as a stored report is filled."""
     reader = linking.reader
-    result = fill_from_links(reader, [], answer.links, guessed_chips(reader.draft, town))
+    template = replaced_values(composed.template, reader.draft.text)
+    result = fill_from_links(reader, [], answer.links, guessed_chips(reader.draft, town), template)
     alignment = Alignment(reader.draft.text, composed.text)
     spans = {
         composed.edited.back(*alignment.span(one.start, one.end)): one for one in result.fillings

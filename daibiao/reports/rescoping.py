@@ -53,8 +53,8 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
     before = Scope.of_report(report)
     with snapshot():
         reader = reader_of(draft_of_report(report), recent_facts(before))
-        earlier = load_links(report.links)
-        draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier)
+        earlier, template = load_links(report.links), load_places(report.places)
+        draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier, template)
         links = links_for(earlier, before, scope)
         draft, notes, links = _filled(reader_of(draft, Facts(scope)), notes, links)
         if before.subject != scope.subject:

@@ -13,6 +13,7 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.margin_notes import MarginNote, stored_notes
 from daibiao.reports.drafts.sentence_notes import own_notes, own_spans
 from daibiao.reports.drafts.sentences import DraftSentence
+from daibiao.reports.drafts.template_places import load_places
 from daibiao.reports.fact_sheets import outgoing_of
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
@@ -88,7 +89,7 @@ def take_answer(
         read = read_link_answer(answer, questions, reader)
         links = merge_links(load_links(report.links), read.links)
         guessed = () if report.form else _guessed_chips(report, draft, notes)
-        filled = fill_from_links(reader, notes, links, guessed)
+        filled = fill_from_links(reader, notes, links, guessed, load_places(report.places))
     with transaction.atomic():
         # Chips alone are not worth a new version of a text that the chairperson has read.
         is_read = bool(report.approval) and report.approval_version == report.version

@@ -26,6 +26,7 @@ from daibiao.reports.drafts.sentences import (
     sentences_of,
     split_sentences,
 )
+from daibiao.reports.drafts.template_places import load_places
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.linking.filling import fill_as_chosen
@@ -145,7 +146,8 @@ def choose_link(
             raise Refused("这条依据已经没有这个数了，没有改动。请另选一条。")
         notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
         links = merge_links(earlier, {place.key: link})
-        filled = fill_as_chosen(reader, notes, earlier, {place.key: link})
+        template = load_places(report.places)
+        filled = fill_as_chosen(reader, notes, earlier, {place.key: link}, template=template)
     with transaction.atomic():
         if filled.draft != reader.draft:
             action = UndoableAction(words=f"改了“{place.mention.words}”的依据")

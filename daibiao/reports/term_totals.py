@@ -17,7 +17,7 @@ from django.db.models.functions import ExtractYear
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
-from daibiao.figures.codes import figure_of, require_figure
+from daibiao.figures.codes import figure_of, require_figure, without_this_year
 from daibiao.figures.count import FigureResult, count_each, rate, sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation, Number, normalize_number
@@ -104,7 +104,8 @@ class TermTotals:
 
     def years_of(self, town: int, figure: Figure) -> list[YearOfTotal]:
         """Return the years that the registers do not give in full, the earliest first."""
-        sources = _dated_sources(figure)
+        is_of_one_year = without_this_year(figure.code) != figure.code
+        sources = [] if is_of_one_year else _dated_sources(figure)
         years = []
         for days in self._years if sources else ():
             if not may_count_in(figure.code, days):

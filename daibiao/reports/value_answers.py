@@ -74,7 +74,9 @@ def take_answers(*, report: Report, answers: Answers, by: Author) -> int:
         notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
         typed = [*_written(rows, answers, reader.draft.text)]
         places = dump_places(_places_after(table, answers))
-        filled = fill_as_chosen(reader, notes, earlier, new, typed) if new or typed else None
+        filled = None
+        if new or typed:
+            filled = fill_as_chosen(reader, notes, earlier, new, typed, template=table.places)
         links = new | filled.marked(new) if filled else {}
         links |= carry_links(reader, filled.draft, earlier | links) if filled else {}
     action = UndoableAction(words=f"在数字表里办了{len(named)}处")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -104,10 +104,12 @@ def _in_paper(code: str, facts: Facts) -> str:
     return of_subject(code, subject) if subject else code
 
 
-def choices_for(place: Place, reader: PaperReader, shown: str = "", words: str = "") -> Choices:
+def choices_for(
+    place: Place, reader: PaperReader, shown: str = "", words: str = "", link: Link | None = None
+) -> Choices:
     """Return what `words` find, or else the register or the query that is `shown`.
 
-    Without either it is the register that the place's own words name.
+    Without either it is the register of the place's `link`, or else the one that its words name.
     """
     records, facts = _record_values(place, reader, words), reader.period.book.facts
     if place.mention.amount is None:
@@ -121,7 +123,10 @@ def choices_for(place: Place, reader: PaperReader, shown: str = "", words: str =
         )
     query = parse_code(shown) if is_query(shown) and figure_of(shown) else None
     slug = query.register.register.slug if query else shown
-    named = _named_figure(place, reader)
+    named = _linked_figure(place, reader, link)
+    if own := _slug_of(named):  # also if it is empty: any other would be the wrong one
+        registers.setdefault(own, BY_SLUG[own].name)
+    named = named or _figure_like(place, registers)
     if slug not in registers:
         slug = next((one for one in (_slug_of(named), *registers) if one in registers), "")
     offer = next((one for one in offers_of(facts) if one.register.register.slug == slug), None)
@@ -147,16 +152,25 @@ def _registers_in_use(facts: Facts) -> dict[str, str]:
     return {slug: register.name for slug, register in BY_SLUG.items() if slug in slugs}
 
 
-def _named_figure(place: Place, reader: PaperReader) -> Figure | None:
-    """Return the figure that the rules read here, or else the likeliest for its clause."""
-    if fact := reader.fact_named_at(place):
-        return figure_of(fact.key)
+def _linked_figure(place: Place, reader: PaperReader, link: Link | None) -> Figure | None:
+    """Return the figure that it is linked to, or that the rules read here, with a value or not."""
+    read = reader.figure_at(place)
+    codes = (
+        *(operand.key for operand in (link.operands if link else ())),
+        *(chip.code for chip in reader.draft.chips_in(*place.span_in(reader.draft))),
+        *(fact.key for fact in read.names),
+        *read.codes,
+    )
+    return next((one for one in map(figure_of, codes) if _slug_of(one)), None)
+
+
+def _figure_like(place: Place, registers: Collection[str]) -> Figure | None:
+    """Return the figure of these registers that is most like the place's clause."""
     text, mention = place.sentence.text, place.mention
     start = max(text.rfind(sign, 0, mention.start) for sign in _CLAUSE_ENDS) + 1
-    for words in (text[start : mention.end], text[: mention.end], text):
-        for figure in search_figures(words[-_MAX_CLAUSE:])[:1]:
-            return figure
-    return None
+    stretches = (text[start : mention.end], text[: mention.end], text)
+    figures = (one for words in stretches for one in search_figures(words[-_MAX_CLAUSE:]))
+    return next((one for one in figures if _slug_of(one) in registers), None)
 
 
 def _record_values(

@@ -220,6 +220,8 @@ def _is_first_offer_good(row: Row, reader: PaperReader) -> bool:
     if not (row.offers and row.place) or reader.layout.is_plan(row.place.sentence):
         return False
     first = row.offers[0]
+    if first.chosen_before and reader.is_wider_than_meant(first.fact, row.place):
+        return False  # the same words were of another year or subject there
     if first.chosen_before or first.link.linker is Linker.CLERK:
         return True
     # A model's link that could fill its place has done so. Last year's number was held back.

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.lib.numerals import ONE_TO_TEN, to_number
+from daibiao.prose.claims.scope import THIS_YEAR
 from daibiao.prose.lexicon.vocabulary import Role, Word
 
 MYSELF = "本人"
@@ -42,11 +43,16 @@ class Frame:
         return self._with_owner(text, words) if self.owner else [*words]
 
     def _in_term(self, text: str, word: Word, years: tuple[int, int]) -> Word:
-        """Only the words for the whole period keep the meaning of several years."""
+        """Only the words for the whole period keep the meaning of several years.
+
+        Its last year has to be named: 全年 and 当年 may be any of them.
+        """
         if word.role is not Role.WHEN:
             return word
         if word.meaning in _UP_TO_NOW:
             return replace(word, meaning=SEVERAL_YEARS)
+        if _is_last_year(text, word, years[1]):
+            return replace(word, meaning=THIS_YEAR)
         if not is_several_years(word):
             return word
         is_whole = names_years(text, word, years)
@@ -75,6 +81,13 @@ class Frame:
 NO_FRAME = Frame()
 
 
+def _is_last_year(text: str, word: Word, year: int) -> bool:
+    """Whether the word is that year alone, and not the end of a longer time: 截至今年."""
+    is_this_year = word.meaning == "year" and text.startswith("今年", word.start)
+    is_an_end = text.endswith(("至", "到", "止"), 0, word.start)
+    return (is_this_year or word.meaning == str(year)) and not is_an_end
+
+
 def is_several_years(word: Word) -> bool:
     """Whether it is a time such as 五年来, 本届以来 or 2022年以来."""
     return word.role is Role.WHEN and (word.meaning == SEVERAL_YEARS or word.meaning.endswith("-"))
@@ -84,7 +97,10 @@ def names_years(text: str, word: Word, years: tuple[int, int]) -> bool:
     """Whether a time of several years is the period from the first of these to the last."""
     if word.meaning != SEVERAL_YEARS:
         return word.meaning == f"{years[0]}-"
-    count = counted_years(text[word.start : word.end])
+    written = text[word.start : word.end]
+    if all(str(year) in written for year in years):
+        return True
+    count = counted_years(written)
     return names_term(text, word) or count == years[1] - years[0] + 1
 
 

@@ -7,7 +7,7 @@ Every word near a number fills one of these roles or is filler. Any other goes i
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.prose.claims.claim import UNCLEAR, Claim, heading_claim
@@ -21,9 +21,9 @@ from daibiao.prose.claims.references import (
     resolve_former_latter,
     resolve_village_home,
 )
-from daibiao.prose.claims.scope import ClaimScope
+from daibiao.prose.claims.scope import THIS_YEAR, ClaimScope
 from daibiao.prose.document import parse
-from daibiao.prose.lexicon.vocabulary import NO_NAMES, NameIndex, Names, Word, words_of
+from daibiao.prose.lexicon.vocabulary import NO_NAMES, NameIndex, Names, Role, Word, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.prose.reported_year import Basis
 
@@ -34,6 +34,7 @@ _NARROWING |= {"结转", "会上", "闭会"}
 _ON_SUGGESTIONS = re.compile(
     r"\s*(?:[^\n。]{0,40}\n+)?[^\n。]{0,50}建议[^\n。]{0,10}[办督]理?[^\n。]{0,16}\n"
 )
+_A_YEAR = re.compile(r"20\d\d")
 _COUNTED = frozenset({"意见", "建议", "代表建议", "问题", "纠纷"})
 
 
@@ -68,6 +69,7 @@ def read_claims(
                 resolve_village_home(text, words, line.above.owner, names)
             )
             words = [_limit_to_period(text, word, line.above) for word in words]
+            words = [*_in_opening_year(text, words)]
             reader = LineReader(text, line.above, year, names, line.heading)
             reader.earlier_topics += title_topics
             if _is_next_row(text, previous_start, line.end):
@@ -96,6 +98,22 @@ def _limit_to_period(text: str, word: Word, above: ClaimScope) -> Word:
     if text.startswith("今年以来", word.start):
         return replace(word, meaning=above.months)
     return replace(word, meaning="unclear") if word.meaning == "sofar" else word
+
+
+def _in_opening_year(text: str, words: Sequence[Word]) -> Iterator[Word]:
+    """Yield the words, with 全年 as the year that opens its sentence: 2025年，……，全年接待."""
+    opening: Word | None = None
+    for before, word, after in zip([None, *words], words, [*words[1:], None], strict=False):
+        is_alone = after is not None and after.role is Role.CLAUSE
+        if before is None or before.role is Role.SENTENCE:
+            is_a_year = word.meaning in {"past", THIS_YEAR} or _A_YEAR.fullmatch(word.meaning)
+            opening = word if word.role is Role.WHEN and is_a_year and is_alone else None
+        elif opening and word.meaning == "year" and text.startswith("全年", word.start):
+            yield replace(word, meaning=opening.meaning)
+            continue
+        elif word.role is Role.WHEN:
+            opening = None
+        yield word
 
 
 def _is_next_row(text: str, start: int, end: int) -> bool:

@@ -47,6 +47,9 @@ class Against(StrEnum):
     REST = "余下的一部分"
 
 
+# The `months` of 今年 in a paper on a term, and the meaning of its words there.
+THIS_YEAR = "this_year"
+
 _TIMES = {
     "past": Time.PAST,
     "years": Time.YEARS,
@@ -112,6 +115,8 @@ class ClaimScope:
     def _with_time(self, meaning: str, year: int | None) -> ClaimScope:
         if _MONTHS.fullmatch(meaning):
             return self._in_months(meaning)
+        if meaning == THIS_YEAR:
+            return replace(self._with_time("year", year), time=Time.PART, months=THIS_YEAR)
         if meaning in _TIMES:
             is_known = meaning in _SEASONS and self._has_explicit_month
             return (
@@ -145,7 +150,7 @@ class ClaimScope:
         if meaning == "sameyear":  # 截至三季度末，当年代表建议…
             return self if self.time is Time.PART else self._with_time("year", None)
         if meaning == "quarter":
-            first, last = _month_range(self.months) if self.time is Time.PART else (0, 0)
+            first, last = _month_range(self.months) if _MONTHS.fullmatch(self.months) else (0, 0)
             is_known = last - first == _QUARTER_SPAN
             return (
                 self

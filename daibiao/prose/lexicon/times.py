@@ -146,7 +146,7 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
             rf"(?:{'|'.join(_SPANS)})(?!(?:国民经济|经济|财政|预算|计划)[^，。；、\d]{{0,14}}情况)",
             lambda m: _SPANS[m[0]],
         ),
-        (rf"[自从]?{_YEAR}[至到—-]+{_YEAR}", _constant("years")),
+        (rf"[自从]?(?:{_YEAR}|20\d\d)[至到—~～-]+{_YEAR}", _constant("years")),
         (rf"[自从]?({_YEAR})(?:以来|至今|起)", lambda m: f"{year_of(m[1])}-"),
         (
             rf"(?:近|前|过去|这|最近|连续){_SEVERAL}[来里间内中]?|(?:换届)?{_SEVERAL}[来间里]",

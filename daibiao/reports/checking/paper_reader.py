@@ -15,7 +15,7 @@ from functools import cached_property
 from django.utils import timezone
 
 from daibiao.documents.outline import parse_numbering
-from daibiao.figures.codes import without_subject
+from daibiao.figures.codes import subject_of, without_subject
 from daibiao.figures.register_queries.query import is_query
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.cells import is_blank_cell
@@ -126,7 +126,9 @@ class PaperReader:
         return next(iter(self.figure_at(place).names), None)
 
     def is_wider_than_meant(self, fact: Fact, place: Place) -> bool:
-        """Whether it is a total of the paper's, where other years or one session are meant."""
+        """Whether it is the paper's own total, where other years, people or sessions are meant."""
+        if subject_of(fact.key) and self.figure_at(place).is_anothers:
+            return True
         is_whole = fact.total is not None and "@" not in without_subject(fact.key)
         if not is_whole or fact.key == IN_SESSION:
             return False

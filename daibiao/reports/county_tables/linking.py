@@ -21,9 +21,9 @@ from daibiao.reports.county_tables.workbooks import (
     workbook_of,
 )
 from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.reports.drafts.template_places import BLANK
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
-from daibiao.reports.linking.filling import BLANK
 from daibiao.reports.linking.request import LinkRequest
 from daibiao.reports.linking.unstored import UnstoredLinking
 from daibiao.reports.models import CountyTable

@@ -18,6 +18,8 @@ from daibiao.reports.drafts.draft import MARKS
 # Only numbers and days are remembered, so that no name is kept beside the text.
 _VALUE = lazy_re(rf"(?=.*[\d{NUMERAL}])[\d{NUMERAL}.%％万亿余多约近第届次年月日]{{1,16}}")
 _MAX_VALUE_CHARS = 20
+_ABOUT = ("余", "多")
+BLANK = "XX"
 Span = tuple[int, int]
 
 
@@ -26,7 +28,8 @@ class TemplatePlace:
     """A blank that `is_left` is not open. Any other place has what stood there `before`.
 
     At one that `is_declined`, the clerk took the tick off the first offer. `blank` is the blank
-    that the program left open there, whatever has been written into it since.
+    that the program left open there, whatever has been written into it since. It is also kept for
+    a filled blank such as XX多, whose 多 gave way to the exact number.
     """
 
     start: int
@@ -50,15 +53,24 @@ def left_spans(stored: Iterable[Sequence[Any]]) -> frozenset[Span]:
 
 
 def replaced_values(template: str, text: str) -> list[TemplatePlace]:
-    """Return the places of a new report's text where its template had another number or day."""
+    """Return the places of a new report's text where its template had another value, or XX多."""
     lines = (line.strip(" \u3000\xa0\r") for line in tidy_text(template).text.split("\n"))
     old = "\n".join(line for line in lines if line.strip())
-    return [
-        TemplatePlace(change.new_start, change.new_end, before)
-        for change in find_text_changes(old, text)
-        if _VALUE.fullmatch(before := old[change.start : change.end])
-        and before != MARKS.sub("", text[change.new_start : change.new_end])
-    ]
+    places = []
+    for start, end, new_start, new_end in find_text_changes(old, text):
+        before, now = old[start:end], MARKS.sub("", text[new_start:new_end])
+        if _VALUE.fullmatch(before):
+            places += [TemplatePlace(new_start, new_end, before)] if before != now else []
+        elif before.endswith(_ABOUT) and _VALUE.fullmatch(now):
+            places.append(TemplatePlace(new_start, new_end, blank=BLANK + before[-1]))
+    return places
+
+
+def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
+    """Return the blank that reopens the number at `start:end`, with the template's 多 or 余."""
+    there = (one.blank or one.before for one in places if one.start < end and start < one.end)
+    about = next((sign for words in there for sign in words if sign in _ABOUT), "")
+    return BLANK if text.startswith(_ABOUT, end) else BLANK + about
 
 
 def remembered(start: int, words: str) -> list[TemplatePlace]:

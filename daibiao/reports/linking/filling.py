@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -16,13 +16,15 @@ from daibiao.reports.drafts.draft import CutsAChip, Draft, Piece, Placed, chip, 
 from daibiao.reports.drafts.margin_notes import MarginNote
 from daibiao.reports.drafts.sentence_notes import own_notes
 from daibiao.reports.drafts.sentences import sentences_of
+from daibiao.reports.drafts.template_places import BLANK, TemplatePlace, blank_for
 from daibiao.reports.figure_matching.narrowing.one_session import OTHER_SUGGESTIONS
 from daibiao.reports.links import UNREAD_QUERY, Link, Linker, Links, merge_links
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.values import MULTIPLES
 
-BLANK, BLANK_DAY = "XX", "X月X日"
+BLANK_DAY = "X月X日"
 IN_A_PLAN = "写在今后的打算里，大模型对应的却是台账里已有的数，请核对"
+OF_ANOTHER = "这一句说的是全镇或别人的数，大模型对应的却是稿子所写对象自己的，请选定"
 _PERSONS = frozenset({"名", "位"})
 _PER = {times: word for word, times in MULTIPLES}
 
@@ -65,14 +67,20 @@ class FilledDraft:
 
 
 def fill_from_links(
-    reader: PaperReader, notes: Sequence[MarginNote], links: Links, guessed: Collection[int] = ()
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    links: Links,
+    guessed: Collection[int] = (),
+    template: Sequence[TemplatePlace] = (),
 ) -> FilledDraft:
     """Fill the open places that have a link. No word that somebody wrote changes.
 
     `guessed` are the offsets of chips that the program chose by itself, which a link replaces.
+    `template` says how a blank was written, in case it is opened again.
     """
     places = [place for key, place in reader.places.items() if key in links]
-    return _filled(reader, notes, links, places, [*_fillings(reader, places, links, guessed)])
+    fillings = _as_in_template(_fillings(reader, places, links, guessed), reader.draft, template)
+    return _filled(reader, notes, links, places, fillings)
 
 
 def fill_as_chosen(
@@ -81,18 +89,24 @@ def fill_as_chosen(
     earlier: Links,
     chosen: Links,
     typed: Sequence[Filling] = (),
+    *,
+    template: Sequence[TemplatePlace] = (),
 ) -> FilledDraft:
     """Write what the clerk `typed`, and fill only the places whose links she has just `chosen`."""
     links = merge_links(earlier, chosen)
     places = [reader.places[key] for key in chosen if key in links]
     fillings = [*_fillings(reader, places, links, ()), *typed]
     for place in places:
-        fillings += _refillings(reader, notes, earlier, place, links[place.key])
+        changed = _refillings(reader, notes, earlier, place, links[place.key])
+        fillings += _as_in_template(changed, reader.draft, template)
     return _filled(reader, notes, links, places, fillings)
 
 
 def without_fillings(
-    reader: PaperReader, notes: Sequence[MarginNote], links: Links
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    links: Links,
+    template: Sequence[TemplatePlace],
 ) -> tuple[Draft, list[MarginNote]]:
     """Return the draft with a blank for each value that was filled in, and its notes.
 
@@ -109,8 +123,20 @@ def without_fillings(
             changes.append(Filling(placed.start, placed.end, (placed.chip.text,)))
         else:
             changes += _as_blank(place, before)
-    draft = _changed(before, changes)
+    draft = _changed(before, _as_in_template(changes, before, template))
     return draft, carry_notes(notes, before, draft)
+
+
+def _as_in_template(
+    changes: Iterable[Filling], draft: Draft, template: Sequence[TemplatePlace]
+) -> list[Filling]:
+    """Return the changes, with each reopened blank as the template had it."""
+    return [
+        replace(one, pieces=(blank_for(draft.text, one.start, one.end, template),))
+        if one.pieces == (BLANK,)
+        else one
+        for one in changes
+    ]
 
 
 def _changed(draft: Draft, changes: Sequence[Filling]) -> Draft:
@@ -206,9 +232,11 @@ def _doubt(linked: LinkedValue, link: Link, place: Place, reader: PaperReader) -
     if _is_quotient_for_a_count(link, place):
         return f"大模型对应的是“{linked.value.name}”，是相除得来的，不是一个件数，请选定"
     if any(reader.is_wider_than_meant(fact, place) for fact in linked.facts):
-        return reader.figure_at(place).why or OTHER_SUGGESTIONS.message
+        figure = reader.figure_at(place)
+        return OF_ANOTHER if figure.is_anothers else figure.why or OTHER_SUGGESTIONS.message
     own, amount = reader.fact_named_at(place), linked.value.mention.amount
-    if own is None or own.total is None or own.total.is_lower_bound or own in linked.facts:
+    is_named = any(fact in linked.facts for fact in reader.figure_at(place).names)
+    if own is None or own.total is None or own.total.is_lower_bound or is_named:
         return ""
     if amount and amount.value == own.total.value:
         return ""

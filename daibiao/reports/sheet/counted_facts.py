@@ -7,7 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from daibiao.figures.basis import Basis
-from daibiao.figures.codes import require_figure
+from daibiao.figures.codes import require_figure, without_this_year
 from daibiao.figures.count import sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.rounding import scale_amount
@@ -146,6 +146,8 @@ def _fact(key: str, total: Total, facts: Facts) -> Fact:
     elif total.is_lower_bound:
         number = f"至少{number}"
     period = _words("{$as_of}" if total.is_stock else "{$title}", facts)
+    if without_this_year(key) != key:
+        period = f"{facts.scope.year}年"
     period = "，".join(filter(None, (period, total.note)))
     return Fact(key=key, text=f"{total.name.replace(NUMBER, number, 1)}（{period}）", total=total)
 

@@ -10,16 +10,19 @@ from dataclasses import replace
 
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.frame import MYSELF, Frame
-from daibiao.prose.claims.scope import Time
+from daibiao.prose.claims.scope import THIS_YEAR, Time
 
 _TAKING_PART = frozenset({"参加", "实到", "参训"})
 _UNITS_OF_EVENTS = frozenset({"次", "场", "场次", "期"})
-_TIMES_IN_A_TERM = {Time.YEARS: Time.YEAR, Time.YEAR: Time.ONE_YEAR, Time.PART: Time.ONE_YEAR}
+_TIMES_IN_A_TERM = {Time.YEARS: Time.YEAR} | dict.fromkeys(
+    (Time.YEAR, Time.PART, Time.PAST), Time.ONE_YEAR
+)
 
 
 def in_frame(claim: Claim, frame: Frame) -> Claim:
     """Return the claim with the frame's period as the whole, and its owner as `is_own`."""
-    if frame.years and (time := _TIMES_IN_A_TERM.get(claim.scope.time)):
+    is_counted_apart = claim.scope.months == THIS_YEAR
+    if frame.years and not is_counted_apart and (time := _TIMES_IN_A_TERM.get(claim.scope.time)):
         claim = replace(claim, scope=replace(claim.scope, time=time, months=""))
     if not frame.owner or frame.owner not in claim.names:
         return claim

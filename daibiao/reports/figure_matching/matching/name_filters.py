@@ -20,7 +20,7 @@ from daibiao.figures.codes import (
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.prose.claims.claim import Claim
-from daibiao.prose.claims.scope import Time
+from daibiao.prose.claims.scope import THIS_YEAR, Time
 from daibiao.prose.lexicon.vocabulary import Named, Names
 from daibiao.reports.figure_matching.gazetteer.town_names import SESSION
 from daibiao.reports.figure_matching.matching.reasons import Evidence, Reason
@@ -36,6 +36,7 @@ _SESSION_PREFIXES = (
     "suggestions.in_",
 )
 # 年初人代会票决7项，已完成6项: one session chooses the projects of the year
+_STRETCHES = frozenset({*Stretch.values, THIS_YEAR})
 _PROJECT_PREFIX = "livelihood."
 
 
@@ -83,7 +84,7 @@ def _filter_figure(code: str, claim: Claim, names: Names) -> tuple[str, Evidence
     figure = require_figure(code.partition("@")[0])
     filters = dict(pair.split("=") for pair in code.split("@")[1:])
     if claim.scope.time is Time.PART:
-        if TIME not in filter_columns(figure) or claim.scope.months not in Stretch.values:
+        if TIME not in filter_columns(figure) or claim.scope.months not in _STRETCHES:
             return "", Evidence(Reason.CANNOT_NARROW, "这个指标不能只算这一段时间")
         filters[TIME.field] = claim.scope.months
     for name in claim.names:

@@ -21,7 +21,7 @@ from daibiao.reports.values import Number
 WHICH_SESSION = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
 OTHER_SUGGESTIONS = Evidence(Reason.AMBIGUOUS, "这里说的是一次会议的建议，本年还有别的建议，请选定")
 _OF_ONE_YEAR = Evidence(Reason.ONE_OF_THE_YEARS, "说的是其中一次会议，统计期间是几年合计")
-_IN_MONTH = "@in="
+_IN_MONTH = lazy_re(r"@in=\d")
 SESSIONS_HELD = "sessions.held"
 SUGGESTIONS = "suggestions"
 _RECEIVED, IN_SESSION = "suggestions.received", "suggestions.in_session"
@@ -74,8 +74,8 @@ def name_sessions(
 
 def without_months(binding: Binding) -> Binding:
     """Return a binding for a period of several years, in which a month names no session."""
-    offered = tuple(code for code in binding.alternatives if _IN_MONTH not in code)
-    if _IN_MONTH not in binding.code and not (binding.session_parts or binding.same_rows):
+    offered = tuple(code for code in binding.alternatives if not _IN_MONTH.search(code))
+    if not (_IN_MONTH.search(binding.code) or binding.session_parts or binding.same_rows):
         return replace(binding, alternatives=offered)
     opened = replace(binding, wider=None, session_parts=(), same_rows=(), doubt=None)
     return opened.rejected(_OF_ONE_YEAR, ())

@@ -18,7 +18,7 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.note_findings import sentence_remark
 from daibiao.reports.drafts.sentences import sentences_of
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.links import Link, Linker, Operand
+from daibiao.reports.links import Link, Linker, Operand, load_links
 from daibiao.reports.models import Report
 from daibiao.reports.queries import check_report
 from daibiao.reports.sentence_facts import (
@@ -92,7 +92,8 @@ def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
         if "value" in request.GET:
             place, reader = find_place(row, sentence.identity, parse_number(request.GET["value"]))
             context |= {"title": f"“{place.mention.words}”是哪个数", "value": place.mention}
-            context["choices"] = choices_for(place, reader, request.GET.get("shown", ""), words)
+            shown, link = request.GET.get("shown", ""), load_links(row.links).get(place.key)
+            context["choices"] = choices_for(place, reader, shown, words, link)
             context["choosing"] = _choosing(request, sentence.identity, place.mention.start)
         else:
             offered = likely_facts(row, words or sentence.text)
