@@ -19,6 +19,7 @@ from daibiao.congress.nominations import check_nominations
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.rules import majority, quorum
 from daibiao.congress.timetable import Timetable
+from daibiao.entries.attendance_counts import describe_count_differences
 from daibiao.entries.live_attendance import count_present, members_of
 from daibiao.entries.roll import Roll, RollPerson, roll_of, tally_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
@@ -235,6 +236,7 @@ def votes_context(event: Event) -> dict[str, Any]:
             )
         )
     now = max((entry for entry in shown if entry.result.item.begun_at), key=_begun, default=None)
+    held = sitting_of(event)
     return {
         "items": shown,
         "now": now,
@@ -242,7 +244,8 @@ def votes_context(event: Event) -> dict[str, Any]:
         "undecided": [result.item for result in results if result.is_open],
         "dispositions": Disposition.choices,
         "open_votes": sum(entry.may_vote for entry in shown),
-        "sitting": sitting_of(event),
+        "sitting": held,
+        "typed_counts": held.closed_at and describe_count_differences(event, tally_of(event)),
         "attendance": attendance_numbers(event, count_present(event, timezone.now(), members)),
     }
 

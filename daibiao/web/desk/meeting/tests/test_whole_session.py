@@ -382,6 +382,7 @@ def test_a_typed_count_outlasts_closing_and_signing_asks_before_replacing_it(
     hold_session(clerk.event)
     counts = session.values_list("due", "present", "leave", "absent")
     assert counts.get()[:2] == (66, 65)
+    assert "“应到”写的是66，点名是65" in clerk.get("now/votes/")
     session.update(absent=1)
     assert "“应到”写的是66，点名是65" in clerk.post("after/signed/", on="今天")
     assert counts.get()[0] == 66
