@@ -57,6 +57,14 @@ VERBS = {
     "link": "关联后续记录",
     "slip": "给了本人一张回执",
     "part": "从同一件事里分出来",
+    "drop": "删除",
+    "roll": "点名",
+    "follow-up": "办理交办事项",
+    "promise": "登记承诺事项",
+    "contact": "登记沟通情况",
+    "members": "修改入组、离组时间",
+    "measure": "登记措施落实",
+    "pairing": "更换联系代表",
 }
 ROUND_VERBS = {"rework": "退回重办", "close": "登记结果"}
 STANDING_COLUMN = Column(field="standing", heading="状态", kind=Kind.CHOICE, choices=Standing)

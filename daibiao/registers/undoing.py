@@ -104,12 +104,15 @@ def _links_to(table: type[Model]) -> Iterator[Any]:
             yield link
 
 
-def find_later_writes(act: Act) -> list[Entry]:
-    """Return what was written since to the act's rows, to their parts, or about rows it made."""
+def find_later_writes(act: Act, related: Collection[Place] = ()) -> list[Entry]:
+    """Return what was written since to the act's rows, to their parts, or about rows it made.
+
+    A write to one of the `related` rows counts too.
+    """
     written = {place_of(entry) for entry in act.writes}
     tables = {register.model._meta.label for register in all_registers()}
     records = {place for place in written if place[0] in tables}
-    places = written | with_parts(records) | with_parts(act.created, and_users=True)
+    places = written | {*related} | with_parts(records) | with_parts(act.created, and_users=True)
     return [entry for entry in standing_writes(places, act.first.pk) if entry.act != act.token]
 
 
@@ -125,6 +128,10 @@ def restore(act: Act, *, township: int, by: Author, kept_tables: Collection[str]
             for entry in reversed(act.writes):
                 if entry.table not in kept_tables:
                     _reverse(entry, act, township, by)
+            # The rows that carry the undoing may be gone, so a row that only tells of it says so.
+            told = {place_of(entry) for entry in act.entries} - {*map(place_of, act.writes)}
+            for place in sorted(told):
+                note_undone(act, place, township, by)
     except (IntegrityError, StillUsed, ValidationError) as error:
         raise CannotUndo("原来的内容与后来的记录冲突，没有撤销。请用“修改”更正。") from error
 

@@ -11,11 +11,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.entries.part_steps import PartStep, step_on
 from daibiao.matters.models import Commitment
 from daibiao.matters.replies import fulfil_commitment, reopen_commitment
 from daibiao.matters.selectors import promises_of
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import posted_data
 
 
@@ -44,11 +46,12 @@ def show_promise(request: HttpRequest, pk: int) -> HttpResponse:
     promise = get_object_or_404(promises_of(desk.town), pk=pk)
     form = DoneForm(posted_data(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
-        cleaned = form.cleaned_data
-        fulfil_commitment(
-            commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author
-        )
-        messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
+        cleaned, paper = form.cleaned_data, promise.suggestion_id
+        with step_on("suggestions", paper, PartStep.PROMISE, desk.town.pk, desk.author):
+            fulfil_commitment(
+                commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author
+            )
+        confirm_step(request, f"已登记办成：{promise.content.rstrip('。')}。", "suggestions", paper)
         return redirect("promises")
     context = {"desk": desk, "promise": promise, "form": form}
     status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
@@ -60,6 +63,7 @@ def reopen_promise(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     promise = get_object_or_404(Commitment, suggestion__township=desk.town, pk=pk)
-    reopen_commitment(commitment=promise, by=desk.author)
+    with step_on("suggestions", promise.suggestion_id, PartStep.PROMISE, desk.town.pk, desk.author):
+        reopen_commitment(commitment=promise, by=desk.author)
     messages.success(request, "已恢复跟踪，到期会提醒。")
     return redirect("row", "suggestions", promise.suggestion_id)

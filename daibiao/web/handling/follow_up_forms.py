@@ -7,12 +7,12 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from django.http import HttpRequest
 from django.utils import timezone
 
 from daibiao.catalogue.follow_ups import with_sources
 from daibiao.entries.lookups import TownLookups
+from daibiao.entries.part_steps import follow_up_step
 from daibiao.files.actions import detach
 from daibiao.files.queries import files_of
 from daibiao.files.rules import FileRejected
@@ -124,14 +124,14 @@ class FollowUpStepForm(FormWithUnits):
         if not self.is_valid():
             return False
         try:
-            self._write(by)
+            with follow_up_step(self.step.follow_up, by):
+                self._write(by)
         except ValidationError as error:
             self.add_error(None, error.messages)
         except (Refused, FileRejected) as error:
             self.add_error(None, str(error))
         return not self.errors
 
-    @transaction.atomic
     def _write(self, by: Author) -> None:
         step = self.step
         for name in ("taken_on", *self.declared.fields):

@@ -15,6 +15,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
+from daibiao.audit.acts import undoable
 from daibiao.entries.roll_call import approve_leave
 from daibiao.entries.upcoming_events import LEAVE
 from daibiao.events.models import ON_LEAVE, Attendance
@@ -33,6 +34,7 @@ from daibiao.reports.models import ApprovalStep, Edition, Report
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.due_items import group_of
 from daibiao.web.desk.row_urls import due_item_url
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.office_wording import worded
 
 REQUESTS = frozenset({"suggestion.request", "opinion.request"})
@@ -133,16 +135,16 @@ def grant_extension_request(request: HttpRequest, slug: str, pk: int) -> HttpRes
     else:
         raise Http404
     try:
-        until = grant_extension(matter=matter, on=timezone.localdate(), by=desk.author)
+        with undoable():
+            until = grant_extension(matter=matter, on=timezone.localdate(), by=desk.author)
     except StepUnavailable as gone:
         messages.info(request, str(gone))
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
         return redirect("row-step", slug, pk, "extend")
     else:
-        messages.success(
-            request, f"已同意延期到{format_month_day(until)}：{shorten(str(matter)).rstrip('。')}。"
-        )
+        granted = f"已同意延期到{format_month_day(until)}：{shorten(str(matter)).rstrip('。')}。"
+        confirm_step(request, granted, slug, pk)
     return redirect("home")
 
 
@@ -157,8 +159,9 @@ def approve_leave_request(request: HttpRequest, pk: int) -> HttpResponse:
     ):  # withdrawn, or the event was moved, since the page was drawn
         messages.info(request, f"{line.person}的请假已撤销，不用再批。")
         return redirect("home")
-    approve_leave(line=line, on=timezone.localdate(), by=desk.author)
-    messages.success(request, f"已批准：{line.person}请假，{line.event}。")
+    with undoable():
+        approve_leave(line=line, on=timezone.localdate(), by=desk.author)
+    confirm_step(request, f"已批准：{line.person}请假，{line.event}。", "attendance", pk)
     if vacated_duties().filter(reception__event=line.event, person=line.person).exists():
         messages.warning(request, "这个接待日需另排代表，已列入待办；排好后请重新出公告。")
     return redirect("home")

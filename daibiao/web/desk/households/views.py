@@ -18,6 +18,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.entries.lookups import TownLookups
+from daibiao.entries.part_steps import PartStep, step_on
 from daibiao.entries.register_row import RegisterRow
 from daibiao.households.actions import carry_out, reassign_household, reopen_measure, survey_income
 from daibiao.households.models import Household, IncomeSurvey, PlanMeasure
@@ -43,6 +44,7 @@ from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for
 from daibiao.web.desk.rows.detail import row_context
 from daibiao.web.desk.rows.edit import save_new_row
 from daibiao.web.desk.settings.form_saving import add_form_errors
+from daibiao.web.desk.undo_offer import confirm_step
 
 REGISTER_SLUG = "households"
 MAX_GAPS_SHOWN = 20
@@ -175,13 +177,14 @@ def save_pairing(request: HttpRequest, pk: int) -> HttpResponse:
 
     def write() -> None:
         cleaned = form.cleaned_data
-        reassign_household(
-            household=home.row,
-            deputy=cleaned["deputy"],
-            on=cleaned["since"],
-            instead_of=cleaned.get("instead_of"),
-            by=home.desk.author,
-        )
+        with step_on("households", pk, PartStep.PAIRING, home.desk.town.pk, home.desk.author):
+            reassign_household(
+                household=home.row,
+                deputy=cleaned["deputy"],
+                on=cleaned["since"],
+                instead_of=cleaned.get("instead_of"),
+                by=home.desk.author,
+            )
 
     if not _try_save(form, write):
         return render_household_page(request, home, pairing_form=form)
@@ -227,8 +230,11 @@ def complete_measure(request: HttpRequest, pk: int, measure: int) -> HttpRespons
     row = PlanMeasure.objects.filter(plan__household=home.row, pk=measure).first()
     if row is None:
         raise Http404
+    desk = home.desk
+    step = step_on("assistance-plans", row.plan_id, PartStep.MEASURE, desk.town.pk, desk.author)
     if UndoForm(request.POST).is_valid():
-        plan = reopen_measure(measure=row, by=home.desk.author)
+        with step:
+            plan = reopen_measure(measure=row, by=desk.author)
         done = plan.measures_done or 0
         messages.success(request, f"“{row}”已改回未落实，这份计划现记已落实{done}项。")
         return redirect("household", pk=pk)
@@ -236,11 +242,12 @@ def complete_measure(request: HttpRequest, pk: int, measure: int) -> HttpRespons
     form.measure = row
 
     def write() -> None:
-        carry_out(measure=row, on=form.cleaned_data["done_on"], by=home.desk.author)
+        with step:
+            carry_out(measure=row, on=form.cleaned_data["done_on"], by=desk.author)
 
     if not _try_save(form, write):
         return render_household_page(request, home, done_form=form)
-    messages.success(request, f"“{row}”已落实。")
+    confirm_step(request, f"“{row}”已落实。", "assistance-plans", row.plan_id)
     return redirect("household", pk=pk)
 
 

@@ -27,11 +27,10 @@ from daibiao.congress.models import AgendaItem
 from daibiao.congress.preparation import reschedule_item
 from daibiao.congress.results import results_of
 from daibiao.congress.timetable import Timetable
-from daibiao.entries.attendance_counts import describe_count_differences
 from daibiao.entries.bill_resolutions import name_bill_resolutions
 from daibiao.entries.live_attendance import apply_tap, count_present
 from daibiao.entries.meeting_results import updating_meeting_results, write_meeting_results
-from daibiao.entries.roll import tally_of
+from daibiao.entries.part_steps import roll_step
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind
@@ -91,8 +90,6 @@ def close_meeting_day(request: HttpRequest, pk: int) -> HttpResponse:
         write_meeting_results(event=event, by=desk.author)
         keep_reports_as_heard(event=event, by=desk.author)
         _ask_for_account_handover(request, event)
-        if listed := describe_count_differences(event, tally_of(event)):
-            messages.warning(request, f"台账里{listed}。请核对台账或点名。")
 
     def show_refusal(message: str) -> HttpResponse:
         return render_rejected(request, _with_refusal(form, message), "宣布闭会", back)
@@ -190,5 +187,9 @@ def decide_leave(request: HttpRequest, pk: int) -> HttpResponse:
         on = timezone.localdate(client_timestamp(request))
         mark = Mark(presence=row.presence, reason=row.reason, approver=APPROVED_BY, approved_on=on)
     roll_call = SubmittedRoll(marks={row.who: mark}, seen={row.who: row.presence})
-    write = partial(save_roll, event=event, roll=roll_call, by=desk.author)
+
+    def write() -> None:
+        with roll_step(event, desk.author):
+            save_roll(event=event, roll=roll_call, by=desk.author)
+
     return write_and_respond(request, write, back, "请假已批准。" if mark else "没有批准请假。")

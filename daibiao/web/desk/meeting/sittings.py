@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -14,8 +13,10 @@ from daibiao.congress.models import SessionSitting
 from daibiao.congress.preparation import delete_session_sitting, save_session_sitting
 from daibiao.congress.roles import presidium_of
 from daibiao.congress.timetable import Timetable
+from daibiao.entries.attendance_counts import event_register_rows
 from daibiao.entries.live_attendance import members_of
 from daibiao.entries.meeting_results import updating_meeting_results
+from daibiao.entries.part_steps import roll_step
 from daibiao.entries.roll import roll_of
 from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.events.models import ON_LEAVE
@@ -30,6 +31,7 @@ from daibiao.web.desk.meeting.day_forms import SittingRollForm
 from daibiao.web.desk.meeting.forms import SessionSittingForm
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import posted_data
 
 
@@ -78,7 +80,8 @@ def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpRespon
     def write(cleaned: dict[str, Any]) -> None:
         if not (ticked or stored):
             raise Refused("还没有勾选任何人。请勾选出席的代表，或者点“全部到”。")
-        save_sitting_roll(sitting=row, present=ticked, reason=cleaned["reason"], by=desk.author)
+        with roll_step(event, desk.author):
+            save_sitting_roll(sitting=row, present=ticked, reason=cleaned["reason"], by=desk.author)
 
     if form.is_bound and not form.errors.keys() & {"here", "seen"}:
         now_ticked, was_ticked = set(form.cleaned_data["here"]), set(form.cleaned_data["seen"])
@@ -88,7 +91,8 @@ def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpRespon
         if form.cleaned_data["everybody"]:
             ticked = everybody
         elif write_if_valid(form, write):
-            messages.success(request, f"{row}：出席{len(ticked)}人。")
+            slug, record = next(iter(event_register_rows(event).items()))
+            confirm_step(request, f"{row}：出席{len(ticked)}人。", slug, record.pk)
             return redirect(day_address(event, "votes"))
     context = {
         "here": "day",

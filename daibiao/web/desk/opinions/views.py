@@ -17,6 +17,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
+from daibiao.audit.acts import undoable
 from daibiao.entries.actions import open_row
 from daibiao.lib.months import months_after
 from daibiao.lib.typed_dates import Timing
@@ -84,7 +85,8 @@ def merge_opinions(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_valid():
         try:
             other, on = get_opinion(desk, form.cleaned_data["into"]), timezone.localdate()
-            main = merge(opinion=opinion, into=other, on=on, by=desk.author)
+            with undoable():
+                main = merge(opinion=opinion, into=other, on=on, by=desk.author)
         except NotMerged as error:
             form.add_error("into", str(error))
         else:
@@ -120,7 +122,8 @@ def _merge_candidates(opinion: Opinion, search: str) -> QuerySet[Opinion]:
 def unmerge_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
-    unmerge(opinion=get_opinion(desk, pk), by=desk.author)
+    with undoable():
+        unmerge(opinion=get_opinion(desk, pk), by=desk.author)
     messages.success(request, "已分出来，单独办理。")
     return redirect("row", slug=REGISTER_SLUG, pk=pk)
 
@@ -283,7 +286,8 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
         try:
-            form.write(opinion, last, desk.author)
+            with undoable():
+                form.write(opinion, last, desk.author)
         except StepRefused as error:
             form.add_error(None, str(error))
         else:
@@ -301,7 +305,8 @@ def record_relay(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     try:
-        record_call(opinion=get_opinion(desk, pk), by=desk.author)
+        with undoable():
+            record_call(opinion=get_opinion(desk, pk), by=desk.author)
     except StepUnavailable as done:
         messages.info(request, str(done))
     else:
@@ -380,9 +385,9 @@ def list_pending_feedback(request: HttpRequest) -> HttpResponse:
             if announcement.village.pk == form.cleaned_data["village"]
         ]
         for announcement in selected:
-            mark_informed(
-                opinions=announcement.opinions, method=Told.WALL, on=today, by=desk.author
-            )
+            for opinion in announcement.opinions:
+                with undoable():
+                    mark_informed(opinions=[opinion], method=Told.WALL, on=today, by=desk.author)
             messages.success(
                 request,
                 f"{announcement.village}的 {len(announcement.opinions)} 条已记下：张榜或广播。",

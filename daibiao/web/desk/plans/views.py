@@ -18,6 +18,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.audit.acts import undoable
 from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.plan_matching import candidate_registers, match_register
 from daibiao.places.limits import limits_of
@@ -39,6 +40,7 @@ from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.home.views import PROGRESS, QUARTERS
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.desk.rows.detail import row_context
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import ListField, describe_errors, posted_data
 
 NO_TIME = "未写时间"
@@ -207,7 +209,8 @@ def show_item(request: HttpRequest, pk: int) -> HttpResponse:
 def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
     form = ItemForm(desk, posted_data(request), instance=item)
     if request.method == "POST" and form.is_valid():
-        save_item(item=form.item(), by=desk.author)
+        with undoable():
+            save_item(item=form.item(), by=desk.author)
         messages.success(request, f"{item.year}年计划：“{item}”已记下。")
         return redirect(f"{reverse('plans')}?of={item.year}")
     context = {"desk": desk, "form": form, "item": item}
@@ -231,7 +234,8 @@ def complete_item(request: HttpRequest, pk: int) -> HttpResponse:
     form = DayForm(posted_data(request), initial={"day": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         try:
-            complete(item=item, on=form.cleaned_data["day"], by=desk.author)
+            with undoable():
+                complete(item=item, on=form.cleaned_data["day"], by=desk.author)
         except ValidationError as error:
             form.add_error("day", error.messages)
         else:
@@ -260,7 +264,8 @@ def link_row_to_item(request: HttpRequest, pk: int, slug: str, row: int) -> Http
     must_write(desk)
     item = get_item(desk, pk)
     try:
-        fulfil(item=item, deed=get_confirmed_row(desk, slug, row), by=desk.author)
+        with undoable():
+            fulfil(item=item, deed=get_confirmed_row(desk, slug, row), by=desk.author)
     except ValidationError as error:
         messages.error(request, error.messages[0])
         return redirect("plan-done", pk=pk)
@@ -272,7 +277,8 @@ def reopen_item(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     item = get_item(desk, pk)
-    reopen(item=item, by=desk.author)
+    with undoable():
+        reopen(item=item, by=desk.author)
     return _redirect_to_plan(request, item, f"“{item}”改回未完成。")
 
 
@@ -287,7 +293,7 @@ def get_confirmed_row(desk: Desk, slug: str, row: int) -> CandidateRow:
 
 
 def _redirect_to_plan(request: HttpRequest, item: PlanItem, text: str) -> HttpResponse:
-    messages.success(request, text)
+    confirm_step(request, text, REGISTER.slug, item.pk)
     return redirect(f"{reverse('plans')}?of={item.year}")
 
 

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.entries.attendance_counts import describe_count_differences
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.meeting_subsidies import describe_differences
+from daibiao.entries.part_steps import roll_step
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import Roll, RollTally, presences, roll_of
@@ -49,6 +50,7 @@ from daibiao.web.desk.roll_call.submission import (
     sign_in_method,
 )
 from daibiao.web.desk.rows.access import CHAIN, pop_pasted_list
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import (
     describe_errors,
     status_of,
@@ -115,17 +117,13 @@ def _handle_post(
         return page(status_of(form))
     if form.errors or state.wrong:
         return page(HTTPStatus.UNPROCESSABLE_ENTITY)
+    called = SubmittedRoll(
+        marks=marks, seen=state.seen, everywhere=sent["follow"], reason=sent["reason"]
+    )
+    by = author_of(request.user)
     try:
-        tally = save_roll(
-            event=entry.shared,
-            roll=SubmittedRoll(
-                marks=marks,
-                seen=state.seen,
-                everywhere=sent["follow"],
-                reason=sent["reason"],
-            ),
-            by=author_of(request.user),
-        )
+        with roll_step(entry.shared, by):
+            tally = save_roll(event=entry.shared, roll=called, by=by)
     except RollConflict as error:
         state.seen = presences(entry.shared)
         return page(HTTPStatus.CONFLICT, theirs=_concurrent_changes(roll, error))
@@ -133,7 +131,7 @@ def _handle_post(
         form.add_error("reason", "会议记录已经签字，请写明更正原因。")
         return page(HTTPStatus.UNPROCESSABLE_ENTITY)
     remember_nicknames(state.nicknames, desk.town, desk.author)
-    messages.success(request, _success_message(tally, state))
+    confirm_step(request, _success_message(tally, state), entry.slug, entry.row.pk)
     if differing := describe_differences(entry.shared, list_payments(entry.shared)):
         messages.warning(request, f"误工补贴的天数与点名不同：{differing}。请到“误工补贴”核对。")
     if listed := describe_count_differences(entry.shared, tally):

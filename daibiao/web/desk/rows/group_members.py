@@ -15,6 +15,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.activities.models import Activity
+from daibiao.entries.part_steps import PartStep, step_on
 from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
@@ -108,7 +109,8 @@ def warn_of_second_groups(request: HttpRequest, entry: RegisterRow) -> None:
 
 def _try_save(form: DaysForm, group: Any, by: Any) -> bool:
     try:
-        save_membership_dates(group=group, days=form.days, by=by)
+        with step_on(REGISTER_SLUG, group.pk, PartStep.MEMBERS, group.township_id, by):
+            save_membership_dates(group=group, days=form.days, by=by)
     except ValidationError as error:
         for key, problems in error.message_dict.items():
             form.add_error(f"until-{key}" if key.isdecimal() else None, problems)

@@ -7,13 +7,13 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
+from daibiao.audit.acts import undoable
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.decisions import PROJECTS, RECORD_NAMES, next_register_of, records_of
 from daibiao.entries.lookups import TownLookups
@@ -135,7 +135,7 @@ def add_next_record(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         return redirect(back)
     form = NextRecordForm(request, source, target, lookups_for(desk))
 
-    @transaction.atomic
+    @undoable()
     def write(_: dict[str, Any]) -> None:
         messages.success(request, form.store(desk.author))
 

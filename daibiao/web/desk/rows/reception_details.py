@@ -15,6 +15,7 @@ from django.views.decorators.http import require_POST
 
 from daibiao.entries.duty_credit import credit_deputies, find_uncredited
 from daibiao.entries.lookups import TownLookups
+from daibiao.entries.part_steps import roll_step
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll_call import RollConflict
 from daibiao.homes.models import Reception
@@ -78,7 +79,8 @@ def credit_on_duty(request: HttpRequest, pk: int) -> HttpResponse:
         return back
     came = form.cleaned_data["came"]
     try:
-        credit_deputies(reception=reception, persons=came, by=desk.author)
+        with roll_step(reception.event, desk.author):
+            credit_deputies(reception=reception, persons=came, by=desk.author)
     except RollConflict:
         messages.error(request, CHANGED_MEANWHILE)
     else:

@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.binder.output import write_sheet
 from daibiao.documents import docx
+from daibiao.entries.part_steps import PartStep, step_on
 from daibiao.entries.register_row import RegisterRow
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
@@ -60,12 +61,14 @@ def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
     must_write(desk)
     paper = get_row(desk, "suggestions", pk).row
     contact = Contact(suggestion=paper, held_on=timezone.localdate())
+    step = step_on("suggestions", pk, PartStep.CONTACT, desk.town.pk, desk.author)
     if key := request.GET.get("contact"):
         contact = get_object_or_404(
             Contact, suggestion=paper, pk=int(key) if key.isdecimal() else 0
         )
         if cleaned_or_refused(ContactRemovalForm(request.POST))["remove"]:
-            delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
+            with step:
+                delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
             return redirect("row", "suggestions", pk)
     form = ContactForm(posted_data(request), instance=contact)
     tours = Event.objects.filter(township=desk.town, kind=EventKind.INSPECTION, standing__in=CALLED)
@@ -73,7 +76,8 @@ def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
         tours.order_by("-held_on"), label="对应的视察", required=False, empty_label="无"
     )
     if request.method == "POST" and form.is_valid():
-        save(row=contact, township=desk.town.pk, by=desk.author)
+        with step:
+            save(row=contact, township=desk.town.pk, by=desk.author)
         messages.success(request, f"已登记{contact.get_kind_display()}。")
         return redirect("row", "suggestions", pk)
     context = {"desk": desk, "paper": paper, "form": form}

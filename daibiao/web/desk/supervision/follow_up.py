@@ -7,13 +7,14 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
+from daibiao.audit.acts import undoable
+from daibiao.entries.part_steps import PartStep, follow_up_step, step_on
 from daibiao.messages.recipients import accounts_of
 from daibiao.registers.author import Author
 from daibiao.registers.status import Holder, Party
@@ -31,6 +32,7 @@ from daibiao.web.desk.supervision.forms import (
     MoveFindingForm,
     SentForm,
 )
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import cleaned_or_refused, posted_data, status_of
 from daibiao.web.handling.follow_up_forms import check_after_source, stored_name
 
@@ -46,15 +48,19 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     form = HandOverForm(
         posted_data(request), known, card.waiting, initial=propose_hand_over(card, today)
     )
+
+    def write(_: dict[str, Any]) -> None:
+        with step_on(slug, pk, PartStep.FOLLOW_UP, desk.town.pk, desk.author):
+            message = _write(entry, form, desk.author)
+        confirm_step(request, message, slug, pk)
+
     if request.method == "POST":
         must_write(desk)
         if cleaned_or_refused(SentForm(request.POST))["close"]:
             return _close(request, desk, entry, card.url)
         if not card.is_valid:
             form.add_error(None, "来源记录已作废或取消，请先恢复再交办。")
-        elif write_if_valid(
-            form, lambda _: messages.success(request, _write(entry, form, desk.author))
-        ):
+        elif write_if_valid(form, write):
             return redirect(card.url)
     context = {
         "desk": desk,
@@ -76,7 +82,10 @@ def _close(request: HttpRequest, desk: Desk, entry: Entry, back: str) -> HttpRes
 
     def write(cleaned: dict[str, Any]) -> None:
         item = get_object_or_404(rows, pk=cleaned["close"])
-        close(follow_up=item, outcome=cleaned["outcome"], on=timezone.localdate(), by=desk.author)
+        with follow_up_step(item, desk.author):
+            close(
+                follow_up=item, outcome=cleaned["outcome"], on=timezone.localdate(), by=desk.author
+            )
 
     form = ClosingForm(request.POST, auto_id="%s")
     if not write_if_valid(form, write):
@@ -85,7 +94,6 @@ def _close(request: HttpRequest, desk: Desk, entry: Entry, back: str) -> HttpRes
     return redirect(back)
 
 
-@transaction.atomic
 def _write(entry: Entry, form: HandOverForm, by: Author) -> str:
     """List and hand over as the form says, and return the message. Raises ValidationError."""
     cleaned = form.cleaned_data
@@ -133,7 +141,7 @@ def move_to_source(request: HttpRequest, pk: int) -> HttpResponse:
     sources = sources_near(desk.town, finding.found_on or timezone.localdate())
     form = MoveFindingForm(posted_data(request), finding, known, sources)
 
-    @transaction.atomic
+    @undoable()
     def write(cleaned: dict[str, Any]) -> None:
         slug, row = cleaned["source"].split(":")
         handing = FollowUpStep(
@@ -151,7 +159,8 @@ def move_to_source(request: HttpRequest, pk: int) -> HttpResponse:
         )
 
     if write_if_valid(form, write):
-        messages.success(request, "已转为交办事项，原记录已作废，不再计入查摆问题。")
+        moved = "已转为交办事项，原记录已作废，不再计入查摆问题。"
+        confirm_step(request, moved, "findings", pk)
         return redirect("follow-ups", *form.cleaned_data["source"].split(":"))
     context = {
         "desk": desk,

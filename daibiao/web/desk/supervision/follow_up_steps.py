@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
@@ -10,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.entries.part_steps import follow_up_step
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.workflow import Actor, StepUnavailable
 from daibiao.supervision.handling import remove, reword, withdraw_step
@@ -21,6 +24,7 @@ from daibiao.web.desk.supervision.forms import (
     SentForm,
     WordingForm,
 )
+from daibiao.web.desk.undo_offer import confirm_step
 from daibiao.web.form_input import cleaned_or_refused, posted_data, status_of
 from daibiao.web.handling.follow_up_forms import FollowUpStepForm
 from daibiao.web.handling.follow_up_pages import (
@@ -43,12 +47,21 @@ def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
     form = WordingForm(posted_data(request), initial={"text": item.text}, auto_id="%s")
     if request.method == "POST":
         must_write(desk)
-        if cleaned_or_refused(SentForm(request.POST))["withdraw"]:
-            if write_if_valid(form, lambda _: remove(item=item, by=desk.author)):
-                messages.success(request, "已删除这一项。")
+        is_removal = cleaned_or_refused(SentForm(request.POST))["withdraw"]
+
+        def write(cleaned: dict[str, Any]) -> None:
+            with follow_up_step(item, desk.author):
+                if is_removal:
+                    remove(item=item, by=desk.author)
+                else:
+                    reword(item=item, **cleaned, by=desk.author)
+
+        if write_if_valid(form, write):
+            confirm_step(
+                request, "已删除这一项。" if is_removal else "已保存。", item.book, item.row
+            )
+            if is_removal:
                 return redirect("follow-ups", item.book, item.row)
-        elif write_if_valid(form, lambda cleaned: reword(item=item, **cleaned, by=desk.author)):
-            messages.success(request, "已保存。")
             return redirect("follow-up", pk)
     steps = WORKFLOW.next_steps(item)
     if item.state is State.WAITING:
@@ -78,7 +91,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         return redirect("follow-up", pk)
     form = FollowUpStepForm(request, FollowUpStep(follow_up=item, verb=verb))
     if form.store(desk.author):
-        messages.success(request, STEPS[verb].success_message)
+        confirm_step(request, STEPS[verb].success_message, item.book, item.row)
         return redirect("follow-up", pk)
     return _render_step(request, desk, form, is_correction=False)
 
@@ -91,7 +104,8 @@ def correct_step(request: HttpRequest, pk: int) -> HttpResponse:
     back = redirect("follow-up", step.follow_up_id)
     if cleaned_or_refused(SentForm(request.POST))["withdraw"]:
         try:
-            withdraw_step(step=step, by=desk.author)
+            with follow_up_step(step.follow_up, desk.author):
+                withdraw_step(step=step, by=desk.author)
         except ValidationError as error:
             messages.error(request, "".join(error.messages))
         else:
@@ -99,7 +113,7 @@ def correct_step(request: HttpRequest, pk: int) -> HttpResponse:
         return back
     form = FollowUpStepForm(request, step)
     if form.store(desk.author):
-        messages.success(request, f"已更正“{step}”。")
+        confirm_step(request, f"已更正“{step}”。", step.follow_up.book, step.follow_up.row)
         return back
     return _render_step(request, desk, form, is_correction=True)
 
