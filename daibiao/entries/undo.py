@@ -27,7 +27,7 @@ from daibiao.matters.notifications import notifying_new_holder
 from daibiao.money.models import Subsidy
 from daibiao.registers.actions import values_of
 from daibiao.registers.author import Author
-from daibiao.registers.registry import register_of
+from daibiao.registers.registry import all_registers
 from daibiao.registers.undoing import (
     Act,
     CannotUndo,
@@ -85,7 +85,7 @@ def refuse_if_of_another_record(entry: RegisterRow, act: Act) -> None:
     origin = step_of(act)
     if origin is None and (entry.row._meta.label, entry.row.pk) in act.created:
         first = act.writes[0]
-        is_record = register_of(apps.get_model(first.table)) is not None
+        is_record = any(one.model._meta.label == first.table for one in all_registers())
         origin = first if is_record and place_of(first) not in act.created else None
     if origin and place_of(origin) not in entry.places:
         raise CannotUndo(f"上一步是随{describe_write(origin)}写下的，请到那一条的历史里撤销。")

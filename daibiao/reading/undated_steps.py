@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.date_ranges import YearOnly, is_year_only
@@ -39,6 +38,15 @@ def step_named(code: str, word: str) -> str:
     return next((step.field for step in BY_CODE[code].import_hints.steps if word in step.words), "")
 
 
+def states_last_step(line: Line) -> bool:
+    """Return whether a column, a word for its state or a user says if the last step is done."""
+    steps = BY_CODE[line.register].import_hints.steps[-1:]
+    return STATES_ITS_STAGE in line.facts or any(
+        step.field in line.columns or line.values.origin(step.field) is FROM_ANSWER
+        for step in steps
+    )
+
+
 def imply_earlier_steps(line: Line, year: int) -> bool:
     """Mark the steps as done that a later one presupposes, unless a cell or a user denies it.
 
@@ -54,26 +62,7 @@ def imply_earlier_steps(line: Line, year: int) -> bool:
         # A paper that was withdrawn or not accepted is closed without being handled.
         if later and line.facts.get("fate", values.get("fate")) in (None, "accepted"):
             _mark_implied(line, step.field, later, year)
-    _mark_following(line)
     return len(values) > filled
-
-
-def _mark_following(line: Line) -> None:
-    """Mark the steps that follow from other cells, unless the table has its own word on them."""
-    values = line.values
-    if line.facts.get(STATES_ITS_STAGE):
-        return
-
-    def value(name: str) -> Any:
-        stated = line.facts.get(name, values.get(name))
-        return first_of(stated) or stated
-
-    for step in BY_CODE[line.register].import_hints.steps:
-        is_stated = step.field in values or step.field in line.columns
-        if is_stated or values.origin(step.field) is FROM_ANSWER:
-            continue
-        if step.follows and (day := step.follows(value)):
-            values.set(step.field, day, FROM_STATE)
 
 
 def _mark_implied(line: Line, name: str, later: list[str], year: int) -> None:

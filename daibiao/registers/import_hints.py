@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import date
 from enum import IntEnum
 from typing import Any
 
@@ -34,13 +33,11 @@ class MatterStep:
     """The date `field` of a step, which is done if a column of states has one of its `words`.
 
     The first word is offered to a user. A value in one of the fields `implied_by` shows it too.
-    `follows` gives its day from a row's values, for a table that says nothing of the step.
     """
 
     field: str
     words: tuple[str, ...]
     implied_by: tuple[str, ...] = ()
-    follows: Callable[[Callable[[str], Any]], date | None] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -75,6 +75,8 @@ class Draft:
     other_changes: tuple[tuple[str, str, str], ...] = ()
     # The columns that change from a day, as (column, day, value), the earliest first.
     dated: tuple[tuple[str, date, Any], ...] = ()
+    # The table does not say whether this suggestion is closed, so that its rating decides.
+    leaves_closing_open: bool = False
     # Settled drafts of rows that are written with this one, such as a further round.
     dependents: tuple[Draft, ...] = ()
 

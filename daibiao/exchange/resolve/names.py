@@ -18,6 +18,7 @@ from daibiao.places.models import Home, Village
 from daibiao.reading.lines import Line, Problem, Severity
 from daibiao.reading.lines import Standing as LineStanding
 from daibiao.reading.lookups.villages import core
+from daibiao.reading.undated_steps import STATES_ITS_STAGE, states_last_step
 from daibiao.reading.values import as_text, first_of
 from daibiao.registers.columns import Column, Kind, fill_implied_values
 from daibiao.registers.register import Register
@@ -66,6 +67,8 @@ def resolve(
         _keep_in_remark(lookup, remark)
     if slug in context.stages and register.day not in line.columns:
         lookup.facts["undated"] = True
+    if states_last_step(line):
+        lookup.facts[STATES_ITS_STAGE] = True
     fill_implied_values(_implied_columns(line.register), lookup.values)
     standing = _standing(register, line)
     resolved = ResolvedLine(

@@ -47,7 +47,7 @@ def assert_both_rounds(second: date = SECOND) -> None:
     assert (paper.replied_on, paper.first_result_class + paper.result_class) == (FIRST, "CA")
     assert [*paper.rounds.values_list("number", "replied_on")] == [(2, second)]
     assert [letter.words for letter in paper.letters.all()] == ["明年安排", "河堤已加固"]
-    assert state_of_suggestion(paper) is SuggestionState.RATED
+    assert state_of_suggestion(paper) is SuggestionState.CONCLUDED
 
 
 def test_a_second_reply_is_a_new_round(clerk: Clerk, client: Client) -> None:

@@ -26,8 +26,7 @@ def _handed_over_on(row: Any) -> date | None:
     return _year_of(row.received_on) if row.replied_on else None
 
 
-def concluded_on_of(row: Any) -> date | None:
-    """Return the day on which the suggestion's rating closes it, if it does."""
+def _concluded_on(row: Any) -> date | None:
     if not row.is_closed_by_rating():
         return None
     rating = row.ratings.last() if row.pk else None
@@ -47,6 +46,7 @@ def _told_on(row: Any) -> date | None:
 
 
 _ANSWER = ("result_class", "satisfaction")
+CLOSING = Derived("concluded_on", (*_ANSWER, "replied_on", "fate"), _concluded_on, triggers=_ANSWER)
 OF_A_SUGGESTION = (
     Derived(
         "replied_on", (*_ANSWER, "received_on", "handed_over_on"), _replied_on, triggers=_ANSWER
@@ -54,7 +54,7 @@ OF_A_SUGGESTION = (
     Derived(
         "handed_over_on", ("received_on", "replied_on"), _handed_over_on, triggers=("replied_on",)
     ),
-    Derived("concluded_on", (*_ANSWER, "replied_on", "fate"), concluded_on_of, triggers=_ANSWER),
+    CLOSING,
 )
 OF_AN_OPINION = (
     Derived(

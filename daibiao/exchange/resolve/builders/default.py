@@ -25,6 +25,7 @@ from daibiao.exchange.resolve.builders.stages import (
 from daibiao.matters.models import Letter, Opinion
 from daibiao.money.models import FundEntry, Subsidy
 from daibiao.places.models import District, Home
+from daibiao.reading.undated_steps import STATES_ITS_STAGE
 from daibiao.registers.columns import Kind
 from daibiao.registers.standing import Standing
 
@@ -102,8 +103,9 @@ def build_opinions(resolved: ResolvedLine) -> list[Draft]:
 def build_suggestions(resolved: ResolvedLine) -> list[Draft]:
     """Return the suggestion's drafts; the words of its reply become a letter."""
     drafts = build_default(resolved)
-    if reply := resolved.text(REPLY):
-        for draft in drafts:
+    for draft in drafts:
+        draft.leaves_closing_open = not resolved.facts.get(STATES_ITS_STAGE)
+        if reply := resolved.text(REPLY):
             draft.parts["letters"] = [Letter(words=reply)]
     return drafts
 

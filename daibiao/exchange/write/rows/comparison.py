@@ -19,6 +19,7 @@ from daibiao.exchange.merge.agreement import AgreeingRecords
 from daibiao.exchange.merge.baseline import Baseline, in_chunks
 from daibiao.exchange.merge.fields import HIDDEN, FieldMerger
 from daibiao.exchange.merge.further_replies import FurtherReplies
+from daibiao.exchange.merge.implied_closing import follow_rating
 from daibiao.exchange.merge.numbers import SuggestionNumbers
 from daibiao.exchange.merge.pairing import correction_key, identity_columns
 from daibiao.exchange.merge.questions import OTHER_RECORD, pairing_question, short_title_notice
@@ -88,6 +89,8 @@ class Store:
                 self._look_up_partial(table, group)
             if table is Suggestion:
                 self._numbers.check(group)
+                for draft in (draft for draft in group if draft.known is None):
+                    follow_rating(draft)
             new = [d for d in group if d.known is None and d.twin is None and not d.parts]
             all_valid = _validate_in_bulk(new)
             if not (all_valid and all(draft.is_valid for draft in group)):
@@ -299,6 +302,7 @@ class Store:
             draft.wrong = "此编号已用于其他村的选区，请改用新编号，或在选区台账中修改原记录"
         else:
             self._merger.overlay(draft, draft.known)
+            follow_rating(draft)
             draft.did = Did.CHANGED if draft.before or draft.dependents else Did.SAME
             if draft.known.pk is None:
                 draft.did = Did.SAME
