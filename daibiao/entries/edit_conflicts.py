@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache, lru_cache
+from typing import Any
 
 from django.conf import settings
 from django.utils.crypto import salted_hmac
@@ -38,11 +39,7 @@ def find_changed_fields(
     `slug` and `key` are the register and the row whose form it is. Earlier releases drew their
     forms with `digest_fields`, so one that stayed open over an upgrade still matches.
     """
-    try:
-        seen = json.loads(sealed)
-    except ValueError:
-        seen = {}
-    digests = seen if isinstance(seen, dict) else {}
+    digests = _digests_in(sealed)
     changed = set()
     for name, text in texts.items():
         length = DIGEST_LENGTH if name in _set_fields(slug) else None
@@ -50,6 +47,23 @@ def find_changed_fields(
         if str(digests.get(name))[:length] not in now:
             changed.add(name)
     return frozenset(changed)
+
+
+def with_others_as_empty(sealed: str, names: Iterable[str]) -> str:
+    """Return the seal with these fields as if they had been drawn empty, where it lacks them.
+
+    A list asks for a field that it has no column for; typing it must not overwrite another's value.
+    """
+    digests = _digests_in(sealed)
+    return _as_json(dict.fromkeys(names, _digest("", SALT)) | digests) if digests else sealed
+
+
+def _digests_in(sealed: str) -> dict[str, Any]:
+    try:
+        seen = json.loads(sealed)
+    except ValueError:
+        return {}
+    return seen if isinstance(seen, dict) else {}
 
 
 def normalize_text(text: str) -> str:

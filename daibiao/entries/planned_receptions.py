@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from datetime import date
 
+from django.utils import timezone
+
 from daibiao.entries.form_parser import ParsedForm
 from daibiao.homes.models import Reception
 from daibiao.lib.date_ranges import is_year_only
+from daibiao.lib.date_text import format_day
 from daibiao.registers.rules import Question
 from daibiao.registers.standing import Standing
 
@@ -35,3 +38,14 @@ def day_to_complete(same_day: list[Reception], today: date) -> Reception | None:
     planned = [row for row in same_day if row.event.standing == Standing.PLANNED]
     has_come = len(planned) == 1 and (planned[0].event.held_on or today) <= today
     return planned[0] if has_come else None
+
+
+def ask_about_early_counts(row: object) -> list[Question]:
+    """Return a question for visitors at a reception that is still to come: a wrong row, mostly."""
+    if not (isinstance(row, Reception) and row.pk and (row.visitors or row.items)):
+        return []
+    day = row.event.held_on
+    if day is None or day <= timezone.localdate():
+        return []
+    message = f"{format_day(day)}还没到，就有了接待人次或意见条数，请核对是不是这一天"
+    return [Question("counts_before_the_day", message, "visitors")]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
+from daibiao.lib.masks import mask_phones
+from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.registers.block_state import BlockState
@@ -23,13 +25,15 @@ MAX_INPUTS = 800  # of the 1,000 fields that one request may have
 class RowResult:
     """A row's cells as they were tried. Without an `outcome` an earlier request has written it.
 
-    `stored` is the row that it corrects. `filled_down` are the columns taken from the row above.
+    `stored` is the row that it corrects, and `former` are its texts. `filled_down` are the columns
+    taken from the row above.
     """
 
     number: int
     cells: list[str]
     outcome: Outcome | None = None
     stored: RegisterRow | None = None
+    former: Mapping[str, str] = field(default_factory=dict)
     filled_down: frozenset[int] = frozenset()
 
     @property
@@ -43,6 +47,7 @@ class PreviewCell:
     heading: str
     is_wrong: bool = False
     is_filled_down: bool = False
+    replaces: str = ""
 
 
 @dataclass(frozen=True)
@@ -121,11 +126,18 @@ def _right_row(
     entry = result.outcome.entry
     parsed = {name for name in state.fields if name in on_form and _is_parsed(on_form[name])}
     stored = build_form_texts(entry, known, parsed)
+    now = build_form_texts(entry, known) if result.former else {}
+    replaced = {
+        name: _shown(on_form[name], text)
+        for name, text in result.former.items()
+        if text and text != now[name]
+    }
     cells = [
         PreviewCell(
             _label(on_form[name], stored[name]) if text and stored.get(name) else text,
             _heading(name, on_form),
             is_filled_down=at in result.filled_down,
+            replaces=replaced.get(name, ""),
         )
         for at, (name, text) in enumerate(zip(state.fields, result.cells, strict=True))
     ]
@@ -139,6 +151,11 @@ def _is_parsed(form_field: FormField) -> bool:
 def _label(form_field: FormField, text: str) -> str:
     column = form_field.column
     return column.yes_no_label(text) if form_field.how is InputType.YES_NO else column.label(text)
+
+
+def _shown(form_field: FormField, text: str) -> str:
+    column = form_field.column
+    return mask_value(text, column) if column.restricted else mask_phones(_label(form_field, text))
 
 
 def _target_of(result: RowResult) -> str:

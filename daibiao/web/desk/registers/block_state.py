@@ -10,11 +10,18 @@ from django.core import signing
 from django.http import QueryDict
 from django.utils.crypto import get_random_string
 
+from daibiao.entries.actions import load
+from daibiao.entries.edit_conflicts import seal_form
 from daibiao.entries.form_fields import FormField, get_form_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.numbered_rows import NumberIndex
 from daibiao.pasting.blocks import LEFT_OUT, MAX_ROWS, find_merged_cells, read_block, remark_field
 from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
 from daibiao.web.desk.form_fields import KeyField
 from daibiao.web.desk.registers.column_choice import SEPARATOR
+from daibiao.web.desk.registers.listing import in_year
 from daibiao.web.desk.registers.typed_rows import REPEATED_INPUTS
 from daibiao.web.desk.registers.typed_writing import DECIDER
 from daibiao.web.desk.rows.workflow_steps import MAX_NAME_LENGTH
@@ -26,6 +33,7 @@ TOKEN_LENGTH = 29
 NUMBER_LENGTH = 3
 OTHER_TOWN = "别的窗口里换了乡镇，没有登记。请换回来再试。"
 ALL = "all"
+NUMBER = "number"
 
 
 def token_prefix(town: int) -> str:
@@ -36,7 +44,8 @@ def token_prefix(town: int) -> str:
 class BlockRow:
     """One pasted row. With a `key` it corrects that stored row, which was drawn as `seen`.
 
-    `added` are texts for fields without a column. `asked` are the marks of its open questions.
+    If it `is_found_by_number`, its number and title only name that row. `added` are texts for
+    fields without a column. `asked` are the marks of its open questions.
     """
 
     cells: list[str]
@@ -46,6 +55,7 @@ class BlockRow:
     asked: list[str] = field(default_factory=list)
     confirmed: list[str] = field(default_factory=list)
     is_dropped: bool = False
+    is_found_by_number: bool = False
 
 
 @dataclass
@@ -73,7 +83,7 @@ class BlockState:
 
     def shared_fields(self, register: Register) -> list[FormField]:
         """Return the fields that no column gives, and that all new rows may have in common."""
-        if any(row.key for row in self.rows):
+        if all(row.key for row in self.rows):
             return []
         return [
             one
@@ -85,13 +95,15 @@ class BlockState:
 
     def texts_of(self, row: BlockRow, cells: list[str], register: Register) -> dict[str, str]:
         """Return a row's texts by field. An empty cell gives none, so it erases nothing."""
-        texts = {one.name: self.shared.get(one.name, "") for one in self.shared_fields(register)}
+        shared = [] if row.key else self.shared_fields(register)
+        texts = {one.name: self.shared.get(one.name, "") for one in shared}
+        unwritten = {LEFT_OUT, *((NUMBER, register.title) if row.is_found_by_number else ())}
         remark, remarks = remark_field(register), []
         for name, heading, text in zip(self.fields, self.headings, cells, strict=True):
             if text and name == remark:
                 is_own = heading in {"", register.column(remark).heading}
                 remarks.append(text if is_own else f"{heading}：{text}")
-            elif text and name != LEFT_OUT:
+            elif text and name not in unwritten:
                 texts[name] = text
         texts |= {remark: "；".join(remarks)} | row.added
         return {name: text for name, text in texts.items() if text.strip()}
@@ -106,7 +118,7 @@ class PasteForm(forms.Form):
     seen = ListField(forms.CharField(strip=False), required=False)
 
 
-def start_block(cleaned: dict[str, Any], register: Register, town: int) -> BlockState:
+def start_block(cleaned: dict[str, Any], register: Register, known: TownLookups) -> BlockState:
     """Return the block that a valid PasteForm holds. Raises Refused."""
     on_form = {one.name for one in get_form_fields(register.slug)}
     beneath = cleaned["beneath"].split(SEPARATOR) if cleaned["beneath"] else register.typed_fields
@@ -123,9 +135,33 @@ def start_block(cleaned: dict[str, Any], register: Register, town: int) -> Block
         for cells, (key, seen) in zip(block.rows, targets, strict=False)
         if any(cells)
     ]
-    prefix = token_prefix(town)
+    if register.auto_numbered and NUMBER in block.fields and not onto:
+        _find_by_number(rows, block.fields, register, known)
+    prefix = token_prefix(known.township.pk)
     token = prefix + get_random_string(TOKEN_LENGTH - len(prefix))
     return BlockState(token, register.slug, rows, block.fields, block.headings, block.skipped)
+
+
+def _find_by_number(
+    rows: list[BlockRow], fields: list[str], register: Register, known: TownLookups
+) -> None:
+    """Point each row at the one stored row with its number, unless their titles differ.
+
+    Replies come months after their suggestions, so last year's count where this year has no such.
+    """
+    stored = register.model._default_manager.filter(township=known.township)
+    stored = stored.exclude(standing=Standing.VOID)
+    years = (known.year, known.year - 1)
+    indexes = [NumberIndex(stored.filter(in_year(register, year))) for year in years]
+    for row in rows:
+        texts = dict(zip(fields, row.cells, strict=True))
+        found = next(filter(None, (index.find(texts[NUMBER]) for index in indexes)), [])
+        if len(found) != 1:
+            continue
+        entry = load(register.slug, found[0], known)
+        if texts.get(register.title, "") in {"", entry.value(register.title)}:
+            row.key, row.is_found_by_number = found[0], True
+            row.seen = seal_form(build_form_texts(entry, known), register.slug, found[0])
 
 
 class BlockForm(forms.Form):

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -17,7 +18,9 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.entries.actions import SubmittedForm, use_ticket
+from daibiao.entries.edit_conflicts import seal_form
 from daibiao.entries.form_fields import links_of
+from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.models import Ticket
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow, wrap_row
@@ -30,6 +33,7 @@ from daibiao.web.desk.registers.block_preview import RowResult, preview_context
 from daibiao.web.desk.registers.block_state import (
     TOKEN_LENGTH,
     BlockForm,
+    BlockRow,
     BlockState,
     PasteForm,
     start_block,
@@ -113,7 +117,8 @@ def preview_block(request: HttpRequest, slug: str) -> HttpResponse:
         if (changed := BlockForm(request.POST, register, desk.town.pk))["block"].data:
             state = changed.state()
         else:
-            state = start_block(cleaned_or_refused(PasteForm(request.POST)), register, desk.town.pk)
+            pasted = cleaned_or_refused(PasteForm(request.POST))
+            state = start_block(pasted, register, lookups_for(desk))
     except Refused as error:
         return _render_blocks(request, desk, register, str(error))
     with transaction.atomic():
@@ -179,13 +184,27 @@ def _write_rows(desk: Desk, register: Register, state: BlockState) -> list[RowRe
                 ticket=ticket,
                 confirmed=frozenset(row.confirmed),
             )
-            stored = get_row(desk, register.slug, row.key) if row.key else None
-            outcome = writer.write(form, stored, ticket)
-            if stored and outcome.is_saved:
-                use_ticket(entry=stored, ticket=ticket)
-            row.asked = [question.mark for question in outcome.questions]
-            results.append(RowResult(number, cells, outcome, stored, frozenset(taken)))
+            results.append(
+                _write_row(
+                    writer, row, form, RowResult(number, cells, filled_down=frozenset(taken))
+                )
+            )
     return results
+
+
+def _write_row(
+    writer: LineWriter, row: BlockRow, form: SubmittedForm, tried: RowResult
+) -> RowResult:
+    """Return `tried` with its outcome. The row notes what it was asked and told."""
+    stored = get_row(writer.desk, form.slug, row.key) if row.key else None
+    former = build_form_texts(stored, writer.known) if stored else {}
+    outcome = writer.write(form, stored, form.ticket)
+    row.asked = [question.mark for question in outcome.questions]
+    if stored and outcome.is_saved:
+        use_ticket(entry=stored, ticket=form.ticket)
+    elif stored and outcome.status == HTTPStatus.CONFLICT:
+        row.seen = seal_form(former, form.slug, stored.row.pk)  # the page shows the other's value
+    return replace(tried, outcome=outcome, stored=stored, former=former)
 
 
 @require_POST

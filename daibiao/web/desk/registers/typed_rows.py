@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from typing import Any
 
+from django.utils import timezone
 from django.utils.safestring import SafeString
 
 from daibiao.entries.edit_conflicts import seal_form
@@ -136,15 +137,17 @@ def _line(
         wrap_row(register.slug, row, known.township, known.year), known, names
     )
     state = state_of(register, row)
+    is_in_hand = isinstance(row, Opinion) and state in IN_HAND
+    is_late = is_in_hand and row.due_on and row.due_on < timezone.localdate()
     return TypedLine(
         row=row.pk,
         title=" ".join(text for text, one in zip(texts, columns, strict=True) if one.names_its_row),
-        state=worded(state),
+        state=worded(state) + ("，已过期限" if is_late else ""),
         cells=SafeString("".join(cells)),
         seen=seal_form(stored, register.slug, row.pk),
         is_void=standing == Standing.VOID,
         files=row.files_there,
-        has_slip=isinstance(row, Opinion) and state in IN_HAND and has_slip(row),
+        has_slip=is_in_hand and has_slip(row),
     )
 
 
@@ -184,7 +187,8 @@ def state_of(register: Register, row: Any) -> str:
     if isinstance(row, Dispute):
         return state_of_dispute(row)
     if isinstance(row, Visit):
-        return "联系户" if row.household_id else "不是联系户"
+        found = "联系户" if row.household_id else "不是联系户"
+        return found if row.deputy_id else f"{found}，没有写走访代表"
     return "已登记"
 
 

@@ -28,6 +28,7 @@ from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField
 from daibiao.web.desk.registers.column_choice import columns_named
 from daibiao.web.desk.registers.household_names import as_drawn
+from daibiao.web.desk.registers.table_rows import shown_columns
 from daibiao.web.desk.registers.typed_heads import log_heads_shown, offer_heads
 from daibiao.web.desk.registers.typed_rows import build_lines, find_offers, typed_columns
 from daibiao.web.desk.registers.typed_writing import (
@@ -153,7 +154,11 @@ def _answer(
 ) -> HttpResponse:
     register = get_register(posted.slug)
     shown = columns_named(register, posted.cleaned_data.get("shown", ""), is_typed=True)
-    columns = typed_columns(register, as_drawn(request, desk, register, shown))
+    # A cell that was asked for beside the row is sealed with it, for the next send.
+    asked = [
+        one for one in shown_columns(register) if one.field in outcome.wrong and one not in shown
+    ]
+    columns = typed_columns(register, as_drawn(request, desk, register, [*shown, *asked]))
     keys = [entry.row.pk] if entry else []
     lines = build_lines(register, columns, keys, lookups_for(desk), desk.year)
     headings = {one.name: one.column.heading for one in get_form_fields(posted.slug)}

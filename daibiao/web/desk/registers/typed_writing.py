@@ -18,6 +18,7 @@ from daibiao.entries.actions import (
     load,
     register_row,
 )
+from daibiao.entries.edit_conflicts import with_others_as_empty
 from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_hints import find_similar_row
 from daibiao.entries.form_parser import FieldError, ParsedForm
@@ -148,7 +149,8 @@ class LineWriter:
         return register(form=form, known=self.known, by=by)
 
     def _correct(self, entry: RegisterRow, form: SubmittedForm, by: Author) -> str:
-        form = replace(form, texts=_without_masks(entry, form.texts, self.known))
+        texts = _without_masks(entry, form.texts, self.known)
+        form = replace(form, texts=texts, seen=with_others_as_empty(form.seen, texts))
         if form.slug == OPINIONS:
             return change_line(entry=entry, form=form, known=self.known, by=by)
         return correct_row(entry=entry, form=form, known=self.known, by=by)[1]

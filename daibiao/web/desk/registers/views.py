@@ -49,7 +49,7 @@ from daibiao.web.desk.registers.table_rows import (
     shown_columns,
 )
 from daibiao.web.desk.registers.table_rows import hidden_in_large_print as spared
-from daibiao.web.desk.registers.typed_rows import build_lines, typed_columns
+from daibiao.web.desk.registers.typed_rows import TypedColumn, build_lines, typed_columns
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.row_urls import WORKPLACE_FLAG
 from daibiao.web.desk.rows.access import lookups_for
@@ -81,13 +81,14 @@ RELATED_PAGES = {
 class ColumnHead:
     """`address` is empty where the column does not sort; `sorts` is a word of aria-sort.
 
-    `look` is the class of the heading.
+    `look` is the class of the heading. `typed` is set in a list that is typed into.
     """
 
     column: Column
     address: str
     sorts: str
     look: str = ""
+    typed: TypedColumn | None = None
 
 
 def build_headings(
@@ -187,7 +188,7 @@ def _context(
         "wanted": query,
         "listed": listed,
         "page": listed.page,
-        "heads": zip_longest(heads, typed),
+        "heads": [replace(head, typed=one) for head, one in zip_longest(heads, typed)],
         "typed": typed,
         "width": len(heads) + 1 + is_typed,
         "lines": lines_of(listed.keys, year),

@@ -203,3 +203,20 @@ def test_another_town_neither_writes_nor_undoes_a_block(clerk: Paster) -> None:
 )
 def test_an_empty_or_large_block_is_refused(clerk: Paster, lines: list[str], words: str) -> None:
     assert words in clerk.paste("opinions", *lines)
+
+
+def test_replies_find_their_suggestions_by_number(clerk: Paster) -> None:
+    clerk.paste("suggestions", "建议号 收到时间 建议标题", "1 3.1 修桥", "2 3.1 修渠")
+    clerk.press("write")
+    replies = ("建议号 答复时间 办理结果", "第2号 6.2 B", "9 6.2 A")
+    clerk.paste("suggestions", *replies)
+    assert "改：修渠" in clerk.press("preview", confirm="all")
+    clerk.press("write", drop="1")
+    stored = Suggestion.objects.order_by("pk").values_list("number", "result_class")
+    assert [*stored.all()] == [("1", ""), ("2", "B")]
+    assert "原为<del>B类" in clerk.paste("suggestions", replies[0], "02 6.2 C")
+    assert "改：" not in clerk.paste("suggestions", "建议号 收到时间 建议标题", "2 3.5 修路")
+
+
+def test_a_visit_without_a_deputy_says_so(clerk: Paster) -> None:
+    assert "没有写走访代表" in clerk.paste("visits", "王建国 6.1 梁玉花", "_ 6.2 梁玉花")

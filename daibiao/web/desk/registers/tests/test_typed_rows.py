@@ -376,8 +376,9 @@ def test_a_suggestion_is_found_by_its_number_and_answered_in_three_cells(table: 
     for number, title in (("7", "修桥"), ("12", "修渠")):
         values = SUGGESTION | {"number": number, "title": title, "lead_unit": "水利站"}
         table.send("suggestions", decided_by="陈志远", **values)
-    page = table.client.get("/registers/suggestions/?q=12").text
-    assert ("修桥" in page, "修渠" in page) == (False, True)
+    for words in ("第12号", "012", "12"):
+        page = table.client.get("/registers/suggestions/", {"q": words}).text
+        assert ("修桥" in page, "修渠" in page) == (False, True)
     reply = {"replied_on": "6.2", "result_class": "A", "satisfaction": "满意"}
     assert "已办结" in table.change("suggestions", page, **reply)
 
@@ -388,3 +389,18 @@ def test_a_unit_near_a_known_one_is_offered_or_confirmed_in_its_row(table: Table
     assert "改成 水利站" in asked
     table.send("opinions", confirmed=marks_in(asked), **values)
     assert Opinion.objects.get().unit.name == "水力站"
+
+
+@pytest.mark.today("2026-01-04")
+def test_a_day_without_a_column_is_asked_for_and_taken(table: Table) -> None:
+    row = table.send("opinions", **HEARD | HANDED)
+    assert 'data-cell="told_on"' in table.change("opinions", row, 422, **CLOSED)
+    assert "已反馈" in table.change("opinions", row, told_on="12.26", **CLOSED)
+    clash = table.change("opinions", row, 409, told_on="12.27")
+    table.change("opinions", clash, told_on="12.27")
+    assert Opinion.objects.get().told_on == date(2025, 12, 27)
+
+
+def test_visitors_in_a_row_of_the_rota_that_is_still_to_come_are_asked_about(table: Table) -> None:
+    row = table.send("receptions", event__held_on="2025年12月15日")
+    assert "还没到" in table.change("receptions", row, 422, visitors="7")
