@@ -137,8 +137,8 @@ def test_the_list_shows_state_and_days_left_and_leads_to_the_table(
     a_paper(town, "路灯", **handed, due_on=date(2026, 4, 20), fate="withdrawn")
     answer = clerk.get("/registers/suggestions/")
     headings = {head.column.heading for head in answer.context["heads"]}
-    assert headings >= {"领衔代表", "主办单位", "进度", "期限"}
-    cells = {line.title: line.after for line in answer.context["lines"]}
+    assert headings >= {"领衔代表", "主办单位", "期限"}
+    cells = {line.title.split()[-1]: line.state + line.cells for line in answer.context["lines"]}
     assert "办理中" in cells["修路"]
     assert "逾期 5 天" in cells["修路"]
     assert "代表已撤回" in cells["路灯"]
