@@ -1,0 +1,58 @@
+"""Plant mistakes in packages or files, and list those that their quick tests miss."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+from itertools import islice
+from pathlib import Path
+
+from tools.mutate.drawing import KINDS, draw, find_changes, source_files
+from tools.mutate.trial import Outcome, TestsFail, try_mutants
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="script/mutate", description=__doc__)
+    parser.add_argument("paths", nargs="+", type=Path, help="packages or files, drawn from as one")
+    parser.add_argument("--sample", type=int, metavar="N", help="try only N, drawn at random")
+    parser.add_argument("--seed", type=int, default=1, help="the same seed draws the same sample")
+    parser.add_argument("--tests", nargs="+", help="instead of the nearest folders named tests")
+    parser.add_argument("--kinds", nargs="+", choices=KINDS, default=KINDS, help="of mistakes")
+    arguments = parser.parse_args()
+    for path in arguments.paths:
+        if not path.exists() or not source_files(path):
+            parser.error(f"no source files in {path}")
+    return arguments
+
+
+def nearest_tests(path: Path) -> str:
+    return str(next(one / "tests" for one in (path, *path.parents) if (one / "tests").is_dir()))
+
+
+def main() -> None:
+    arguments = parse_arguments()
+    files = [file for path in arguments.paths for file in source_files(path)]
+    changes = find_changes(files, arguments.kinds)
+    drawn = islice(draw(changes, arguments.seed), arguments.sample)
+    mutants = sorted(drawn, key=lambda mutant: (mutant.path, mutant.lines[0]))
+    if not mutants:
+        sys.exit("There is nothing to mutate in these files.")
+    tests = arguments.tests or sorted({nearest_tests(path) for path in arguments.paths})
+    try:
+        outcomes = try_mutants(mutants, tests)
+    except TestsFail as command:
+        sys.exit(f"The tests fail without a mutant. See: {command}")
+    survivors = [mutant for mutant in mutants if outcomes[mutant] is not Outcome.KILLED]
+    for mutant in survivors:
+        place = f"{os.path.relpath(mutant.path)}:{mutant.lines[0]}"
+        print(f"\n{place} {outcomes[mutant]}\n{mutant.diff}")
+    killed = len(mutants) - len(survivors)
+    print(
+        f"\nKilled {killed} of {len(mutants)} ({killed / len(mutants):.0%}), drawn from "
+        f"{len(changes)} with seed {arguments.seed}, by the quick tests of {', '.join(tests)}."
+    )
+
+
+if __name__ == "__main__":
+    main()

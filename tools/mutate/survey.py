@@ -1,0 +1,90 @@
+"""A pytest plugin that notes which test runs which line, and how long each test takes."""
+
+from __future__ import annotations
+
+import sys
+import time
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import pytest
+from coverage import Coverage
+
+from tools.mutate.mutant import Mutant
+
+IMPORT = ""  # coverage's context outside a test
+
+
+@dataclass
+class Survey:
+    """`contexts` are by file and line: tests, files whose shared fixture ran it, or `IMPORT`."""
+
+    seconds: dict[str, float] = field(default_factory=dict)
+    contexts: dict[str, dict[int, list[str]]] = field(default_factory=dict)
+    modules: list[str] = field(default_factory=list)
+
+    def _contexts_of(self, path: Path, lines: range) -> set[str]:
+        by_line = self.contexts.get(str(path), {})
+        return {context for line in lines for context in by_line.get(line, ())}
+
+    def runs_on_import(self, mutant: Mutant) -> bool:
+        """Return whether the mutant is a declaration, or in a function that one calls."""
+        if (function := mutant.function) is None:
+            return True
+        body = range(function.body[0].lineno, function.end_lineno + 1)
+        return IMPORT in self._contexts_of(mutant.path, body)
+
+    def tests_for(self, mutant: Mutant) -> list[str]:
+        """Return the tests that can notice the mutant, the likeliest and quickest first.
+
+        Those of a file stay together, so that its shared fixtures are built once.
+        """
+        contexts = self._contexts_of(mutant.path, mutant.statement_lines)
+        is_for_all = self.runs_on_import(mutant)
+        by_file = defaultdict(list)
+        for test in sorted(self.seconds, key=self.seconds.__getitem__):
+            file = test.partition("::")[0]
+            if is_for_all or test in contexts or file in contexts:
+                by_file[file].append(test)
+
+        def rank(file: str) -> tuple[bool, float]:
+            return mutant.path.stem not in file, sum(map(self.seconds.__getitem__, by_file[file]))
+
+        return [test for file in sorted(by_file, key=rank) for test in by_file[file]]
+
+
+class Surveyor:
+    def __init__(self, files: list[Path]) -> None:
+        self.survey = Survey()
+        self.test = IMPORT
+        self.coverage = Coverage(data_file=None, config_file=False, include=[*map(str, files)])
+        self.coverage.start()
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_runtest_protocol(self, item: pytest.Item) -> Iterator[None]:
+        self.test, began = item.nodeid, time.process_time()
+        self.coverage.switch_context(self.test)
+        result = yield
+        self.survey.seconds[self.test] = time.process_time() - began
+        return result
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef) -> Iterator[None]:
+        if fixturedef.scope == "function":
+            return (yield)
+        self.coverage.switch_context(self.test.partition("::")[0])
+        try:
+            return (yield)
+        finally:
+            self.coverage.switch_context(self.test)
+
+    def finish(self) -> Survey:
+        self.coverage.stop()
+        data = self.coverage.get_data()
+        self.survey.contexts = {
+            file: dict(data.contexts_by_lineno(file)) for file in data.measured_files()
+        }
+        self.survey.modules = list(sys.modules)
+        return self.survey
