@@ -29,14 +29,24 @@ SCHEMA = (
     | m.ClassDef(bases=[m.Arg(m.Name("TextChoices") | m.Attribute(attr=m.Name("TextChoices")))])
     | m.Assign(value=m.Call(func=m.Attribute(value=m.Name("models"))))
 )
+# The layout of a list, a form and a workbook, which the tests of pages and imports go through.
+LAYOUT = m.Assign(value=m.Call(func=m.Name("Register"))) | m.Call(func=m.Name("Column"))
+# Only the linter and the type checker read these.
 TYPES = (
     m.Annotation()
     | m.Assign(value=m.Call(func=m.Name("TypeVar")))
+    | m.Assign(targets=[m.AssignTarget(m.Name("__all__"))])
     | m.If(test=m.Name("TYPE_CHECKING"))
 )
-LEFT_ALONE = WORDING | SCHEMA | TYPES | m.Decorator()
+LEFT_ALONE = WORDING | SCHEMA | LAYOUT | TYPES | m.Decorator()
 MAY_BE_LEFT_ALONE = (
-    cst.SimpleString | cst.ClassDef | cst.Assign | cst.Annotation | cst.If | cst.Decorator
+    cst.SimpleString
+    | cst.ClassDef
+    | cst.Assign
+    | cst.Call
+    | cst.Annotation
+    | cst.If
+    | cst.Decorator
 )
 
 
@@ -65,7 +75,9 @@ class ChangeFinder(cst.CSTVisitor):
             return False
         if isinstance(node, cst.BaseParenthesizableWhitespace | cst.TrailingWhitespace):
             return False
-        for new in (new for on, mutate in self.operators if isinstance(node, on) for new in mutate(node)):
+        for new in (
+            new for on, mutate in self.operators if isinstance(node, on) for new in mutate(node)
+        ):
             span = self.get_metadata(PositionProvider, node)
             lines = range(span.start.line, span.end.line + 1)
             self.changes.append(Change(self.path, self.module, lines, node, new))

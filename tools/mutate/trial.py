@@ -12,8 +12,9 @@ import pickle
 import resource
 import sys
 import tempfile
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+import traceback
+from collections.abc import Callable
+from contextlib import suppress
 from enum import StrEnum
 from importlib import import_module
 from importlib.machinery import SourceFileLoader
@@ -64,25 +65,18 @@ def _survey(files: list[Path], arguments: list[str]) -> Survey | None:
 def _in_a_fork(work: Callable[[], object], folder: Path) -> object:
     """Return the result of silent `work` in a fork, so that this process imports nothing."""
     result = folder / "result.pickle"
-    result.unlink(missing_ok=True)
-    if child := os.fork():
-        os.waitpid(child, 0)
-        return pickle.loads(result.read_bytes())  # noqa: S301 - written below
-    with _ending_the_process():
-        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-        os.environ["DAIBIAO_DATA"] = str(folder / "data")
-        result.write_bytes(pickle.dumps(work()))
-
-
-@contextmanager
-def _ending_the_process() -> Iterator[None]:
-    """Keep a fork from returning into its parent's code."""
-    try:
-        yield
-    except BaseException:  # noqa: BLE001
-        sys.excepthook(*sys.exc_info())
-        os._exit(1)
-    os._exit(0)
+    if not (child := os.fork()):
+        try:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
+            os.environ["DAIBIAO_DATA"] = str(folder / "data")
+            result.write_bytes(pickle.dumps(work()))
+        except BaseException:  # noqa: BLE001 - a fork must not return into its parent's code
+            traceback.print_exc()
+            os._exit(1)
+        os._exit(0)
+    if os.waitpid(child, 0)[1]:
+        raise RuntimeError("The run of pytest broke off.")
+    return pickle.loads(result.read_bytes())  # noqa: S301 - written above
 
 
 class Trials:

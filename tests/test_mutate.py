@@ -1,0 +1,92 @@
+"""`script/mutate` reaches every kind of code, and calls a mutant killed only if a test fails."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+PROJECT = Path(__file__).parents[1]
+RULES = """\
+from functools import cache
+
+AGE = 18
+UNTESTED = 5
+
+
+def doubled(number):
+    return 2 * number
+
+
+SEATS = doubled(3)
+
+
+@cache
+def is_adult(age):
+    return age >= AGE and age < 200
+
+
+class Vote:
+    @property
+    def needed(self):
+        return 33
+
+    @classmethod
+    def unused(cls):
+        return 7
+"""
+TESTS = """\
+import rules
+
+
+def test_rules():
+    assert rules.is_adult(18)
+    assert (rules.SEATS, rules.Vote().needed) == (6, 33)
+"""
+# The runner forks, and imports the code itself, so it gets a process of its own.
+RUN = """\
+import json, sys
+from pathlib import Path
+from tools.mutate.mutant import Mutant
+from tools.mutate.trial import try_mutants
+
+path = Path("rules.py").resolve()
+source = path.read_text()
+mutants = []
+for old, new in json.loads(sys.argv[1]):
+    line = source[: source.index(old)].count("\\n") + 1
+    mutants.append(Mutant(path, range(line, line + 1), source.replace(old, new)))
+print(json.dumps([outcome.name for outcome in try_mutants(mutants, ["."]).values()]))
+"""
+OUTCOMES = {
+    ("18", "19"): "KILLED",
+    ("= 5", "= 6"): "SURVIVED",
+    ("2 *", "3 *"): "KILLED",
+    (">=", ">"): "KILLED",
+    ("200", "201"): "SURVIVED",
+    ("33", "34"): "KILLED",
+    ("return 7", "return 8"): "NOT_REACHED",
+}
+
+
+def run(folder: Path, tests: str) -> subprocess.CompletedProcess[str]:
+    (folder / "rules.py").write_text(RULES)
+    (folder / "test_rules.py").write_text(tests)
+    environment = {"PYTHONPATH": str(PROJECT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    command = [sys.executable, "-c", RUN, json.dumps([*OUTCOMES])]
+    return subprocess.run(
+        command, cwd=folder, env=environment, capture_output=True, text=True, check=False
+    )  # noqa: S603
+
+
+@pytest.mark.slow
+def test_declarations_and_decorated_functions_are_mutated(tmp_path: Path) -> None:
+    assert json.loads(run(tmp_path, TESTS).stdout) == [*OUTCOMES.values()]
+
+
+@pytest.mark.slow
+def test_nothing_is_measured_while_a_test_fails(tmp_path: Path) -> None:
+    assert "TestsFail" in run(tmp_path, TESTS.replace("33", "32")).stderr
