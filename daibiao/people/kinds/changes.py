@@ -128,16 +128,14 @@ class MandateChange(Row):
         starts = [seat.started_on or day for seat in seats]
         began = max((start for start in starts if start <= day), default=date.min)
         renewed = min((start for start in starts if start > day), default=date.max)
-        same = MandateChange.objects.filter(
-            deputy=self.deputy_id, level=self.level, standing=Standing.CONFIRMED
-        )
+        same = MandateChange.objects.counted().filter(deputy=self.deputy_id, level=self.level)
         # A seat that ends on the day on which the next begins belongs to the time before.
         return same.filter(happened_on__gt=began, happened_on__lt=renewed).exclude(pk=self.pk)
 
     def _end_mandate(self, day: date, *, holds: bool) -> Iterator[Mandate]:
         held = self._mandates(self.deputy_id).exclude(started_on__gt=day)
         mandate = held.order_by(F("started_on").asc(nulls_first=True)).last()
-        if mandate is None or not (holds or self._is_only_one(deputy=self.deputy_id)):
+        if mandate is None or (not holds and self.of_the_same_seat().exists()):
             return
         end = (day, self.reason, self.is_known_by_month or None) if holds else (None, "", None)
         if (mandate.ended_on, mandate.end_reason, mandate.end_month_only) != end:
@@ -150,7 +148,7 @@ class MandateChange(Row):
         held = Mandate.objects.filter(person=self.successor_id, level=self.level)
         mandate = held.filter(Q(started_on=day) | Q(started_on=None)).last()
         if not holds:
-            if mandate and self._is_only_one(successor=self.successor_id):
+            if mandate and not self._has_twin_for_successor():
                 mandate.standing = Standing.VOID
                 yield mandate
             return
@@ -168,14 +166,12 @@ class MandateChange(Row):
         return next((day for day in days if day and day not in own_days), None)
 
     def _mandates(self, person: int) -> models.QuerySet[Mandate]:
-        return Mandate.objects.filter(person=person, level=self.level, standing=Standing.CONFIRMED)
+        return Mandate.objects.counted().filter(person=person, level=self.level)
 
-    def _is_only_one(self, **conditions: int | None) -> bool:
-        """Return whether no other confirmed change of this level matches the conditions."""
-        same = MandateChange.objects.filter(
-            level=self.level, standing=Standing.CONFIRMED, **conditions
-        )
-        return not same.exclude(pk=self.pk).exists()
+    def _has_twin_for_successor(self) -> bool:
+        """Return whether another confirmed change names the same successor at this level."""
+        same = MandateChange.objects.counted().filter(level=self.level, successor=self.successor_id)
+        return same.exclude(pk=self.pk).exists()
 
 
 def ground_of(row: MandateChange) -> str:
