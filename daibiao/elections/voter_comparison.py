@@ -10,6 +10,7 @@ from datetime import date
 from daibiao.elections.kinds.voters import VoterState
 from daibiao.elections.models import Election, Voter
 from daibiao.elections.rules.days import latest_birth
+from daibiao.registers.standing import Standing
 
 Key = Callable[["ListedVoter"], Hashable]
 
@@ -113,7 +114,7 @@ def election_before(election: Election) -> Election | None:
     earlier = Election.objects.filter(
         township=election.township_id, day__lt=election.day, by_name=True
     )
-    rows = earlier.exclude(pk=election.pk).order_by("-day")
+    rows = earlier.exclude(standing=Standing.VOID).order_by("-day")
     return next((row for row in rows if row.voters.exists()), None)
 
 

@@ -6,22 +6,22 @@ from datetime import date
 from typing import Any
 
 import pytest
-from django.core.exceptions import ValidationError
 
 from daibiao.elections.models import Recall
 from daibiao.elections.recalls import end_mandate, is_carried, list_recall_stages, save_recall
-from daibiao.people.models import Mandate
-from tests.support.builders import OPERATOR, a_deputy, a_township
+from daibiao.people.models import Mandate, MandateChange
+from tests.support.builders import a_deputy, a_township
+from tests.support.writes import clerk_of, refused
 
 pytestmark = pytest.mark.django_db
 VOTED = date(2026, 12, 10)
 
 
-def a_recall(**more: Any) -> Recall:
+def a_recall(level: str = "township", **more: Any) -> Recall:
     town = a_township()
     recall = Recall(
         township=town,
-        mandate=Mandate.objects.get(person=a_deputy(town)),
+        mandate=Mandate.objects.get(person=a_deputy(town, level=level)),
         received_on=date(2026, 11, 1),
         lead="孙明",
         signers=30,
@@ -32,31 +32,62 @@ def a_recall(**more: Any) -> Recall:
     return recall
 
 
+def saved(recall: Recall) -> Recall:
+    return save_recall(recall=recall, by=clerk_of(recall.township))
+
+
 def test_more_than_half_of_all_voters_recall_a_deputy() -> None:
-    """A11."""
     counted = {"voters": 1240, "issued": 905, "returned": 900, "votes_for": 620, "against": 270}
-    recall = a_recall(voted_on=VOTED, sent_on=date(2026, 11, 25), **counted)
-    save_recall(recall=recall, by=OPERATOR)
+    recall = saved(
+        a_recall(voted_on=VOTED, sent_on=VOTED, announced_on=date(2026, 12, 12), **counted)
+    )
+    clerk = clerk_of(recall.township)
     assert not is_carried(recall)
-    with pytest.raises(ValidationError, match="罢免没有通过"):
-        end_mandate(recall=recall, by=OPERATOR)
+    assert (
+        list_recall_stages(recall)[-1].detail == "选民1240人，赞成620人，没有超过半数，罢免没有通过"
+    )
+    with refused("罢免没有通过"):
+        end_mandate(recall=recall, by=clerk)
     recall.votes_for = 621
-    save_recall(recall=recall, by=OPERATOR)
-    end_mandate(recall=recall, by=OPERATOR)
-    mandate = Mandate.objects.get(pk=recall.mandate_id)
-    assert (mandate.ended_on, mandate.end_reason) == (VOTED, "recalled")
-    recall.refresh_from_db()
-    assert list_recall_stages(recall)[-1].on == VOTED
+    end_mandate(recall=saved(recall), by=clerk)
+    recall = Recall.objects.get()
+    assert (recall.mandate.ended_on, recall.mandate.end_reason) == (VOTED, "recalled")
+    assert MandateChange.objects.get().announced_on == date(2026, 12, 12)
+    stages = list_recall_stages(recall)
+    assert [stage.on for stage in stages] == [date(2026, 11, 1), VOTED, VOTED, VOTED]
+    assert all(
+        stage.name and stage.law.startswith("选举法第五十") and stage.detail for stage in stages
+    )
+    assert (stages[2].detail, "罢免通过" in stages[3].detail) == ("须经621人赞成", True)
+    with refused("已经终止"):
+        end_mandate(recall=recall, by=clerk)
+    for unknown in ("voted_on", "votes_for", "voters"):
+        recall = Recall.objects.get()
+        setattr(recall, unknown, None)
+        last = list_recall_stages(recall)[-1]
+        assert (is_carried(recall), last.on, last.detail) == (False, None, "")
+
+
+@pytest.mark.parametrize(("level", "least"), [("township", 30), ("county", 50)])
+def test_so_many_voters_demand_a_recall(level: str, least: int) -> None:
+    recall = saved(a_recall(level, signers=least))
+    assert f"至少{least}人" in list_recall_stages(recall)[0].detail
+    recall.signers -= 1
+    with refused(f"不足{least}人", "signers"):
+        saved(recall)
 
 
 @pytest.mark.parametrize(
-    ("wrong", "words"),
+    ("wrong", "words", "field"),
     [
-        ({"signers": 29}, "不足30人"),
-        ({"voted_on": VOTED}, "要先把罢免要求和申辩意见印发"),
-        ({"issued": 900, "returned": 901}, "多于发出的"),
+        ({"level": "city"}, "只有镇、县两级", "mandate"),
+        ({"voted_on": VOTED}, "要先把罢免要求和申辩意见印发", "sent_on"),
+        ({"voted_on": VOTED, "sent_on": date(2026, 12, 11)}, "要先把", "sent_on"),
+        ({"voted_on": VOTED, "sent_on": VOTED, "voters": 1240}, "赞成罢免的人数", "votes_for"),
+        ({"voted_on": VOTED, "sent_on": VOTED, "votes_for": 700}, "全体选民人数", "votes_for"),
+        ({"issued": 900, "returned": 901}, "多于发出的", ""),
     ],
 )
-def test_unlawful_recall_is_refused(wrong: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
-        save_recall(recall=a_recall(**wrong), by=OPERATOR)
+def test_unlawful_recall_is_refused(wrong: dict[str, Any], words: str, field: str) -> None:
+    with refused(words, field):
+        saved(a_recall(**wrong))

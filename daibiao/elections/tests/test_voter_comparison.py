@@ -28,6 +28,35 @@ def test_a_list_without_numbers_or_birthdays_is_compared_too() -> None:
     assert compare_voter_lists([WANG, TWIN], bare).same == 2
 
 
+@pytest.mark.parametrize(
+    ("now", "verdict"),
+    [
+        (replace(WANG, name="王伍", village="", district=None), "same"),
+        (replace(WANG, village="", district=2), "moved"),
+        (replace(WANG, id_number="", village="上堡村"), "moved"),
+        (replace(WANG, id_number="", birth=None, village="上堡村"), "new"),
+        (replace(WANG, id_number="", birth=date(1990, 1, 1)), "new"),
+        (ListedVoter("赵六", village="柳湾村"), "new"),
+    ],
+)
+def test_a_voter_is_found_by_number_then_birthday_then_place(
+    now: ListedVoter, verdict: str
+) -> None:
+    difference = vars(compare_voter_lists([WANG], [now]))
+    assert {name for name, found in difference.items() if found} - {"gone"} == {verdict}
+
+
+def test_differences_stand_in_the_order_of_their_places() -> None:
+    voters = [
+        ListedVoter("王五", village="上堡村"),
+        ListedVoter("丁一", "", None, 1, "上堡村"),
+        WANG,
+    ]
+    difference = compare_voter_lists([], voters[::-1])
+    assert [voter.where for voter in difference.new] == ["上堡村", "第1选区上堡村", "第1选区柳湾村"]
+    assert compare_voter_lists(voters[::-1], []).gone == voters
+
+
 @pytest.mark.slow
 def test_thirty_thousand_are_compared_at_once() -> None:
     first = date(1940, 1, 1)
