@@ -7,10 +7,13 @@ from collections import Counter
 from collections.abc import Callable
 
 import pytest
+from django.apps import apps
 
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.figure import Figure, Kind, RollUp
+from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.series import by_part, columns_of
+from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from tests.support.shared_samples import shared
@@ -56,6 +59,63 @@ def test_numbers_add_up_over_townships_and_rates_do_not() -> None:
 def test_no_two_figures_of_one_source_have_the_same_rule() -> None:
     rules = Counter((f.source.name, f.counts) for f in FIGURES)
     assert [rule for rule, times in rules.items() if times > 1] == []
+
+
+SOURCES = {one.source.name: one for figure in FIGURES for one in (figure, figure.also) if one}
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("name", SOURCES)
+def test_a_sources_rows_can_be_listed_and_traced_to_their_import(name: str) -> None:
+    figure, towns, year = SOURCES[name], Township.objects.all(), Period.year(2025)
+    source: Source = figure.source
+    rows = source.rows(towns, year)
+    assert [*list_counted_rows(figure, towns, year)] == [*rows.values(source.township)] == []
+    for table, path in source.noted_as:
+        model = rows.model
+        for link in path.split("__")[:-1]:
+            model = model._meta.get_field(link).related_model
+        assert model is apps.get_model(table)
+
+
+def test_rows_that_name_residents_are_never_listed_by_name() -> None:
+    listable = {name for name, figure in SOURCES.items() if figure.source.by_name}
+    assert listable.isdisjoint(
+        {"opinions", "disputes", "visits", "households", "pairings", "surveys"}
+    )
+    assert listable >= {
+        "villages",
+        "resolutions",
+        "elected",
+        "officials",
+        "topics",
+        "received_by",
+        "group_roles",
+    }
+
+
+def test_what_is_done_later_falls_in_the_month_of_its_own_day() -> None:
+    settled = (
+        "settled",
+        "settled_carried_over",
+        "written",
+        "oral",
+        "form_not_stated",
+        "settled_with_deputies",
+    )
+    assert {figure.code: figure.day for figure in FIGURES if figure.day} == {
+        **{f"disputes.{code}": "settled_on" for code in settled},
+        "boards.replaced": "taken_down_on",
+        "findings.closed": "closed_on",
+        "livelihood.candidates": "stood_on",
+        "livelihood.chosen": "voted_on",
+        "livelihood.budget": "voted_on",
+        "livelihood.completed": "completed_on",
+        "suggestions.assigned": "handed_over_on",
+        "suggestions.consulted": "consulted_on",
+        "suggestions.replied": "replied_on",
+        "suggestions.concluded": "concluded_on",
+    }
 
 
 def failing(holds: Callable[[Figure], bool]) -> list[str]:

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.elections.models import Election
+from daibiao.elections.models import Candidate, Contest, Election
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import TurnoutReading
 from daibiao.elections.statistics import (
@@ -15,6 +15,7 @@ from daibiao.elections.statistics import (
     share,
     sum_statistics,
 )
+from daibiao.elections.tests import rows
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.figures.catalogue import elections
 from daibiao.figures.count import Counts, count
@@ -95,10 +96,33 @@ def test_without_an_election_figures_are_not_zero() -> None:
     assert {number.value for number in figures(town, Period.year(2026)).values()} == {None}
 
 
-@pytest.mark.slow
-def test_a_further_round_after_the_period_does_not_change_its_figures() -> None:
+def test_only_valid_rounds_and_current_sheets_until_the_cut_off_count() -> None:
+    def values(day: int) -> list[object]:
+        counted = figures(town, YEAR.until(date(2027, 1, day)))
+        codes = ("districts", "final_candidates", "voters_counted", "took_part", "elected")
+        return [counted[f"elections.{code}"].value for code in codes]
+
     town = a_township()
-    voted(town)
-    before, until = (figures(town, YEAR.until(date(2027, 1, day))) for day in (23, 24))
-    assert before["elections.elected"].value == until["elections.elected"].value - 1
-    assert before["elections.took_part"].value == until["elections.took_part"].value
+    election = an_election(town)
+    rows.elect(an_election(a_township("shuiyuan", "水源镇")), 2)
+    Contest.objects.filter(election=election, number=3).update(standing="void")
+    Candidate.objects.filter(name="孙桂花").update(standing="void")
+    first, second = rows.district(election), rows.district(election, 2)
+    for contest, number, day, ballots, winners in (
+        (first, 1, 20, 1, None),
+        (first, 2, 21, 700, ["丁大山"]),
+        (first, 3, 24, 2, ["王建国"]),
+        (second, 1, 24, 500, ["赵铁柱"]),
+    ):
+        poll = rows.a_poll(contest, number=number, held_on=date(2027, 1, day))
+        rows.count(poll, {}, ballots)
+        rows.count(poll, {}, 10, contest.stations.create())
+        rows.count(poll, {}, 3, contest.stations.create(standing="void"))
+        rows.count(poll, {}, 4, contest.stations.create(), is_replaced=True)
+        rows.declare(poll, winners or (), is_valid=bool(winners))
+    assert values(19) == [None] * 5
+    assert values(20) == [2, 4, None, None, None]
+    assert values(23) == [2, 4, 1240, 710, 1]
+    assert values(24) == [2, 4, 2200, 1220, 3]
+    Election.objects.update(standing="void")
+    assert values(24) == [None] * 5

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from pathlib import Path
+
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.manual import page
 
@@ -17,3 +19,9 @@ def test_every_line_of_a_table_has_as_many_cells_as_its_heading() -> None:
 def test_no_heading_stands_twice() -> None:
     headings = [line for line in page().splitlines() if line.startswith("## ")]
     assert len(headings) == len(set(headings))
+
+
+def test_each_figure_is_as_the_manual_says() -> None:
+    """After a deliberate change, `just manual` writes the page again."""
+    manual = Path(__file__).parents[3] / "docs/manual/figures.md"
+    assert set(page().splitlines()) - set(manual.read_text(encoding="utf-8").splitlines()) == set()
