@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -10,15 +10,18 @@ from daibiao.entries.history import history_of
 from daibiao.entries.next_records import link_next_record
 from daibiao.entries.register_row import wrap_row
 from daibiao.files.actions import IncomingFile, attach, detach
+from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.matters.anonymization import anonymize_speaker
-from daibiao.matters.escalation import files_for
+from daibiao.matters.escalation import confidential_files, files_for, raise_to_suggestion
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Role
 from daibiao.people.queries import author_of
+from daibiao.registers.author import Author
 from daibiao.registers.row_creation import record
 from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.news_items import word_file
+from tests.support.writes import clerk_of, logged
 
 pytestmark = pytest.mark.django_db
 
@@ -75,3 +78,40 @@ def test_a_hidden_files_name_is_hidden_in_the_history() -> None:
     assert "联名信" in reasons()
     Opinion.objects.update(secret=True)
     assert "联名信" not in reasons()
+
+
+def test_a_copy_is_the_same_file() -> None:
+    opinion, suggestion = raised(is_confidential=False)
+    (own,), (copy,) = files_of(opinion), files_of(suggestion)
+    for name in ("kind", "name", "digest", "brought", "size"):
+        assert getattr(copy, name) == getattr(own, name)
+    assert not Attachment.objects.filter(confidential_files())
+    Opinion.objects.update(secret=True)
+    assert {*Attachment.objects.filter(confidential_files())} == {own, copy}
+    assert not Attachment.objects.filter(confidential_files(opinion.township_id + 1))
+    assert files_for(opinion, Author()) == [own]  # the opinion's page guards its own
+
+
+def test_after_an_erasure_only_files_of_the_minute_of_copying_are_hidden() -> None:
+    opinion, suggestion = raised(is_confidential=False)
+    detach(attachment=files_of(opinion)[0], reason="本人要求", by=OPERATOR)
+    Opinion.objects.update(secret=True)
+    assert files_for(suggestion, Author())
+    Opinion.objects.update(is_erased=True)
+    assert not files_for(suggestion, Author())
+    Attachment.objects.update(added_at=files_of(suggestion)[0].added_at + timedelta(seconds=61))
+    assert files_for(suggestion, Author())
+
+
+@pytest.mark.parametrize(("result", "route"), [("open", "suggestion"), ("closed", "")])
+def test_only_an_open_opinion_changes_its_route(result: str, route: str) -> None:
+    town = a_township()
+    opinion = Opinion(township=town, received_on=date(2025, 5, 6), content="修路", result=result)
+    record(row=opinion, by=OPERATOR)
+    opinion.route = ""
+    suggestion = Suggestion(township=town, received_on=date(2025, 5, 9))
+    with logged(*["raise"] * bool(route)):
+        raise_to_suggestion(opinion=opinion, suggestion=suggestion, by=clerk_of(town))
+    with logged():
+        raise_to_suggestion(opinion=opinion, suggestion=suggestion, by=clerk_of(town))
+    assert (opinion.route, opinion.routed_on == suggestion.received_on) == (route, bool(route))

@@ -5,17 +5,21 @@ from __future__ import annotations
 from datetime import date
 
 import pytest
-from django.core.exceptions import ValidationError
 
+from daibiao.consents.actions import grant_consent
+from daibiao.consents.models import Consent
 from daibiao.lib.mentions import REMOVED_NUMBER
+from daibiao.matters.anonymization import anonymize_speaker, anonymize_text
 from daibiao.matters.kinds.opinions import SECRET
-from daibiao.matters.kinds.secrecy import ONLY_THE_CLERK_LIFTS
-from daibiao.matters.models import Opinion
+from daibiao.matters.kinds.secrecy import ONLY_THE_CLERK_LIFTS, hide_speaker_in
+from daibiao.matters.models import Opinion, OpinionRequest, Rework
 from daibiao.people.models import Role
 from daibiao.registers.actions import save
-from daibiao.registers.author import Author
+from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.rules import ConfirmationNeeded
+from daibiao.registers.voiding import NeedsReason
 from tests.support.builders import OPERATOR, a_deputy, a_township
+from tests.support.writes import clerk_of, logged, refused
 
 pytestmark = pytest.mark.django_db
 NAME, PHONE, OTHER_PHONE = "何凤英", "13909310077", "13809310088"
@@ -83,7 +87,7 @@ def author(role: str, opinion: Opinion) -> Author:
 def test_who_may_not_see_the_speaker_cannot_lift_the_secrecy(role: str) -> None:
     opinion = an_opinion("路灯坏了", speaker=NAME)
     opinion.secret = False
-    with pytest.raises(ValidationError, match=ONLY_THE_CLERK_LIFTS):
+    with refused(ONLY_THE_CLERK_LIFTS, "secret"):
         save(row=opinion, township=opinion.township_id, by=author(role, opinion).asked_already())
     assert Opinion.objects.get().speaker == SECRET
 
@@ -94,6 +98,7 @@ def test_the_clerk_lifts_the_secrecy_after_a_question() -> None:
     with pytest.raises(ConfirmationNeeded) as asked:
         save(row=opinion, township=opinion.township_id, by=clerk)
     assert Opinion.objects.get().secret
+    assert "本人同意了吗" in str(asked.value)
     confirming = clerk.confirming(question.mark for question in asked.value.questions)
     save(row=opinion, township=opinion.township_id, by=confirming)
     assert Opinion.objects.get().speaker == NAME
@@ -105,3 +110,82 @@ def test_the_presidium_may_ask_for_secrecy_and_change_the_rest() -> None:
         setattr(opinion, name, value)
         save(row=opinion, township=opinion.township_id, by=author(Role.PRESIDIUM, opinion))
     assert Opinion.objects.filter(secret=True, content="两盏路灯坏了").exists()
+
+
+@pytest.mark.parametrize(
+    ("table", "texts"),
+    [
+        (Opinion, ("content", "answer", "outcome_line", "interim_reply")),
+        (OpinionRequest, ("reason", "words")),
+        (Rework, ("why", "answer", "outcome_line")),
+    ],
+)
+def test_every_text_that_others_read_loses_the_speaker(table: type, texts: tuple[str, ...]) -> None:
+    opinion = Opinion(township=a_township(), hidden_speaker=NAME)
+    row = table(**dict.fromkeys(texts, f"已告诉{NAME}"))
+    assert not hide_speaker_in(row, Opinion())
+    assert hide_speaker_in(row, opinion)
+    assert {getattr(row, name) for name in texts} == {"已告诉本人"}
+    assert not hide_speaker_in(row, opinion)
+
+
+def test_only_the_towns_own_names_are_kept_whole() -> None:
+    a_deputy(a_township("shuiyuan", "水源镇"), "王建国")
+    town = a_township()
+    assert an_opinion("王建国庆节反映", speaker="王建", township=town).content == "本人国庆节反映"
+    assert (
+        an_opinion("柳湾村的柳湾反映", speaker="柳湾", township=town).content == "柳湾村的本人反映"
+    )
+
+
+def test_a_name_that_is_also_a_word_stays_where_it_is_the_word() -> None:
+    opinion = an_opinion("高峰反映用电高峰期停电", speaker="高峰")
+    assert opinion.content == "本人反映用电高峰期停电"
+
+
+def test_each_opinion_of_a_matter_hides_the_others_only_in_what_they_share() -> None:
+    main = an_opinion("路灯坏了", speaker="孙桂花")
+    same = {"township": main.township, "merged_into": main}
+    an_opinion("别的事", speaker="赵铁柱", township=main.township)
+    an_opinion("路灯不亮", secret=False, speaker="周文斌", **same)
+    an_opinion("路灯太暗", phone=PHONE, **same)
+    words = f"已告诉{NAME}、孙桂花、赵铁柱、周文斌"
+    opinion = an_opinion(words, speaker=NAME, answer=f"{words}，{PHONE}", **same)
+    assert opinion.content == "已告诉本人、孙桂花、赵铁柱、周文斌"
+    assert opinion.answer == f"已告诉有关反映人、有关反映人、赵铁柱、周文斌，{REMOVED_NUMBER}"
+    new = Opinion(township=main.township, merged_into=main, answer="已告诉孙桂花")
+    assert hide_speaker_in(new, new)
+
+
+def test_telephones_are_kept_as_far_as_they_fit() -> None:
+    phones = [f"1390931007{digit}" for digit in range(4)]
+    opinion = an_opinion("，".join(phones), phone="5550")  # the column holds 40 characters
+    assert opinion.hidden_phone == "、".join(["5550", *phones[:3]])
+
+
+@pytest.mark.parametrize("secret", [True, False])
+def test_erasing_a_speaker_leaves_the_opinion(*, secret: bool) -> None:
+    texts = dict.fromkeys(("outcome_line", "remark"), f"已告诉{NAME}")
+    opinion = an_opinion(f"{NAME}反映路灯坏了", secret=secret, speaker=NAME, phone=PHONE, **texts)
+    clerk = clerk_of(opinion.township_id)
+    consent = Consent(township=opinion.township, part="words", given_on=date(2025, 3, 1))
+    grant_consent(consent=consent, row=opinion, by=clerk)
+    with pytest.raises(NotAllowed):
+        anonymize_speaker(opinion=opinion, reason="本人要求", by=Author())
+    with pytest.raises(NeedsReason):
+        anonymize_speaker(opinion=opinion, reason=" ", by=clerk)
+    with logged("withdraw", "forget", why="本人要求"):
+        anonymize_speaker(opinion=opinion, reason=" 本人要求", by=clerk)
+    opinion = Opinion.objects.get()
+    assert (opinion.content, opinion.outcome_line, opinion.remark) == (
+        "本人反映路灯坏了",
+        "已告诉本人",
+        "已告诉本人",
+    )
+    assert (opinion.phone, opinion.hidden_speaker, opinion.hidden_phone) == ("", "", "")
+    assert (opinion.speaker, opinion.secret) == (
+        SECRET if secret else f"匿名{opinion.pk}号",
+        secret,
+    )
+    assert (opinion.is_erased, Consent.objects.get().withdrawn_on) == (True, date(2026, 12, 28))
+    assert PHONE not in anonymize_text(opinion, f"回电{PHONE}")

@@ -281,3 +281,57 @@ def test_a_meeting_without_a_day_shares_none_with_another_congress(town: Townshi
     by_month.month_only = True
     assert payments.paid_elsewhere(by_month) == {}
     assert payments.paid_elsewhere(a_meeting(town, None, None)) == {}
+
+
+def test_each_meeting_has_the_payments_of_its_own_days(town: Township) -> None:
+    person = a_person(town)
+    eve, _, last = stored(
+        Subsidy, town, [{"deputy": person, "paid_on": day} for day in (EVE, FIRST, LAST)]
+    )
+    meetings = [a_meeting(town, EVE, None), a_meeting(town, LAST, AFTER)]
+    found = payments.paid_elsewhere_by_event(meetings)
+    assert [*found.values()] == [{person.pk: [eve]}, {person.pk: [last]}]
+
+
+def test_unpaid_lines_are_those_without_a_day(town: Township, neighbour: Township) -> None:
+    changes = [{}, {"paid_on": FIRST}, {"standing": "confirmed"}, {"township": neighbour}]
+    stored(Subsidy, town, [{"standing": "planned"} | change for change in changes])
+    assert payments.count_unpaid(town) == 1
+
+
+def test_a_line_says_why_it_pays_less() -> None:
+    def note(**more: Any) -> str:
+        return payments.Payee(Person(), Decimal(1), **more).note
+
+    assert (note(), note(levels=("镇",))) == ("", "")
+    assert note(levels=("镇", "县"), overlap="半天已发") == "兼任镇、县代表，只发一份；半天已发"
+    notes = [Subsidy(deducted=number(value)).deduction_note for value in (None, 0, 50.0)]
+    assert notes == ["", "", "补差，扣除已领50元"]
+
+
+@pytest.mark.parametrize(
+    ("days", "rate", "amount", "paid"),
+    [(2, 80, None, 160), (2, 80, 100, 100), (None, 80, None, None), (2, None, None, None)],
+)
+def test_what_a_line_has_paid(days: Any, rate: Any, amount: Any, paid: int | None) -> None:
+    assert Subsidy(days=days, rate=rate, amount=amount).paid == paid
+
+
+@pytest.mark.parametrize(
+    ("payer", "change", "keeps"),
+    [
+        ("town", {"paid_on": AFTER}, True),
+        ("town", {"paid_on": AFTER, "occasion": "走访"}, False),
+        ("town", {"occasion": ""}, True),
+        ("", {"paid_on": AFTER}, False),
+        ("", {"paid_on": None}, False),
+    ],
+)
+def test_a_line_of_a_pay_list_keeps_its_meeting_on_any_day(
+    town: Township, payer: str, change: dict[str, Any], *, keeps: bool
+) -> None:
+    line = {"payer": payer, "occasion": "镇人代会", "event": a_meeting(town), "paid_on": FIRST}
+    row, _ = stored(Subsidy, town, [line, {"occasion": "走访"}])
+    vars(row).update(change)
+    row.find_event(OneMeeting())
+    assert row.event == (line["event"] if keeps else None)

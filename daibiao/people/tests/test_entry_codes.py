@@ -31,6 +31,7 @@ def use(code: str) -> User | None:
 
 def test_a_code_opens_once(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
+    assert (len(code), code.isdecimal()) == (12, True)
     assert use(code) == deputy
     assert use(code) is None
 
@@ -91,7 +92,9 @@ def test_bulk_issue_creates_missing_accounts() -> None:
     assert [use(code) for _, code in given] == [known, account_of(new)]
     opened = account_of(new)
     assert opened is not None
-    assert not opened.has_usable_password()
+    assert (opened.has_usable_password(), opened.name, opened.township) == (False, "新来的", town)
+    log = Entry.objects.filter(table="people.User", row=opened.pk, township=town.pk, actor=clerk.pk)
+    assert [entry.verb for entry in log] == ["open", "grant", "entry_code"]
     again = issue_codes(persons=[new], by=author_of(clerk))
     assert [use(code) for _, code in again] == [opened]
 
@@ -112,7 +115,12 @@ def test_giving_and_using_stand_in_the_log(deputy: User) -> None:
     use(issue_code(user=deputy, by=OPERATOR))
     mine = Entry.objects.filter(table="people.User", row=deputy.pk).order_by("pk")
     assert list(mine.values_list("verb", flat=True))[-2:] == ["entry_code", "enter_by_code"]
-    assert mine.last() is not None
+    last = mine.last()
+    assert (last.actor, last.actor_name, last.change) == (
+        deputy.pk,
+        "马晓芸",
+        {"login": deputy.username},
+    )
     assert timezone.now() - mine.latest("pk").at < timedelta(minutes=5)
 
 

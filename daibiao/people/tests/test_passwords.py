@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -14,18 +15,23 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao import settings as product
+from daibiao.people.actions import change_password
 from daibiao.people.models import Role, User
 from daibiao.people.passwords import Argon2, generate_password
 from daibiao.people.queries import must_change_password
 from tests.support.builders import PASSWORD, a_township, an_account
+from tests.support.writes import refused
 
-DRAWINGS = 2_000
+DRAWINGS = 500
 
 
 def test_generated_passwords_pass_validation() -> None:
     user = User(username="jia", name="马小云")
     for _ in range(DRAWINGS):
-        validate_password(generate_password(), user)
+        password = generate_password()
+        validate_password(password, user)
+        assert re.fullmatch(r"(?=.*[a-z])(?=.*[A-Z])(?=.*\d)(-?[^\W0O1lI]{4}){3}", password)
+        assert password[4] == password[9] == "-"
 
 
 def test_generated_passwords_are_distinct() -> None:
@@ -104,3 +110,24 @@ def test_a_password_expires_only_where_days_are_set(
     set_at = None if age is None else timezone.now() - timedelta(days=age)
     user = User(must_change=is_set_by_another, password_at=set_at)
     assert must_change_password(user) is must_change
+
+
+def test_a_password_has_three_classes_of_characters() -> None:
+    validate_password("changchang-7")
+    with refused("至少3种"):
+        validate_password("changchang77")
+
+
+@pytest.mark.django_db
+def test_the_present_password_and_the_five_before_it_are_refused() -> None:
+    user = an_account(Role.SYSTEM)
+    for number in range(6):
+        change_password(user=user, password=f"xin-de-mima-{number}")
+    for number in (0, 5):
+        with refused("这个密码用过"):
+            change_password(user=user, password=f"xin-de-mima-{number}")
+    change_password(user=user, password=PASSWORD)
+
+
+def test_a_password_is_hashed_with_46_mb_and_two_rounds() -> None:
+    assert (Argon2.memory_cost, Argon2.time_cost, Argon2.parallelism) == (46 * 1024, 2, 1)

@@ -4,7 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.people.rules import CLERK, COUNTY, DEPUTY, SYSTEM, PlainIdentity, may_manage
+from daibiao.people.rules import (
+    CLERK,
+    COUNTY,
+    DEPUTY,
+    SYSTEM,
+    PlainIdentity,
+    count_character_classes,
+    may_manage,
+)
 
 COUNTY_OF_TOWN = {1: 10, 2: 10, 3: 20, 4: None}
 
@@ -24,3 +32,10 @@ def test_a_manager_reaches_only_the_clerks_of_their_own_place(
 ) -> None:
     clerks = [PlainIdentity(role=CLERK, township=town) for town in COUNTY_OF_TOWN]
     assert [one.township for one in clerks if may_manage(manager, one, COUNTY_OF_TOWN)] == towns
+
+
+@pytest.mark.parametrize(
+    ("password", "classes"), [("", 0), ("abc", 1), ("aB", 2), ("aB1", 3), ("a1-", 3), ("aB1汉", 4)]
+)
+def test_classes_of_characters(password: str, classes: int) -> None:
+    assert count_character_classes(password) == classes
