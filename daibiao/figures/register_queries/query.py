@@ -213,7 +213,7 @@ def _measured(counting: Figure, query: Query) -> Figure:
 
 
 def _unit_of_persons(query: Query) -> str:
-    """Over several days, somebody may have come twice."""
+    """Return 人 for a single day, else 人次: over several days, somebody may have come twice."""
     days = query.conditions.get(query.register.source.day, ())
     is_one_day = len(days) == 1 and UNTIL in days[0] and len(set(days[0].split(UNTIL))) == 1
     return "人" if is_one_day else "人次"

@@ -29,20 +29,19 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     if args.code:
         recovery_code.read(args.code)  # report a typo before starting
-    meeting = (merge_backup if args.commit else preview_merge)(args.file, args.county)
+    plan = (merge_backup if args.commit else preview_merge)(args.file, args.county)
     if args.commit and args.code:
         add_recovery_code(code=args.code, by=Author.operator())
     if args.json:
-        print_json({**meeting.as_json, "committed": args.commit})
+        print_json({**plan.as_json, "committed": args.commit})
         return 0
-    for line in describe_plan(meeting):
+    for line in describe_plan(plan):
         print_line(line)
     if args.commit:
-        print_line(f"{meeting.town}已并入{meeting.county}，代码 {meeting.move.code}。")
+        print_line(f"{plan.town}已并入{plan.county}，代码 {plan.move.code}。")
         if (key := key_state()).closed:
             print_line(
-                f"{describe_key_state(key)}"
-                f"请找{meeting.town}的恢复码单，用 daibiao key --enter 录入。"
+                f"{describe_key_state(key)}请找{plan.town}的恢复码单，用 daibiao key --enter 录入。"
             )
     else:
         progress("现在没有写入任何内容。看好了，加 --commit 再运行一次。")
