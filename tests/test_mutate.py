@@ -77,9 +77,9 @@ def run(folder: Path, tests: str) -> subprocess.CompletedProcess[str]:
     (folder / "test_rules.py").write_text(tests)
     environment = {"PYTHONPATH": str(PROJECT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     command = [sys.executable, "-c", RUN, json.dumps([*OUTCOMES])]
-    return subprocess.run(
+    return subprocess.run(  # noqa: S603
         command, cwd=folder, env=environment, capture_output=True, text=True, check=False
-    )  # noqa: S603
+    )
 
 
 @pytest.mark.slow

@@ -19,6 +19,11 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=1, help="the same seed draws the same sample")
     parser.add_argument("--tests", nargs="+", help="instead of the nearest folders named tests")
     parser.add_argument("--kinds", nargs="+", choices=KINDS, default=KINDS, help="of mistakes")
+    parser.add_argument(
+        "--every-test",
+        action="store_true",
+        help="try a survivor against the tests that do not run its line, since a cache may hide it",
+    )
     arguments = parser.parse_args()
     for path in arguments.paths:
         if not path.exists() or not source_files(path):
@@ -40,7 +45,7 @@ def main() -> None:
         sys.exit("There is nothing to mutate in these files.")
     tests = arguments.tests or sorted({nearest_tests(path) for path in arguments.paths})
     try:
-        outcomes = try_mutants(mutants, tests)
+        outcomes = try_mutants(mutants, tests, every_test=arguments.every_test)
     except TestsFail as command:
         sys.exit(f"The tests fail without a mutant. See: {command}")
     survivors = [mutant for mutant in mutants if outcomes[mutant] is not Outcome.KILLED]

@@ -27,7 +27,7 @@ WORDING = m.SimpleString(value=m.MatchIfTrue(CHINESE.search))
 SCHEMA = (
     m.ClassDef(name=m.Name("Meta"))
     | m.ClassDef(bases=[m.Arg(m.Name("TextChoices") | m.Attribute(attr=m.Name("TextChoices")))])
-    | m.Assign(value=m.Call(func=m.Attribute(value=m.Name("models"))))
+    | m.Assign(value=m.Call(func=m.Attribute(value=m.Name("models")) | m.Name("SealedText")))
 )
 # The layout of a list, a form and a workbook, which the tests of pages and imports go through.
 LAYOUT = m.Assign(value=m.Call(func=m.Name("Register"))) | m.Call(func=m.Name("Column"))

@@ -5,9 +5,10 @@ from __future__ import annotations
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
+from statistics import fmean
 
 import pytest
 from coverage import Coverage
@@ -19,8 +20,13 @@ IMPORT = ""  # coverage's context outside a test
 
 @dataclass
 class Survey:
-    """`contexts` are by file and line: tests, files whose shared fixture ran it, or `IMPORT`."""
+    """`contexts` are by file and line: tests, files whose shared fixture ran it, or `IMPORT`.
 
+    Behind a cache, a line runs only in the first test that needs it. With `every_test`, the others
+    are tried as well.
+    """
+
+    every_test: bool = False
     seconds: dict[str, float] = field(default_factory=dict)
     contexts: dict[str, dict[int, list[str]]] = field(default_factory=dict)
     modules: list[str] = field(default_factory=list)
@@ -41,18 +47,26 @@ class Survey:
 
         Those of a file stay together, so that its shared fixtures are built once.
         """
+        if self.runs_on_import(mutant):
+            return self._in_order(self.seconds, mutant)
         contexts = self._contexts_of(mutant.path, mutant.statement_lines)
-        is_for_all = self.runs_on_import(mutant)
+        covering = {test for test in self.seconds if {test, file_of(test)} & contexts}
+        others = self.seconds.keys() - covering if covering and self.every_test else ()
+        return self._in_order(covering, mutant) + self._in_order(others, mutant)
+
+    def _in_order(self, tests: Iterable[str], mutant: Mutant) -> list[str]:
         by_file = defaultdict(list)
-        for test in sorted(self.seconds, key=self.seconds.__getitem__):
-            file = test.partition("::")[0]
-            if is_for_all or test in contexts or file in contexts:
-                by_file[file].append(test)
+        for test in sorted(tests, key=self.seconds.__getitem__):
+            by_file[file_of(test)].append(test)
 
         def rank(file: str) -> tuple[bool, float]:
-            return mutant.path.stem not in file, sum(map(self.seconds.__getitem__, by_file[file]))
+            return mutant.path.stem not in file, fmean(self.seconds[one] for one in by_file[file])
 
         return [test for file in sorted(by_file, key=rank) for test in by_file[file]]
+
+
+def file_of(test: str) -> str:
+    return test.partition("::")[0]
 
 
 class Surveyor:
@@ -74,7 +88,7 @@ class Surveyor:
     def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef) -> Iterator[None]:
         if fixturedef.scope == "function":
             return (yield)
-        self.coverage.switch_context(self.test.partition("::")[0])
+        self.coverage.switch_context(file_of(self.test))
         try:
             return (yield)
         finally:

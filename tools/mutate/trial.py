@@ -43,7 +43,9 @@ class TestsFail(Exception):
     """The tests do not pass on the unchanged code."""
 
 
-def try_mutants(mutants: list[Mutant], tests: list[str]) -> dict[Mutant, Outcome]:
+def try_mutants(
+    mutants: list[Mutant], tests: list[str], *, every_test: bool = False
+) -> dict[Mutant, Outcome]:
     """Return what the quick ones among `tests` make of each mutant. Raises TestsFail."""
     with tempfile.TemporaryDirectory() as folder:
         arguments = [*OPTIONS, *(f"-pno:{name}" for name in UNUSED_PLUGINS), *tests]
@@ -52,6 +54,7 @@ def try_mutants(mutants: list[Mutant], tests: list[str]) -> dict[Mutant, Outcome
         survey = _in_a_fork(lambda: _survey(files, arguments), Path(folder))
         if survey is None:
             raise TestsFail(f"pytest -m 'not slow' -p no:randomly {' '.join(tests)}")
+        survey.every_test = every_test
         outcomes = _in_a_fork(lambda: Trials(mutants, survey).run(arguments), Path(folder))
     return dict(zip(mutants, outcomes, strict=True))
 

@@ -144,8 +144,10 @@ def test_a_session_of_two_days_closes_on_the_second_morning(next_door: Event) ->
         "听取水源乡人民政府上半年工作情况报告 乡长",
         "听取2025年决算草案的报告 财政所",
         "听取决算审查报告 主席团 budget_review",
-        "表决关于水源乡人民政府上半年工作情况报告的决议 government hands "
-        "关于水源乡人民政府上半年工作情况报告的决议",
+        (
+            "表决关于水源乡人民政府上半年工作情况报告的决议 government hands "
+            "关于水源乡人民政府上半年工作情况报告的决议"
+        ),
         "表决关于批准2025年决算的决议 accounts hands 关于批准2025年决算的决议",
     ]
 

@@ -86,7 +86,8 @@ def test_ballots_need_counters_and_a_stored_name_keeps_its_box(event: Event, way
     assert [*boxes(event)] == ["会议主持人", "总监票人", "监票人", "计票人", "领誓人"]
 
 
-def test_names_are_stored_with_who_nominated_them(event: Event) -> None:
+def test_names_are_stored_with_who_nominated_them(event: Event, next_door: Event) -> None:
+    an_item(next_door, "赵一", topic="presidium")
     item, slate = an_election(event, "赵一 记错"), an_item(event, topic="presidium")
     item.candidates.filter(name="赵一").update(proposed_by="主席团提名")
     chosen = {

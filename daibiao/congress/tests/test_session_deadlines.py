@@ -15,7 +15,13 @@ def test_session_deadlines_use_local_limits_where_set() -> None:
         Event(held_on=date(2027, 1, 12)), notice
     )
     assert (notice_deadline.on, notice_deadline.why) == (date(2027, 1, 2), "提前10天（省条例）")
-    assert papers.on is None
+    assert [one.what for one in (notice_deadline, papers)] == ["通知代表", "会议文件送到代表"]
+    assert (notice_deadline.code, papers.code) == ("session.notice_days", "session.papers_days")
+    assert (papers.on, money.what, money.why[:7]) == (
+        None,
+        "公开批准的预算、决算",
+        "预算法第十四条",
+    )
     assert "按本省规定填写" in papers.why
     assert money.on == date(2027, 2, 1)
     assert list_session_deadlines(Event(), notice) == []

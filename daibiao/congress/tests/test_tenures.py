@@ -228,3 +228,11 @@ def test_accounts_follow_the_posts_and_the_roster(event: Event, next_door: Event
         True,
         "收回4个已卸任人员的身份，给新主席开设主席团账号",
     )
+
+
+def test_a_resignation_and_an_election_each_end_their_own_post(event: Event) -> None:
+    a_tenure(event, "老周", "副镇长")
+    a_tenure(event, "老吴", "镇长")
+    voted(a_resignation(event, "老周"), 7)
+    voted(an_election(event, "赵一", "镇长"), {"赵一": 7})
+    assert holders(event) == {"赵一（镇长）"}

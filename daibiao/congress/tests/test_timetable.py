@@ -104,3 +104,10 @@ def test_each_winner_is_elected_on_the_day_of_their_round(event: Event) -> None:
         SECOND,
         SECOND,
     ]
+
+
+def test_the_first_day_is_a_free_one_if_no_sitting_is_planned_for_it(event: Event) -> None:
+    sitting = change(event, ended_on=SECOND).sittings.create(name="全会", day=1)
+    item = an_item(event, sitting=sitting)
+    voted(item, 7)
+    assert Timetable(event).decided_on(result_of(item)) == DAY

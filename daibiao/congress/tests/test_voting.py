@@ -259,8 +259,10 @@ def test_after_the_close_a_correction_is_noted_in_the_minutes(event: Event, cler
     withdraw_vote(vote=vote, reason="没有\n表决", by=clerk)
     assert AgendaItem.objects.get(pk=vote.item_id).notes.splitlines() == [
         "更正说明：2026年12月28日更正，原因：抄错了。表决原记为：赞成8票，反对0票，弃权0票。",
-        "更正说明：2026年12月28日更正，原因：没有 表决。表决原记为：赞成7票，反对0票，弃权0票。"
-        "原结果：超过全体半数，通过。",
+        (
+            "更正说明：2026年12月28日更正，原因：没有 表决。表决原记为：赞成7票，反对0票，弃权0票。"
+            "原结果：超过全体半数，通过。"
+        ),
     ]
 
 

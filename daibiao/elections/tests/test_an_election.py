@@ -12,7 +12,7 @@ import daibiao.web.public
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
 from daibiao.elections import models as tables
-from daibiao.elections.models import Candidate, Credential, Poll, Tally, Voter
+from daibiao.elections.models import Candidate, Credential, Objection, Poll, Tally, Voter
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.seating import (
     SeatingRequest,
@@ -127,7 +127,24 @@ def test_the_log_holds_no_identity_number_and_no_reason() -> None:
         evidence="刑事判决书",
     )
     save(row=voter, township=town.pk, by=OPERATOR)
+    secret = {"objector": "申诉的人", "about": "被申诉的人", "content": "已经迁出"}
+    save(
+        row=Objection(election=election, received_on=election.day, **secret),
+        township=town.pk,
+        by=OPERATOR,
+    )
+    candidate = Candidate(
+        contest=voter.contest, name="赵六", phone="13800001234", relatives="近亲属"
+    )
+    save(row=candidate, township=town.pk, by=OPERATOR)
     log = str([entry.change for entry in Entry.objects.all()])
     assert "王五" in log
-    for closed in ("622701197805120011", "13800001234", "deprived", "刑事判决书"):
+    for closed in (
+        "622701197805120011",
+        "13800001234",
+        "deprived",
+        "刑事判决书",
+        "近亲属",
+        *secret.values(),
+    ):
         assert closed not in log

@@ -83,7 +83,7 @@ def test_ballots_are_those_of_the_first_valid_round(election: Election) -> None:
         "seats": 2,
     }
     assert (statistics.turnout, statistics.pre_turnout) == (Decimal("71.0"), Decimal("40.0"))
-    assert ElectionStatistics().turnout is None
+    assert (ElectionStatistics().turnout, numbers(ElectionStatistics())) == (None, {})
 
 
 def test_who_was_elected(election: Election) -> None:

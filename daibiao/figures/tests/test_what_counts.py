@@ -507,8 +507,10 @@ CASES = [
         ),
         (
             {"category": "practical", "deputies": 8, "residents": 30},
-            "practical seed_sentence attendances=38 attendances_deputies=8 "
-            "attendances_residents=30 practical_attendances=38",
+            (
+                "practical seed_sentence attendances=38 attendances_deputies=8 "
+                "attendances_residents=30 practical_attendances=38"
+            ),
         ),
         always="sessions",
     ),

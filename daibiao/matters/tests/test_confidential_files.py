@@ -17,6 +17,7 @@ from daibiao.matters.escalation import confidential_files, files_for, raise_to_s
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Role
 from daibiao.people.queries import author_of
+from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.row_creation import record
 from tests.support.builders import OPERATOR, a_township, an_account
@@ -27,7 +28,7 @@ pytestmark = pytest.mark.django_db
 
 
 def raised(*, is_confidential: bool) -> tuple[Opinion, Suggestion]:
-    town, day = a_township(), date(2025, 5, 6)
+    town, day = Township.objects.first() or a_township(), date(2025, 5, 6)
     opinion = Opinion(township=town, received_on=day, content="村干部收钱", secret=is_confidential)
     record(row=opinion, by=OPERATOR)
     letter = IncomingFile("联名信.docx", word_file("联名信"))
@@ -115,3 +116,13 @@ def test_only_an_open_opinion_changes_its_route(result: str, route: str) -> None
     with logged():
         raise_to_suggestion(opinion=opinion, suggestion=suggestion, by=clerk_of(town))
     assert (opinion.route, opinion.routed_on == suggestion.received_on) == (route, bool(route))
+
+
+def test_an_erased_opinion_hides_the_copies_of_no_other() -> None:
+    (erased, hidden), (_, also_hidden) = (raised(is_confidential=False) for _ in range(2))
+    detach(attachment=files_of(erased)[0], reason="本人要求", by=OPERATOR)
+    Attachment.objects.filter(row=hidden.pk).update(digest="of the erased letter")
+    Opinion.objects.filter(pk=erased.pk).update(secret=True, is_erased=True)
+    assert [len(files_for(row, Author())) for row in (hidden, also_hidden)] == [0, 1]
+    Opinion.objects.update(secret=True)
+    assert files_for(also_hidden, Author()) == []

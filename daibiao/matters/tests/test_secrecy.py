@@ -11,7 +11,7 @@ from daibiao.consents.models import Consent
 from daibiao.lib.mentions import REMOVED_NUMBER
 from daibiao.matters.anonymization import anonymize_speaker, anonymize_text
 from daibiao.matters.kinds.opinions import SECRET
-from daibiao.matters.kinds.secrecy import ONLY_THE_CLERK_LIFTS, hide_speaker_in
+from daibiao.matters.kinds.secrecy import hide_speaker_in
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
 from daibiao.people.models import Role
 from daibiao.registers.actions import save
@@ -62,6 +62,10 @@ def test_an_open_opinion_stays_as_written() -> None:
 def test_the_answer_loses_the_speaker_but_keeps_the_units_telephone() -> None:
     opinion = an_opinion("路灯坏了", speaker=NAME, answer=f"已告诉{NAME}，有事打{OTHER_PHONE}")
     assert opinion.answer == f"已告诉本人，有事打{OTHER_PHONE}"
+    opinion.answer = f"又告诉{NAME}"
+    an_opinion("路灯不亮", secret=False, township=opinion.township, merged_into=opinion)
+    assert hide_speaker_in(opinion, opinion)
+    assert opinion.answer == "又告诉本人"
 
 
 def test_a_deputy_whose_name_begins_with_the_speakers_stays() -> None:
@@ -87,7 +91,7 @@ def author(role: str, opinion: Opinion) -> Author:
 def test_who_may_not_see_the_speaker_cannot_lift_the_secrecy(role: str) -> None:
     opinion = an_opinion("路灯坏了", speaker=NAME)
     opinion.secret = False
-    with refused(ONLY_THE_CLERK_LIFTS, "secret"):
+    with refused("只有本乡镇人大干事能取消", "secret"):
         save(row=opinion, township=opinion.township_id, by=author(role, opinion).asked_already())
     assert Opinion.objects.get().speaker == SECRET
 

@@ -172,18 +172,18 @@ def test_an_account_is_opened_closed_and_opened_again(around: Neighbours, clerk:
             login=PASSWORD, password=PASSWORD, name="", township=around.town, by=clerk
         )
     user = actions.open_account(
-        login="xin", password=PASSWORD, name="新人", township=around.town, by=clerk
+        login="a-new", password=PASSWORD, name="新人", township=around.town, by=clerk
     )
     assert (user.check_password(PASSWORD), user.password_at is None) == (True, False)
-    assert last_entry(user, clerk.user) == ("open", {"login": "xin", "name": "新人"})
+    assert last_entry(user, clerk.user) == ("open", {"login": "a-new", "name": "新人"})
     with refused("没有停用"):
         actions.reopen_account(user=user, by=clerk)
     log_in(user)
     actions.close_account(user=user, by=clerk)
-    assert last_entry(user, clerk.user) == ("close", {"login": "xin"})
+    assert last_entry(user, clerk.user) == ("close", {"login": "a-new"})
     assert ([*accounts_of(get_account_manager(clerk))][-1], open_logins(user).count()) == (user, 0)
     actions.reopen_account(user=user, by=clerk)
-    assert last_entry(user, clerk.user) == ("reopen", {"login": "xin"})
+    assert last_entry(user, clerk.user) == ("reopen", {"login": "a-new"})
     actions.require_password_change(user=user, by=clerk)
     assert User.objects.get(is_active=True, must_change=True) == user
 

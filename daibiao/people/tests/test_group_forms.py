@@ -109,6 +109,12 @@ def test_a_change_is_dated_and_a_correction_is_not(
     assert roles(group) == expected
 
 
+def test_a_correction_drops_every_member_who_is_not_named(group: Group) -> None:
+    group.roles.create(person=person("戊"), part="member")
+    write(group, CORRECTION, members="")
+    assert roles(group) == AT_FIRST[:2]
+
+
 def test_members_of_a_dated_group_are_there_from_its_beginning(group: Group) -> None:
     write(change(group, founded_on=CAME), {}, members="丙丁")
     assert roles(group)[-1] == "丁 member -"

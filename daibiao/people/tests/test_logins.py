@@ -183,7 +183,7 @@ def test_after_thirty_guesses_a_day_one_try_a_minute_is_left(
     [
         (HERE, HERE, THERE),
         (f"{HERE}0", f"{HERE}0", HERE),
-        ("2001:db8:1:2:a:b:c:d", "2001:db8:1:2::7", "2001:db8:1:3::7"),
+        ("2001:db8:1:20:a:b:c:d", "2001:db8:1:20::7", "2001:db8:1:2::7"),
     ],
 )
 def test_the_holder_is_not_slowed_where_they_logged_in_before(

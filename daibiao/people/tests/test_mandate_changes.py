@@ -188,6 +188,8 @@ def test_other_changes_of_a_seat_are_confirmed_and_of_its_holder(
         )
     )
     assert [*change.of_the_same_seat()] == [same]
+    Mandate.objects.update(started_on=None)
+    assert change.of_the_same_seat().count() == 2
 
 
 def test_a_by_election_needs_its_day_and_dates_an_undated_seat(
