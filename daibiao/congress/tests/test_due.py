@@ -40,6 +40,7 @@ def test_one_unapproved_absence_is_a_reminder_and_two_escalate(town: Township) -
     (task,) = due(town, TODAY)
     assert (task.words, task.address_of, task.ends) == ("提醒", ActionPage.ROW, None)
     assert "第六十二条" in task.authority
+    assert task.detail.endswith("再有一次就是两次")
     a_session(town, date(2025, 7, 22), deputy)
     (task,) = due(town, TODAY)
     assert "2次" in task.title
@@ -172,9 +173,9 @@ def test_an_approved_budget_is_public_within_twenty_days(town: Township, decisio
     """预算法 14."""
     here, other = Event(township=town), Event(township=a_township("shuiyuan", "水源镇"))
     event, adopted = a_past_session(here, TODAY), {"decision": decision, "number": "1号"}
+    voted(an_item(event, **adopted), 6)
     assert must_be_public(an_item(event, **adopted))
     assert not must_be_public(an_item(event, **adopted | {"decision": "关于修路的决议"}))
-    voted(an_item(event, **adopted), 6)
     an_item(event, decision=decision)
     an_item(event, published_on=TODAY, **adopted)
     for elsewhere in (

@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 
 from daibiao.congress.kinds import deputy_reports, presidium_meetings
-from daibiao.congress.kinds.fiscal import Budget, budget_of
+from daibiao.congress.kinds.fiscal import REGISTER, Budget, budget_of
 from daibiao.congress.kinds.sessions import is_of_next_year, without_answer_mark
 from daibiao.congress.models import ElectionResult, FiscalLine, IssuedPaper, Official, Session
 from daibiao.events.models import Event
@@ -111,3 +111,12 @@ def test_a_budget_is_of_one_town_and_year(event: Event, next_door: Event) -> Non
             **{"township": event.township, "year": 2026, "side": "revenue", "approved": 7} | other
         )
     assert budget_of(event.township, 2026).total("revenue", "approved") == Decimal(7)
+
+
+def test_a_line_that_breaks_the_budget_gets_advice(event: Event) -> None:
+    (advice,) = REGISTER.rules
+    for side, amount in (("revenue", 7), ("spending", 8)):
+        row = FiscalLine.objects.create(
+            township=event.township, year=2026, side=side, approved=amount
+        )
+    assert "支出比收入多1.00元" in advice.warn(row, date(2026, 1, 20))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -102,7 +103,7 @@ def test_chairs_and_members_of_bodies_are_deputies(event: Event) -> None:
 
 def test_a_chair_holds_no_government_post(event: Event) -> None:
     chair, head = an_election(event, "代表01", "人大主席"), an_election(event, "代表02", "镇长")
-    a_tenure(event, "代表01", "副镇长")
+    a_tenure(event, "代表01", "副镇长", ended_on=DAY + timedelta(days=1))
     a_tenure(event, "代表02", "人大副主席")
     expect(problems(chair), "代表01担任或者被提名为副镇长，不能同时担任人大主席")
     expect(problems(head), "代表02担任或者被提名为人大副主席")
@@ -168,7 +169,7 @@ def test_a_by_election_follows_an_accepted_resignation(event: Event) -> None:
 
 def test_the_leaders_as_the_session_found_them(event: Event, next_door: Event) -> None:
     item = an_election(event, "新人")
-    a_tenure(event, "留任", "人大主席")
+    a_tenure(event, "留任", "人大主席", ended_on=DAY + timedelta(days=1))
     a_tenure(event, "离任", "副镇长", ended_on=DAY, ended_by=item)
     a_tenure(event, "记错", "副镇长", ended_on=DAY, ended_by=item, standing="void")
     a_tenure(event, "早走", "镇长", ended_on=DAY)

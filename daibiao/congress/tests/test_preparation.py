@@ -201,7 +201,11 @@ def test_an_election_brings_its_method_and_the_oath(
     if is_open:
         opened(event)
     saved(AgendaItem(event=event, **ELECTION))
+    assert titles(event) == ["通过选举办法和监票人名单", "选举", "宪法宣誓"]
+    saved(AgendaItem(event=event, title="报告"))
     saved(AgendaItem(event=event, title="决议"))
+    assert titles(event)[2:] == ["报告", "决议", "宪法宣誓"]
+    event.agenda.filter(title="报告").delete()
     saved(AgendaItem(event=event, **ELECTION | {"title": "再选"}))
     assert titles(event) == ["通过选举办法和监票人名单", "选举", "决议", "再选", "宪法宣誓"]
     assert [item.sitting.name for item in event.agenda.all()] == [sitting, *["下午"] * 4]

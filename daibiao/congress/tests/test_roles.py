@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.congress.models import Session, Sitting
+from daibiao.congress.models import PresidiumMeeting, Session, Sitting
 from daibiao.congress.role_checks import check_roles, check_speakers
 from daibiao.congress.role_proposals import Proposals
 from daibiao.congress.roles import list_roles, presidium_of, save_roles
@@ -149,6 +149,7 @@ def test_the_holders_of_posts_are_proposed(event: Event) -> None:
         ("代表05", "代表资格审查委员会主任委员"),
         ("老周", "副镇长"),
         ("老吴", "副镇长"),
+        ("老郑", "副镇长"),
     ):
         a_tenure(event, name, post, ended_on=DAY)
     for speaker in ("主席团", "代表资格审查委员会", "财政所", "镇长张三", ""):
@@ -156,7 +157,7 @@ def test_the_holders_of_posts_are_proposed(event: Event) -> None:
     for topic in ("presidium", "committee"):
         an_item(event, topic=topic)
     an_election(event, "", "人大副主席", places=2)
-    an_election(event, "", "副镇长")
+    an_election(event, "", "副镇长", places=2)
     an_election(event, "", "人大主席", is_by_election=True)
     for kind in ("preparatory", "plenary"):
         event.sittings.create(name=kind, kind=kind)
@@ -167,7 +168,7 @@ def test_the_holders_of_posts_are_proposed(event: Event) -> None:
         "主席团成员": "代表01、代表02、代表03",
         "代表资格审查委员会委员": "代表04、代表05",
         "人大副主席（应选2名）：主席团提名": "代表02",
-        "副镇长（应选1名）：主席团提名": "老周",
+        "副镇长（应选2名）：主席团提名": "老周、老吴",
     }
 
 
@@ -248,6 +249,8 @@ def test_a_member_of_the_presidium_chairs_a_plenary(event: Event) -> None:
     assert doubts(event) == []
     an_item(event, "代表01（常务主席）", topic="presidium", speaker="陈志远")
     assert [text.split("，")[0] for text in doubts(event)] == ["陈志远不在主席团名单里"]
+    event.sittings.update(host="代表01")
+    assert doubts(event) == []
 
 
 def test_who_holds_a_post_needs_no_by_election_to_it(event: Event) -> None:
@@ -258,3 +261,9 @@ def test_who_holds_a_post_needs_no_by_election_to_it(event: Event) -> None:
     for values in ({"is_by_election": True}, {"is_by_election": False, "title": "补选镇长"}):
         change(item, **values)
         assert [text.split("，")[0] for text in doubts(event)] == ["老周是现任镇长"]
+
+
+def test_a_presidium_meeting_has_its_own_host(event: Event) -> None:
+    meeting = Event.objects.create(township=event.township, kind="presidium")
+    PresidiumMeeting.objects.create(event=meeting, host="代表01")
+    assert boxes(meeting) == {"会议主持人": "代表01"}

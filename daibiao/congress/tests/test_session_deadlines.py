@@ -30,4 +30,5 @@ def test_session_deadlines_use_local_limits_where_set() -> None:
 def test_notice_counts_from_the_first_day_and_publishing_from_the_last() -> None:
     event = Event(held_on=date(2027, 3, 10), ended_on=date(2027, 3, 12))
     notice, _, money = list_session_deadlines(event, {"session.notice_days": Limit(10, "")})
+    assert notice.why == "提前10天"
     assert (notice.on, money.on) == (date(2027, 2, 28), date(2027, 4, 1))

@@ -113,13 +113,14 @@ def test_a_post_ends_by_resignation_or_by_election(
     event: Event, resignation: int | None, successor: int | None, *, stays: bool
 ) -> None:
     old, other = a_tenure(event, "老周", "副镇长"), a_tenure(event, "老吴", "副镇长")
+    voted(an_item(event), 7)
     if resignation:
         voted(a_resignation(event, "老周"), resignation)
     if successor:
         voted(an_election(event, "赵一", is_by_election=True, leavers="老周"), {"赵一": successor})
     now = holders(event)
     assert (str(old) in now, str(other) in now) == (stays, True)
-    assert Tenure.objects.get(pk=old.pk).ended_by == (None if stays else event.agenda.first())
+    assert Tenure.objects.get(pk=old.pk).ended_by == (None if stays else event.agenda.all()[1])
 
 
 @pytest.mark.parametrize("is_new_term", [True, False])
@@ -236,3 +237,18 @@ def test_a_resignation_and_an_election_each_end_their_own_post(event: Event) -> 
     voted(a_resignation(event, "老周"), 7)
     voted(an_election(event, "赵一", "镇长"), {"赵一": 7})
     assert holders(event) == {"赵一（镇长）"}
+
+
+def test_a_session_ends_no_post_that_began_after_it(event: Event) -> None:
+    Term.objects.create(township=event.township, number=19, began_on=DAY)
+    a_tenure(event, "老周", "副镇长", started_on=DAY + timedelta(days=1))
+    a_tenure(event, "同日", "人大主席", started_on=DAY)
+    voted(a_resignation(event, "老周"), 7)
+    voted(an_election(event, "赵一", "人大主席"), {"赵一": 6})
+    holders(event)
+    assert [row.ended_on for row in Tenure.objects.all()] == [None, None]
+
+
+def test_a_void_post_is_not_called_present(event: Event) -> None:
+    void = a_tenure(event, "老周", "镇长", standing="void")
+    assert REGISTER.column("ended_on").list_text(void) == ""

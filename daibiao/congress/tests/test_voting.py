@@ -338,3 +338,25 @@ def test_an_item_is_begun_and_its_discussion_noted(event: Event, clerk: Author) 
         save_discussion_summary(item=item, words="都赞成", by=clerk)
     item.refresh_from_db()
     assert (item.begun_at, item.said) == (AT, "都赞成")
+
+
+def test_a_motion_is_voted_on_again_only_after_a_void_vote(event: Event) -> None:
+    item = an_item(event)
+    void, valid = voted(item, 1, issued=1, returned=2), voted(item, 7)
+    correct(void, (0, 0, 0), {"issued": 1, "returned": 3, "voted_again": True})
+    assert (result_of(item).votes, result_of(item).empty) == ((void, valid), 0)
+    with refused("后面登记的投票不再成立"):
+        correct(void, (7, 0, 0))
+
+
+def test_those_on_the_next_ballot_are_no_other_candidates(event: Event) -> None:
+    item = an_election(event, "赵 钱 孙")
+    voted(item, {"赵": 7, "钱": 7})
+    assert [row.name for row in result_of(item).other_candidates] == ["孙"]
+
+
+def test_a_presidium_meeting_opens_before_the_term_that_it_prepares(
+    event: Event, clerk: Author
+) -> None:
+    Term.objects.create(township=event.township, number=19, began_on=DAY + timedelta(days=1))
+    open_meeting(event=change(event, kind="presidium"), at=AT, there=Headcount(7, 7), by=clerk)

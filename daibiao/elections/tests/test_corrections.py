@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from django.db.models import F
 
 from daibiao.elections.actions import save_election_row
 from daibiao.elections.corrections import cancel_round, reopen_sheet, withdraw_declaration
@@ -42,7 +43,11 @@ def test_a_reopened_sheet_is_entered_anew(poll: Poll, clerk: Author) -> None:
     station = poll.contest.stations.get()
     other = Station.objects.create(contest=poll.contest, place="学校")
     count(poll, {}, 10, other)
-    poll.tallies.filter(station=station, entry=1).update(void=9)
+    poll.tallies.filter(station=station).update(entry=F("entry") + 5)
+    poll.tallies.create(
+        station=station, entry=1, in_person=9, returned=9, votes={"方小兰": [1, 0, 0]}
+    )
+    poll.tallies.filter(entry=6).update(void=9)
     with logged("change", "add", why="看错行"):
         reopen_sheet(result=result_of(poll), station=station, reason="看错行", by=clerk)
     assert [len(box.entries) for box in result_of(poll).boxes] == [0, 2]

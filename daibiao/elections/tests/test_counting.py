@@ -20,6 +20,7 @@ from daibiao.elections.rules.counting import (
     is_recalled,
     outcome,
     rank_by_votes,
+    votes_needed,
 )
 
 FIRST, AGAIN, FURTHER = Round.FIRST, Round.AGAIN, Round.FURTHER
@@ -198,3 +199,13 @@ def test_a_sheet_has_no_more_marks_than_valid_ballots(
 ) -> None:
     sheet = CountSheet(in_person=100, returned=100, void=void, votes=votes, against=against)
     assert len(find_sheet_errors(sheet, seats=1)) == errors
+
+
+@pytest.mark.parametrize(("returned", "needed"), [(0, 1), (897, 299), (898, 300)])
+def test_a_further_election_needs_a_third_of_the_ballots(returned: int, needed: int) -> None:
+    assert votes_needed(FURTHER, 905, returned) == needed
+
+
+def test_a_refused_sheet_names_the_most_votes_that_it_can_hold() -> None:
+    sheet = CountSheet(returned=10, votes={"甲": 7, "乙": 7, "丙": 7})
+    assert find_sheet_errors(sheet, seats=2) == ["赞成票合计21，最多只能是20（每张票最多选2人）"]

@@ -30,5 +30,5 @@ def test_lists_as_they_are_typed(text: str, signers: str, unreadable: list[str])
 
 
 def test_a_voter_is_known_by_number_and_else_by_name() -> None:
-    signers = read_signers("王建国 12\n王建国 13\n王建囯 12\n李秀英\n李秀英\n张志强")
+    signers = read_signers("王建国 12\n王建国 13\n王建囯 12\n张志强\n李秀英\n李秀英")
     assert find_duplicate_signers(signers) == [Signer("王建国", 12), Signer("李秀英")]

@@ -89,7 +89,8 @@ def test_ballots_are_those_of_the_first_valid_round(election: Election) -> None:
 def test_who_was_elected(election: Election) -> None:
     elect(election, 1, 2)
     change(candidate(election, "丁大山"), sex="female", ethnicity="回族", birth="1992-01")
-    change(candidate(election, "王建国"), ethnicity="", category="")
+    change(candidate(election, "王建国"), ethnicity="", category="", position=None)
+    change(candidate(election, "赵铁柱"), ethnicity="藏族")
     examined(election, "丁大山", opinion="invalid")
     examined(election, "王建国")
     examined(election, "赵铁柱")
@@ -103,10 +104,11 @@ def test_who_was_elected(election: Election) -> None:
         Mandate.objects.create(person=person, started_on=date(2021, 12, 1), **seat)
         change(candidate(election, name), person_id=person.pk)
     total = sum_statistics(compute_statistics(records_of(election)).values())
+    assert (total.pre_elections, total.pre_voters) == (0, 0)
     assert (total.districts, total.elected, total.vacant, total.invalid) == (3, 3, 1, 1)
     assert describe_composition(total) == (
         "连任1名（33.3%），妇女代表1名（33.3%），基层代表2名（66.7%），中共党员2名（66.7%），"
-        "非中共党员1名（33.3%），少数民族代表1名（33.3%），35岁以下代表1名（33.3%）"
+        "非中共党员1名（33.3%），少数民族代表2名（66.7%），35岁以下代表1名（33.3%）"
     )
     assert "党员" not in describe_composition(replace(total, party_members=0))
 
@@ -153,3 +155,9 @@ def test_elections_that_are_read_together_keep_their_own_rows(
         assert compute_statistics(ElectionRecords(one, group)) == compute_statistics(
             records_of(one)
         )
+
+
+def test_winners_stand_in_the_order_of_the_ballot(election: Election) -> None:
+    elect(election, 1)
+    change(candidate(election, "丁大山"), position=7)
+    assert [row.name for _, row in records_of(election).every_elected] == ["王建国", "丁大山"]

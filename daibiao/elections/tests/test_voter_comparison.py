@@ -46,6 +46,11 @@ def test_a_voter_is_found_by_number_then_birthday_then_place(
     assert {name for name, found in difference.items() if found} - {"gone"} == {verdict}
 
 
+def test_namesakes_without_birthdays_in_two_villages_are_two_voters() -> None:
+    before, now = (ListedVoter("王五", village=name) for name in ("柳湾村", "上堡村"))
+    assert compare_voter_lists([before], [now]).new == [now]
+
+
 def test_differences_stand_in_the_order_of_their_places() -> None:
     voters = [
         ListedVoter("王五", village="上堡村"),

@@ -205,6 +205,12 @@ def test_a_box_with_more_ballots_than_issued_must_be_explained(
     assert count(poll, {}, returned=returned, remark=remark).is_counted is is_counted
 
 
+def test_the_remark_of_the_deciding_entry_explains_a_box(poll: Poll) -> None:
+    for returned, remark in ((701, ""), (702, ""), (701, "查明")):
+        enter(poll, replace(SHEET, returned=returned), remark=remark)
+    assert result_of(poll).is_counted
+
+
 def test_only_the_first_round_needs_every_box(poll: Poll) -> None:
     mobile = Station.objects.create(contest=poll.contest, kind="mobile", place="山上")
     assert not count(poll, {"赵铁柱": 400}).is_counted

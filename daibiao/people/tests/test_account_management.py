@@ -16,7 +16,7 @@ from daibiao.people import actions
 from daibiao.people.account_permissions import accounts_of, can_manage_accounts, get_account_manager
 from daibiao.people.logins import open_logins, record_login
 from daibiao.people.models import Identity, Role, User
-from daibiao.people.queries import author_of
+from daibiao.people.queries import author_of, scope_of
 from daibiao.registers.author import Author, NotAllowed
 from tests.support.builders import OPERATOR, PASSWORD, an_account
 from tests.support.neighbours import Neighbours, with_neighbours
@@ -82,6 +82,19 @@ def test_each_manager_sees_and_changes_the_accounts_of_their_place(around: Neigh
         assert {
             role for role in Role if manager.may_grant(Identity(role=role, township=around.town))
         } == {*manager.roles}
+
+
+def test_an_identity_names_its_place(around: Neighbours) -> None:
+    places = [
+        around.accounts[name].identities.get().place for name in ("clerk", "county", "system")
+    ]
+    assert places == ["青山镇", "云川县", "全部"]
+
+
+def test_a_county_on_another_role_opens_no_further_town(around: Neighbours) -> None:
+    clerk = around.accounts["clerk"]
+    clerk.identities.update(county=around.town.county)
+    assert scope_of(clerk).reads == {around.town.pk}
 
 
 def test_a_managers_identity_is_read_anew(around: Neighbours, clerk: Author) -> None:

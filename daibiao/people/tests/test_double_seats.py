@@ -77,3 +77,10 @@ def test_the_joined_seat_has_what_either_knew(deputy: Person) -> None:
     with logged("void", "change", why="合并重复登记的代表资格"):
         join_double_seats(township=None, by=clerk_of(deputy.township_id))
     assert deputy.mandates.counted().get(by_election=True, remark="乙；甲", **end) == exact
+
+
+def test_of_two_exact_starts_the_first_entered_stays(deputy: Person) -> None:
+    Mandate.objects.create(person=deputy, level="township", started_on=date(2021, 12, 8))
+    search.build()
+    join_double_seats(township=None, by=desk.BY)
+    assert deputy.mandates.counted().get().started_on == SEATED

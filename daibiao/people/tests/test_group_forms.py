@@ -131,6 +131,9 @@ def test_a_correction_can_be_corrected_back(group: Group) -> None:
         write(group, CORRECTION, members="")
     write(group, CORRECTION, members="丙")
     assert roles(group) == AT_FIRST
+    for members in ("丙戊", "丙", "丙戊"):
+        write(group, CORRECTION, members=members)
+    assert roles(group) == [*AT_FIRST, "戊 member -"]
 
 
 @pytest.mark.parametrize(

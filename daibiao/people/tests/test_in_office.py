@@ -110,7 +110,7 @@ def test_age_bands(town: Township, birth: str, band: str) -> None:
 
 def test_shares_stand_by_size_and_ages_by_age(town: Township) -> None:
     assert composition(town, DAY) == {}
-    a_member(town, {"birth": "2000"})
+    a_member(town, {"birth": "2000", "education": "初中"})
     facts = {
         "birth": "1960",
         "sex": "female",

@@ -221,3 +221,16 @@ def test_a_by_election_needs_its_day_and_dates_an_undated_seat(
 )
 def test_the_article_is_that_of_its_day(reason: str, day: date | None, ground: str) -> None:
     assert ground_of(MandateChange(reason=reason, happened_on=day)) == ground
+
+
+def test_a_successor_stays_while_a_second_record_names_them(
+    change: MandateChange, town: Township
+) -> None:
+    newcomer = a_newcomer(town)
+    succeed(change, newcomer)
+    twin = MandateChange(township=town, deputy=change.deputy, happened_on=GONE)
+    succeed(twin, newcomer)
+    void(change)
+    assert newcomer.mandates.counted().count() == 1
+    void(twin)
+    assert newcomer.mandates.counted().count() == 0
