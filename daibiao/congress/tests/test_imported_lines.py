@@ -28,6 +28,13 @@ KINDS = {
     ("", "党委会", "专题研究人大工作", ""): "special",
     ("", "党委会", "听取人大工作汇报", ""): "hearing",
     ("", "人大主席列席党委会", "研究人大工作", ""): "committee",
+    ("", "三月份人大主席列席党委会", "研究人大工作", ""): "committee",
+    ("", "第三次会议", "上午听取人大工作汇报，下午议防汛", ""): "hearing",
+    ("", "党政联席会", "", ""): "joint",
+    ("", "第三次会议", "传达县委精神，听取代表建议办理情况，安排秋收", ""): "hearing",
+    ("", "传达县委精神并听取代表建议办理情况的会", "秋收", ""): "hearing",
+    ("", "人大工作专题会", "经费", ""): "special",
+    ("听取人大工作汇报", "人大工作专题会", "经费", ""): "special",
     ("主席列席党委会", "党委会", "防汛", "是"): "committee",
     ("主席列席党委会", "镇长办公会", "防汛", ""): "joint",
     ("主席列席党委会", "党委会", "防汛", "否"): "",
@@ -53,6 +60,17 @@ def test_notes_correct_a_mark_of_attendance(tmp_path: Path) -> None:
 def test_the_meeting_and_its_topic_give_the_kind_of_the_partys_support(tmp_path: Path) -> None:
     imported(tmp_path, "党委保障", "日期 类型 会议 议题 人大主席是否列席", [*KINDS])
     assert [row.kind for row in PartySupport.objects.all()] == [*KINDS.values()]
+
+
+def test_a_meeting_on_another_subject_counts_only_if_the_chair_sat_in(tmp_path: Path) -> None:
+    kinds = {
+        ("党委会", "专题研究防汛", "", "王春生"): "committee",
+        ("党委会", "专题研究防汛", "人大主席列席", ""): "committee",
+        ("党委会", "专题研究防汛", "", ""): "",
+        ("党委会", "专题研究代表之家建设", "", "王春生"): "special",
+    }
+    imported(tmp_path, "党委保障", "日期 会议名称 议题 研究结果 列席人员 类型", [*kinds])
+    assert [row.kind for row in PartySupport.objects.all()] == [*kinds.values()]
 
 
 @pytest.mark.parametrize(("other", "topics"), [("主持人", ["视察", "督办"]), ("议题", [])])

@@ -141,6 +141,13 @@ def test_phones_and_paper_become_one_secret_vote(
         count_poll(poll=poll, paper=paper, by=clerk)
 
 
+def test_one_ballot_may_hold_all_three_choices(event: Event) -> None:
+    opened(event)
+    poll = poll_on(an_item(event, "修路 通水 建桥", deciding="projects", places=2))
+    cast(poll, deputies(event)[:1], "yes", "no", "abstain")
+    assert [*poll.totals.values_list("yes", "no", "abstain")] == [(1, 0, 0), (0, 1, 0), (0, 0, 1)]
+
+
 def test_a_phone_ballot_approves_no_more_projects_than_places(event: Event, clerk: Author) -> None:
     opened(event)
     item = an_item(event, "修路 通水 建桥 装灯", deciding="projects", places=3)

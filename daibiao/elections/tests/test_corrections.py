@@ -88,6 +88,7 @@ def test_a_cancelled_round_leaves_its_numbers_and_photographs(poll: Poll, clerk:
     station, town = poll.contest.stations.get(), poll.contest.election.township
     Station.objects.create(contest=poll.contest, place="还没有计票")
     Proof.objects.create(poll=poll, digest="x", name="何秀英", on=january(18))
+    poll.tallies.filter(entry=1).delete()  # a sheet may have been entered only once
     sheet = poll.tallies.last().pk
     photo = {"kind": "picture", "name": "计票单.jpg", "digest": "x", "brought": "x", "size": 1}
     for table, row in (("Tally", sheet), ("Tally", sheet + 9), ("Poll", sheet)):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from unittest import mock
 
 import pytest
 
@@ -100,7 +101,11 @@ def test_after_an_erasure_only_files_of_the_minute_of_copying_are_hidden() -> No
     assert files_for(suggestion, Author())
     Opinion.objects.update(is_erased=True)
     assert not files_for(suggestion, Author())
-    Attachment.objects.update(added_at=files_of(suggestion)[0].added_at + timedelta(seconds=61))
+    later = files_of(suggestion)[0].added_at + timedelta(seconds=61)
+    Attachment.objects.update(added_at=later)
+    with mock.patch("django.utils.timezone.now", return_value=later):
+        suggestion.title = "关于财务公开的建议"
+        record(row=suggestion, by=OPERATOR)
     assert files_for(suggestion, Author())
 
 

@@ -90,9 +90,9 @@ def test_a_list_has_a_line_for_each_who_came(
 
 
 def test_nobody_is_listed_twice_or_for_nothing(event: Event, other: Event, clerk: Author) -> None:
+    a_line(other, "李二梅")
     a_line(event)
     a_line(event, "李二梅", standing="cancelled")
-    a_line(other, "李二梅")
     days = {row.pk: Decimal(1) for row in Person.objects.all()}
     rows = actions.create_payment_list(
         event=event, days=days, rate=RATE, deductions={person("赵金锁").pk: RATE}, by=clerk

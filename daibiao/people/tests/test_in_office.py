@@ -9,6 +9,7 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.people.composition import composition
+from daibiao.people.kinds.mandates import SEAT_VIEW
 from daibiao.people.models import Group, GroupRole, Person
 from daibiao.people.queries import (
     group_roles_on,
@@ -52,6 +53,8 @@ def test_rows_and_queries_agree(town: Township, seat: dict[str, Any], state: str
         not is_in,
         set() if is_in else {person.pk},
     )
+    has_begun = person.mandates.filter(SEAT_VIEW.begun_by(DAY)).exists()
+    assert has_begun is (seat != {"started_on": NEXT})
     assert person.marked_name(DAY) == ("王建国（已离任）" if state == "left" else "王建国")
     group = Group.objects.create(township=town, name="第一小组")
     assert (group.roles.create(person=person) in group_roles_on(DAY)) is is_in
