@@ -46,9 +46,13 @@ class Rule:
 
 @dataclass(frozen=True, kw_only=True)
 class Check(Rule):
-    """A predicate on a single row."""
+    """A predicate on a single row.
+
+    One that is not `in_imports` is a hint for whoever types, and holds back no imported row.
+    """
 
     holds: Callable[[Any], bool]
+    in_imports: bool = True
 
 
 @with_old_names({"mends": "adjustable"})

@@ -9,6 +9,7 @@ from enum import IntEnum
 
 from django.db import transaction
 
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.lib.refusal import Refused
 from daibiao.reading.finished_work import mentions_finished_work
 from daibiao.registers.author import Author
@@ -29,7 +30,6 @@ from daibiao.reports.sentences.planning import CASE_SEPARATOR, case_sentence
 from daibiao.reports.sentences.rendering import Renderer
 from daibiao.reports.storage import UndoableAction, write_draft
 from daibiao.reports.stories.achievements import is_only_answered
-from daibiao.reports.stories.hints import is_private_matter
 from daibiao.reports.stories.sources import Source, is_result_in_doubt
 from daibiao.reports.stories.story import WHOLE, Story, set_parts, story_of
 

@@ -19,13 +19,14 @@ from daibiao.entries.hidden_names import remember_answers
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.name_finder import MIN_NAME_LENGTH, NameFinder, replace_spans
 from daibiao.lib.personal_numbers import NumberKind, find_numbers, replace_numbers
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.prose.normalization.tidy import without_line_wraps
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.registers.author import Author
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.material import save_note
 from daibiao.reports.models import RecordNote
-from daibiao.reports.stories.hints import introduced_names, is_private_matter, tagged_names
+from daibiao.reports.stories.hints import introduced_names, tagged_names
 
 OMISSION = "（略）。"
 MAYBE_A_NAME = "可能是人名"

@@ -235,7 +235,8 @@ def import_rules(slug: str) -> tuple[Rule, ...]:
     return tuple(
         rule
         for rule in BY_SLUG[slug].rules
-        if isinstance(rule, ListLengthRule | Check)
+        if isinstance(rule, ListLengthRule)
+        or (isinstance(rule, Check) and rule.in_imports)
         or (isinstance(rule, UniqueRule) and rule.unlike)
     )
 

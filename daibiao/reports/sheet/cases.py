@@ -15,6 +15,7 @@ from typing import Any
 
 from daibiao.activities.kinds.activities import ActivityKind
 from daibiao.catalogue import BY_SLUG
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.matters.models import Opinion
 from daibiao.registers.personal_data import PersonalData
 from daibiao.reports.check_results import DIGEST_LENGTH
@@ -26,7 +27,6 @@ from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.store import Record, quoting_of
 from daibiao.reports.models import RecordNote
 from daibiao.reports.sheet.fact_book import Clauses, FactBook, is_item_key
-from daibiao.reports.stories.hints import is_private_matter
 from daibiao.reports.stories.repeats import Repeats
 from daibiao.reports.stories.story import MATTERS, UNSEEN, WHOLE
 

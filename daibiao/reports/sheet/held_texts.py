@@ -12,6 +12,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from daibiao.catalogue.personal_texts import texts_of_tables
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.registers.town_texts import township_path
 from daibiao.reports.facts.details import Quoting
@@ -21,7 +22,6 @@ from daibiao.reports.sheet.cases import is_visit, is_written_for_papers
 from daibiao.reports.sheet.contents import contents
 from daibiao.reports.sheet.fact_book import FactBook
 from daibiao.reports.sheet.matters import WORDINGS
-from daibiao.reports.stories.hints import is_private_matter
 from daibiao.reports.stories.repeats import COPY, QUOTATION, Repeats
 from daibiao.reports.stories.story import COLUMNS, MATTERS
 

@@ -13,6 +13,7 @@ from enum import StrEnum
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.name_finder import Span
 from daibiao.lib.personal_numbers import find_numbers
+from daibiao.lib.private_matters import PRIVATE_MATTER, is_private_matter
 from daibiao.lib.surnames import COMMON
 from daibiao.prose.introduced_names import (
     NOT_A_NAME,
@@ -35,11 +36,6 @@ _ADDRESSED = lazy_re(f"[{''.join(sorted(COMMON))}][\u4e00-\u9fff]{{0,2}}(?:{_ADD
 _HALF_HIDDEN_NAME = lazy_re(f"{SURNAME}(?:某+|[*＊]+)")
 _PLACE_SUFFIX = lazy_re("(?:村|社区|乡|镇|县|市|区|水库)$")
 _AFTER_VILLAGE = lazy_re(r"(?:村|社区)(?=(?P<rest>\w.{1,15}))")
-_PRIVATE_MATTER = lazy_re(
-    "丈夫|妻子|儿[子媳]|女儿|孙[子女]|[父母]亲|老伴|离婚|赡养|分家"
-    "|患[有病了上]|身患|因病(?!(?:[、或和]?因事)?等?(?:请假|缺席))"
-    "|瘫痪|精神病|尿毒症|癌|申请.{0,6}(?:低保|救助|五保)|低保.{0,2}(?:停|取消)|举报"
-)
 _DOUBTFUL_WORD = lazy_re("[我他她]家|家[里中]|本人|投诉")
 
 
@@ -79,7 +75,7 @@ def hints_in(
     found += [Hint(start, end, HintKind.NAME) for start, end in spans]
     found += [Hint(number.start, number.end, HintKind.NUMBER) for number in find_numbers(text)]
     for pattern, kind in (
-        (_PRIVATE_MATTER, HintKind.PRIVATE),
+        (PRIVATE_MATTER, HintKind.PRIVATE),
         (_DOUBTFUL_WORD, HintKind.DOUBTFUL),
     ):
         found += [Hint(*match.span(), kind) for match in pattern.finditer(searched)]
@@ -136,11 +132,6 @@ def _outside_public_names(spans: Iterable[Span], text: str, public: Collection[s
         for start, end in found
         if not any(name in text[max(0, end - len(name)) : start + len(name)] for name in names)
     ]
-
-
-def is_private_matter(text: str) -> bool:
-    """Whether the text may tell of one family's quarrel, illness or need."""
-    return _PRIVATE_MATTER.search(text) is not None
 
 
 def may_expose_someone(text: str) -> bool:

@@ -8,12 +8,12 @@ from typing import Any
 
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.matters.kinds.disputes import DisputeKind, Performed
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.outcomes import outcome_of, round_on
-from daibiao.reports.stories.hints import is_private_matter
 
 MIN_STATEMENT_LENGTH = 2
 MAX_STATEMENT_LENGTH = 50

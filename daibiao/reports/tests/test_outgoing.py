@@ -9,6 +9,7 @@ import pytest
 from daibiao.activities.models import Activity
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.periods import Period
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
@@ -23,7 +24,6 @@ from daibiao.reports.queries import review_of
 from daibiao.reports.revision_orders import place_order
 from daibiao.reports.sheet.fact_book import NEWS, FactBook
 from daibiao.reports.sheet.outgoing import Outgoing
-from daibiao.reports.stories.hints import is_private_matter
 from daibiao.reports.stories.repeats import COPY, QUOTATION, Extent, Repeats
 from daibiao.reports.tests.cited_town import (
     a_cited_report,

@@ -163,7 +163,8 @@ def test_a_visit_that_names_the_head_where_others_read_is_asked_about(
     assert asked.status_code == 422
     assert "主席团和县人大也看得到这几栏" in asked.text
     assert not Visit.objects.exists()
-    client.post(address, {**form, "confirmed": asked.context["questions"][0].mark})
+    marks = [question.mark for question in asked.context["questions"]]
+    client.post(address, {**form, "confirmed": marks})
     assert getattr(Visit.objects.get(), field) == "赵金锁想申请大病救助"
 
 
