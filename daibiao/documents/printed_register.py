@@ -95,8 +95,8 @@ def lay_out_tables(register: PrintedRegister) -> list[TableLayout]:
 
 
 def without_empty_columns(register: PrintedRegister) -> PrintedRegister:
-    """Return the register whole if it fits one sheet, else without the columns that are empty."""
-    if len(lay_out_tables(register)) == 1:
+    """Return the register without the columns that are empty in every row."""
+    if not register.rows:
         return register
     kept = [at for at in range(len(register.columns)) if any(row[at] for row in register.rows)]
     return _with_columns(register, kept)

@@ -9,7 +9,9 @@ import pytest
 from daibiao.catalogue import BY_SLUG
 from daibiao.exports.cells import shown_columns
 from daibiao.exports.spare_columns import SPARE_FIELDS
-from tests.support.builders import a_unit
+from daibiao.households.models import Visit
+from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_unit
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles
 
@@ -67,3 +69,10 @@ def test_a_full_ledger_keeps_unit_and_result_on_one_sheet() -> None:
 @pytest.mark.parametrize("slug", SPARE_FIELDS)
 def test_spare_columns_are_printed_ones(slug: str) -> None:
     assert {*SPARE_FIELDS[slug]} <= {column.field for column in shown_columns(BY_SLUG[slug])}
+
+
+def test_a_narrow_ledger_has_no_empty_columns_either() -> None:
+    roles = Roles()
+    record(row=Visit(township=roles.town, visited_on=date(2025, 3, 1), head="梁玉花"), by=OPERATOR)
+    printed = text_of(roles.clerk.post("/registers/visits/print/", {"as": "docx"}).getvalue())
+    assert ("走访户主" in printed, "涉及产业" in printed) == (True, False)
