@@ -137,9 +137,12 @@ def _read_time(question: str) -> NamedPeriod:
 
 
 def _period_meant(named: NamedPeriod, town: Township, year: int, earlier: Period | None) -> Period:
-    """A part of a year lies in the year that was named before it."""
+    """去年 is spoken from today, whichever `year` is selected.
+
+    A part of a year lies in the year that was named before it.
+    """
     if named.names_a_year:
-        year = named.year_from(year)
+        year = named.year_from(timezone.localdate().year)
     elif earlier:
         year = earlier.book_year
     return named.part_of(year) or period_of(town, year)
