@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from datetime import date
 
 from django.db.models import Q, QuerySet
 
 from daibiao.events.models import Event, EventKind
+from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
@@ -43,4 +45,30 @@ def suggestions_without_session(event: Event) -> QuerySet[Suggestion]:
         in_session=True,
         session=None,
         received_on__year=(event.held_on or date.min).year,
+    )
+
+
+def sessions_to_hand_over(township: Township, year: int) -> list[Event]:
+    """Return the year's sessions, and last year's if some of their suggestions still wait."""
+    earlier = sessions_of_year(township, year - 1)
+    is_waiting = _awaiting_hand_over(township).filter(received_on__year=year - 1).exists()
+    return [*sessions_of_year(township, year), *(earlier if is_waiting else ())]
+
+
+def count_lacking_session(township: Township, year: int) -> dict[int, int]:
+    """Count the 会上 suggestions that wait in `year` or the one before, if it has no session."""
+    days = _awaiting_hand_over(township).filter(
+        session=None, received_on__year__in=(year - 1, year)
+    )
+    counts = Counter(day.year for day in days.values_list("received_on", flat=True) if day)
+    return {
+        one: count
+        for one, count in sorted(counts.items())
+        if not sessions_of_year(township, one).exists()
+    }
+
+
+def _awaiting_hand_over(township: Township) -> QuerySet[Suggestion]:
+    return Suggestion.objects.counted().filter(
+        township=township, in_session=True, fate=Fate.ACCEPTED, handed_over_on=None
     )

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.entries.rating_meetings import KINDS
 from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
 from daibiao.matters.numbering import find_double_numbers
-from daibiao.matters.session_suggestions import sessions_of_year
+from daibiao.matters.session_suggestions import count_lacking_session, sessions_to_hand_over
 from daibiao.matters.topics import confirm_topics, propose_topic
 from daibiao.money.payments import count_unpaid
 from daibiao.places.models import Village
@@ -196,7 +196,10 @@ def _context(
         "earlier_lines": lines_of(earlier.keys, desk.year - 1) if earlier else (),
         "past_day": day,
         "period_end": past_day(desk.period.last) if definition.volume_view and year else None,
-        "sessions": sessions_of_year(desk.town, desk.year) if definition is REGISTER else (),
+        "sessions": sessions_to_hand_over(desk.town, desk.year) if definition is REGISTER else (),
+        "lacking_session": count_lacking_session(desk.town, desk.year)
+        if definition is REGISTER and desk.may_write
+        else {},
         "budget_review": offer_budget_review(desk.town)
         if definition.slug == "fiscal-lines"
         else None,
