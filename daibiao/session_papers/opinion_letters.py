@@ -1,7 +1,7 @@
 """The slip (交办单) and the reminder (催办函) by which an opinion goes to a unit on paper.
 
 Anybody at the unit may read them, so they name no resident. Those of a confidential opinion also
-leave out where and when it was heard.
+leave out where, when and by whom it was heard.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.opinion_deadlines import result_due
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.limits import limits_of
+from daibiao.places.models import Home, HomeLevel
 from daibiao.registers.former_values import former_values_of
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import end_sentence
@@ -33,6 +34,7 @@ from daibiao.session_papers.unit_letters import (
     office_of,
 )
 from daibiao.slips.additions import parse_additions
+from daibiao.walls.queries import is_private
 
 Fact = tuple[str, str]
 SIGNATURE_WIDTH = 22  # characters, with the signer's title
@@ -99,23 +101,35 @@ def build_slip(opinion: Opinion, today: date) -> RecordSheet:
     request = (
         f"请{until}{'重新办理并' if now.rework else ''}办结，填好本单交回{office}；"
         f"办不了的，请说明原因。{CONFIDENTIAL if opinion.secret else ''}"
-        f"要到现场或找本人的，请先联系{office}。"
+        f"要到现场或找本人的，请先联系{office}{_office_phone(opinion)}。"
     )
     handed = format_day(now.handed) if now.handed else ""
+    deputy = None if opinion.secret else opinion.deputy
     return RecordSheet(
         title="群众意见交办单",
         under=(opinion.township.issuer, "：".join(number)),
         rows=(
             (("办理单位", str(now.unit or "")), ("交办时间", handed)),
             *([tuple(heard)] if heard else []),
+            *([(("接待代表", deputy.name),)] if deputy else []),
             *((fact,) for fact in _words(opinion, now.rework)),
             (("办理要求", request),),
             (("批示", _box(4, "批示人（签字）")),),
-            (("办理结果", _box(10, "单位负责人（签字、盖章）")),),
+            (("办理结果", _box(9, "单位负责人（签字、盖章）")),),
             (("经办人", ""), ("联系电话", "")),
             (("反馈情况", "□满意　　□基本满意　　□不满意\n" + _box(3, "反馈人（签字）")),),
         ),
     )
+
+
+def _office_phone(opinion: Opinion) -> str:
+    """Return the landline of the town's own home in brackets, or ""."""
+    homes = Home.objects.counted().filter(
+        township=opinion.township_id, level=HomeLevel.TOWNSHIP, closed_on=None
+    )
+    phones = [home.phone for home in homes if home.phone and not is_private(home.phone)]
+    # Without the label 办公电话 right before it, a number is masked as somebody's own.
+    return f"（代表之家办公电话：{phones[0]}）" if phones else ""
 
 
 def _box(lines: int, signer: str) -> str:

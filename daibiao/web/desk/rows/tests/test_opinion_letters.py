@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from datetime import date
+from urllib.parse import unquote
 
 import pytest
 from django.test import Client
 
 from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
+from daibiao.places.models import Home, HomeLevel, Township
 from daibiao.registers.former_values import value_of_day
 from daibiao.registers.row_creation import record
-from tests.support.builders import OPERATOR, a_unit, a_village
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_unit, a_village
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form
 
@@ -68,3 +69,31 @@ def test_slip_and_reminder_tell_the_matter_and_not_who_spoke(
 
     open_form(clerk, f"{page}step/close/", "resulted_on").send(clerk)
     assert clerk.get(f"{page}letter/urge/").status_code == 404
+
+
+@pytest.mark.parametrize("is_secret", [False, True])
+def test_slip_names_whom_to_ask_and_a_confidential_one_warns_the_clerk(
+    clerk: Client, town: Township, *, is_secret: bool
+) -> None:
+    home = a_home(town)
+    Home.objects.filter(pk=home.pk).update(level=HomeLevel.TOWNSHIP, phone="0900-555-0123")
+    opinion = Opinion(
+        township=town,
+        received_on=date(2025, 10, 9),
+        deputy=a_deputy(town),
+        secret=is_secret,
+        content="路灯不亮，他家住村口第一家",
+        unit=a_unit(town),
+        handed_over_on=date(2025, 10, 10),
+    )
+    record(row=opinion, by=OPERATOR)
+    page = f"/registers/opinions/{opinion.pk}/"
+    answer = clerk.get(f"{page}letter/hand-over/")
+    slip = text_of(answer.getvalue())
+    assert "0900-555-0123" in slip
+    assert ("王建国" in slip) is not is_secret
+    assert ("能看出是谁的话" in unquote(answer["Content-Disposition"])) is is_secret
+    assert ("能看出是谁的话" in clerk.get(page).text) is is_secret
+
+    Home.objects.update(phone="13800005678")
+    assert "5678" not in letter(clerk, opinion, "hand-over")
