@@ -74,5 +74,5 @@ def apply_step(
     if isinstance(row, Opinion) and step.verb == TO_A_UNIT:
         notify_unit_of_opinion(row, by)
     elif isinstance(row, Opinion) and not is_just_rejected(entry.row, row):
-        notify_holder(row, by)
+        notify_holder(row, by, is_hand_over="handed_over_on" in step.fields)
     return changed

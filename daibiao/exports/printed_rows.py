@@ -18,6 +18,7 @@ from daibiao.exports.rows import hide_confidential, namesakes
 from daibiao.exports.sheet import SheetPart
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.sheets.table import Cell
+from daibiao.matters.models import Opinion
 from daibiao.people.visibility import may_unmask
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
@@ -61,9 +62,8 @@ def format_printed_rows(
             wording(text) if c.choices else text for c, text in zip(columns, cells, strict=True)
         ]
         cells = [*map(reader.clear, cells)] if unmasked else _masked(columns, cells, reader)
-        rows.append(
-            tuple(_append_marks(columns, cells, status_marks(cells[-1], row_standing, row)))
-        )
+        marks = [*status_marks(cells[-1], row_standing, row), *_rework_marks(row, part.year)]
+        rows.append(tuple(_append_marks(columns, cells, marks)))
     return PrintedRows(tuple(replace(c, heading=wording(c.heading)) for c in columns), tuple(rows))
 
 
@@ -90,6 +90,12 @@ def _masked(columns: Sequence[Column], cells: Sequence[str], reader: Reader) -> 
         mask_value(text, column) if column.restricted and text else reader.clear(text)
         for column, text in zip(columns, cells, strict=True)
     ]
+
+
+def _rework_marks(row: Model, year: int | None) -> list[str]:
+    """Return when an opinion was sent back, since its cells show only the present round."""
+    reworks = row.related("reworks") if isinstance(row, Opinion) else []
+    return [f"{format_cell(one.asked_on, year)}反映人不满意，{one}" for one in reworks]
 
 
 def _append_marks(columns: Sequence[Column], cells: list[str], texts: Sequence[str]) -> list[str]:

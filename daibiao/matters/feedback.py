@@ -81,6 +81,25 @@ def follow_rating(*, opinion: Opinion, today: date, by: Author) -> None:
         _open_rework(opinion, None, Feedback(on=on, why="反馈时反映人表示不满意"), by)
 
 
+def follow_feedback_day(*, opinion: Opinion, former: date | None, by: Author) -> None:
+    """Move the rework that a 不满意 began, and its usual deadline, to the corrected feedback."""
+    day, rework = known_day(opinion.told_on), opinion.reworks.first()
+    is_rated_then = opinion.rated_on is None  # else the rating has a day of its own
+    if not (day and rework and is_rated_then and opinion.satisfaction == Satisfaction.DISSATISFIED):
+        return
+    if known_day(former) not in {None, rework.asked_on} or day > (rework.resulted_on or day):
+        return
+    if rework.due_on == _rework_deadline(opinion, rework.asked_on):
+        rework.due_on = _rework_deadline(opinion, day)
+    rework.asked_on = day
+    save(row=rework, township=opinion.township_id, by=by)
+
+
+def _rework_deadline(opinion: Opinion, asked_on: date) -> date | None:
+    limits = limits_of(opinion.township, asked_on)
+    return deadlines.days_after(asked_on, deadlines.REWORK_DAYS, limits)
+
+
 def _require_result(opinion: Opinion, last: Rework | None) -> None:
     is_resulted = last.resulted_on if last else state_of_opinion(opinion) in STATES_WITH_RESULT
     if opinion.standing != Standing.CONFIRMED or not is_resulted:
@@ -88,13 +107,12 @@ def _require_result(opinion: Opinion, last: Rework | None) -> None:
 
 
 def _open_rework(opinion: Opinion, last: Rework | None, feedback: Feedback, by: Author) -> Rework:
-    limits = limits_of(opinion.township, feedback.on)
     rework = Rework(
         opinion=opinion,
         number=last.number + 1 if last else FIRST_REWORK_NUMBER,
         asked_on=feedback.on,
         why=feedback.why,
-        due_on=deadlines.days_after(feedback.on, deadlines.REWORK_DAYS, limits),
+        due_on=_rework_deadline(opinion, feedback.on),
         former_route=opinion.route,
         former_unit=opinion.unit,
         awaits_decision=last is not None,  # the same handler does not get a third try unasked

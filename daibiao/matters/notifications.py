@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from datetime import date
 
 from django.utils import timezone
 
@@ -13,7 +14,14 @@ from daibiao.matters.kinds.handlings import Answer, Request, Wish
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Dispute, Opinion, Round, Suggestion
 from daibiao.matters.phone_relays import set_unreached
-from daibiao.matters.status import OFFICE, REJECTED_AGAIN, DeadlineContext, open_opinions, status_of
+from daibiao.matters.status import (
+    CALLING_DAYS,
+    OFFICE,
+    REJECTED_AGAIN,
+    DeadlineContext,
+    open_opinions,
+    status_of,
+)
 from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of, accounts_of_deputies
@@ -51,15 +59,17 @@ def notify_holder(
     *,
     also: Holder | None = None,
     tracks_reach: bool = True,
+    is_hand_over: bool = False,
 ) -> None:
     """Message the present holder, or the office if the holder has no account; never the author.
 
     Without `tracks_reach` it does not note on the opinion whether its handler needs a call.
+    `is_hand_over` says that the day of the hand-over was just entered.
     """
     matter = type(matter).objects.select_related("township").get(pk=matter.pk)
     town = matter.township
     status = (
-        _track_reach(matter, by)
+        _track_reach(matter, by, is_hand_over=is_hand_over)
         if tracks_reach
         else status_of(matter, DeadlineContext.load(town, timezone.localdate()))
     )
@@ -88,7 +98,7 @@ def _describe_task(status: Status) -> str:
     return f"{status.state}。请{status.holder}{until}办理。"
 
 
-def _track_reach(matter: Opinion | Suggestion, by: Author) -> Status:
+def _track_reach(matter: Opinion | Suggestion, by: Author, *, is_hand_over: bool) -> Status:
     """Note whether an opinion's new handler must be telephoned, and return the status."""
     terms = DeadlineContext.load(matter.township, timezone.localdate())
     status = status_of(matter, terms)
@@ -96,8 +106,17 @@ def _track_reach(matter: Opinion | Suggestion, by: Author) -> Status:
         return status
     handler = status.relay_to or status.holder
     needs_call = handler and handler.key and not accounts_of(handler, matter.township)
+    if is_hand_over and _was_handed_over_earlier(matter, terms.today):
+        needs_call = False
     set_unreached(opinion=matter, since=terms.today if needs_call else None, by=by)
     return status_of(matter, terms)
+
+
+def _was_handed_over_earlier(opinion: Opinion, today: date) -> bool:
+    """Whether the hand-over is copied from paper, so that its handler has long had the opinion."""
+    day = opinion.handed_over_on
+    is_old = day is not None and (today - day).days > CALLING_DAYS
+    return is_old and opinion.latest_round() is opinion
 
 
 def is_just_rejected(before: Opinion | Suggestion, after: Opinion | Suggestion) -> bool:
@@ -119,7 +138,7 @@ def notifying_new_holder(row: object, by: Author, *, tracks_reach: bool = True) 
     after = status_of(stored, terms)
     is_moved = (after.relay_to or after.holder) != (before.relay_to or before.holder)
     if is_moved and not is_just_rejected(row, stored):
-        notify_holder(row, by, tracks_reach=tracks_reach)
+        notify_holder(row, by, tracks_reach=tracks_reach, is_hand_over=row.handed_over_on is None)
     if isinstance(row, Opinion) and row.unit_id != getattr(stored, "unit_id", None):
         notify_former_handler(row, Holder(Party.UNIT, key=row.unit_id))
 
@@ -211,9 +230,9 @@ def notify_units_of_suggestion(
     )
 
 
-def notify_unit_of_opinion(opinion: Opinion, by: Author) -> None:
+def notify_unit_of_opinion(opinion: Opinion, by: Author, *, is_reassigned: bool = False) -> None:
     """Notify the opinion's unit of the hand-over, or the office if the unit has no account."""
-    if _track_reach(opinion, by).relay_to:
+    if _track_reach(opinion, by, is_hand_over=not is_reassigned).relay_to:
         notify_holder(opinion, by)
     elif opinion.unit is not None:
         until = (

@@ -90,7 +90,7 @@ def reassign(*, opinion: Opinion, unit: HandlingUnit, on: date, by: Author) -> O
     )
     stored.route = Route.TOWNSHIP
     save(row=stored, township=stored.township_id, by=by, verb="reassign")
-    notify_unit_of_opinion(stored, by)
+    notify_unit_of_opinion(stored, by, is_reassigned=True)
     return stored
 
 

@@ -193,11 +193,21 @@ def _with_relay(row: Opinion, status: Status) -> Status:
         return status
     # A missed deadline says more than the call does, and the backlog is settled as it stands.
     if not (status.is_late or due.is_backlog):
-        detail = f"群众意见 · {holder}没有账号，请电话转告"
-        call = _undated_due("opinions", row.pk, row.content, detail, (RELAY, "电话转告", ""))
-        call = replace(call, is_new=holder.party is Party.DEPUTY)
-        due = with_deadline(call, row.unreached_since, CALLING_DAYS, status.today)
+        due = _call_due(status, due, row.unreached_since)
     return replace(status, holder=OFFICE, due=due, relay_to=holder)
+
+
+def _call_due(status: Status, due: Due, since: date) -> Due:
+    """Return `due` with the call as its next step; a term that is set or under way stays."""
+    holder, request = status.holder, f"{status.holder}没有账号，请电话转告"
+    is_new = holder is not None and holder.party is Party.DEPUTY
+    call = replace(due, verb="电话转告", step="", blank="", address_of=ActionPage.ROW)
+    if status.state == REOPENED:  # it keeps its kind, by which it is listed as a complaint
+        return replace(call, detail=f"{due.detail} · {request}")
+    call = replace(call, kind=RELAY, detail=f"群众意见 · {request}", is_new=is_new)
+    if status.has_set_deadline or (due.began and due.began < since):
+        return call
+    return with_deadline(replace(call, ends=None), since, CALLING_DAYS, status.today)
 
 
 def _opinion_status(row: Opinion, terms: DeadlineContext) -> Status:

@@ -242,7 +242,7 @@ FIGURES = (
             name=f"群众{answer.label}",
             where=_rated(answer),
             needs=RESULTS + filled(ITEMS, "satisfaction", "told_on"),
-            counts=f"已反馈本人和当场答复的群众意见中评价为{answer.label}的",
+            counts=f"已反馈本人和当场答复的群众意见中评价为{answer.label}的；正在重新办理的不在内",
             example=f"群众{answer.label}3条。",
         )
         for answer in Satisfaction
