@@ -13,7 +13,7 @@ from daibiao.registers.standing import Standing
 
 REMINDER_SPECS = (
     ReminderSpec(trainings.REGISTER, "学习培训", "登记培训"),
-    ReminderSpec(activities.REGISTER, "代表活动", "登记活动"),
+    ReminderSpec(activities.REGISTER, "代表活动", "登记活动", left_to=("inspection",)),
 )
 
 

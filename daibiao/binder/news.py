@@ -16,7 +16,7 @@ from daibiao.people.visibility import may_see
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.cleared_news import MAYBE_A_NAME, ClearedNews
+from daibiao.reports.cleared_news import MAYBE_A_NAME, OMISSION, ClearedNews
 from daibiao.reports.drafting import news_body
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.serialization import from_stored
@@ -98,7 +98,9 @@ def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
         guessed = [name.text for name in news.names if name.doubt == MAYBE_A_NAME]
         corrections = replace(news.corrections, shown=[*news.corrections.shown, *guessed])
         news = ClearedNews(note.material, residents, corrections)
-    return split_headline(news.text)[1]
+    # The sheet is a record of its own and no copy of the text, so it marks no gaps.
+    paragraphs = (text.replace(OMISSION, "") for text in split_headline(news.text)[1])
+    return tuple(filter(None, paragraphs))
 
 
 def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:

@@ -22,6 +22,7 @@ from daibiao.files.pictures import shrink_picture
 from daibiao.files.queries import content_of, files_of
 from daibiao.files.rules import FileRejected
 from daibiao.lib.date_text import format_day, format_month
+from daibiao.lib.news_layout import ROLL
 from daibiao.registers.columns import Kind
 from daibiao.registers.standing import Standing
 
@@ -58,7 +59,9 @@ def build_record_sheet(
     photos = [file for file in files if file.is_picture and file not in scans]
     others = "、".join(str(file) for file in files if not file.is_picture)
     side = SINGLE_PHOTO_SIDE if len(photos) == 1 else PHOTO_SIDE
-    wide = [*roll_names(event, showing), *narrative.story]
+    roll = roll_names(event, showing)
+    wide = [*roll, *narrative.story]
+    account = _without_name_lists(account) if roll else account
     if account:
         wide.append(("会议情况" if event.kind in MEETINGS else "活动情况", "\n".join(account)))
     if event.kind == EventKind.RECEPTION and narrative.is_pasted and narrative.news:
@@ -78,6 +81,12 @@ def build_record_sheet(
         scans=_scale_all(scans, SCAN_SIDE, lambda file: f"附：{_scan_title(file)}"),
         news=_news_paper(narrative) if narrative.is_bound else None,
     )
+
+
+def _without_name_lists(account: Sequence[str]) -> list[str]:
+    """Return the paragraphs without 参加：… and 请假：…, for which the sheet has rows."""
+    paragraphs = (ROLL.sub("", text).replace("。。", "。").lstrip("。") for text in account)
+    return [text for text in paragraphs if text]
 
 
 def describe_day(event: Event) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.events.models import Presence
-from daibiao.lib.names import Name, read_names
+from daibiao.lib.names import Name, is_known_reason, read_names
 from daibiao.lib.sign_up_chain import (
     ChainEntry,
     ChatMessage,
@@ -30,7 +30,7 @@ PRESENCES = {
     ReplyKind.PRIVATE: Presence.PRIVATE,
     ReplyKind.STAYS_AWAY: Presence.LEAVE,
 }
-UNCLEAR = "没有说清到没到；到了的选姓名，请假的到点名页上写。"
+UNCLEAR = "没有说清是来还是请假。"
 _SURNAME = re.compile(
     r"[老小](.)|(.)(?:主任|书记|支书|代表|主席|老师|医生|大夫|会计|组长|师傅|[总姐哥叔])"
 )
@@ -66,12 +66,18 @@ class ChainMatch:
     reason: str = ""
     nickname: str = ""
 
+    @property
+    def answer(self) -> str:
+        return "来" if self.presence == Presence.PRESENT else Presence(self.presence).label
+
 
 @dataclass(frozen=True)
 class ChainQuestion:
     """An unclear line of the chain; `may_be` holds the answers on offer.
 
     `nickname` is set if the line names somebody unknown, with the `presence` that it states.
+    If it `is_undecided`, each person may as well come as ask leave. The only answer on offer may
+    be preselected if it `is_likely`.
     """
 
     line: str
@@ -79,6 +85,28 @@ class ChainQuestion:
     may_be: tuple[ChainMatch, ...] = ()
     nickname: str = ""
     presence: str = Presence.PRESENT
+    is_undecided: bool = False
+    is_likely: bool = False
+
+    @property
+    def options(self) -> dict[str, ChainMatch]:
+        """The answers by the value that a form sends; a bare key is the one in `may_be`."""
+        options = {}
+        for match in self.may_be:
+            key = str(match.person.pk)
+            if not self.is_undecided:
+                options[key] = match
+            elif match.presence == Presence.PRESENT:
+                options |= {key: match, f"{key}:leave": ChainMatch(match.person, Presence.LEAVE)}
+            else:
+                options |= {f"{key}:present": ChainMatch(match.person, Presence.PRESENT)}
+                options |= {key: match}
+        return options
+
+    @property
+    def guess(self) -> str | None:
+        """The value of the option to preselect."""
+        return str(self.may_be[0].person.pk) if self.is_likely else None
 
 
 @dataclass(frozen=True)
@@ -105,34 +133,47 @@ def read_in_order(text: str, known: TownLookups) -> list[ChainMatch | ChainQuest
     return [reading for link in read_chain(text) for reading in _read_link(link, known)]
 
 
-def as_leave(entry: ChainEntry) -> ChainEntry:
-    """Whoever writes 去不了 has given notice; the clerk confirms the leave on the page."""
-    return replace(entry, kind=ReplyKind.LEAVE) if entry.kind is ReplyKind.STAYS_AWAY else entry
-
-
 def match_chat(chat: Sequence[ChatMessage], known: TownLookups) -> MatchedChain:
     """A person's last clear message counts. Whoever only wrote 收到 is asked about."""
-    clear: dict[str, ChainEntry] = {}
-    unclear: dict[str, ChainEntry] = {}
+    last: dict[str, ChainEntry] = {}
+    unclear: set[str] = set()
     for message in chat:
         entry = parse_entry(f"{message.speaker} {message.text}")
         if entry is None:
             continue
-        entry = replace(as_leave(entry), names=message.speaker, by_proxy=False)
         is_about_others = any(
             p.name in message.text and p.name not in message.speaker for p in known.persons
         )
-        is_answer = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
-        is_clear = is_answer and not is_about_others and not _NO_ANSWER.search(message.text)
-        (clear if is_clear else unclear)[message.speaker] = entry
-    matched = match_entries(list(clear.values()), known)
+        if entry.kind is ReplyKind.COMES:
+            is_answer = bool(_ARRIVAL.search(message.text))
+        else:
+            alone = parse_entry(message.speaker) or entry
+            is_answer = _is_only_a_reason(entry.names.removeprefix(alone.names), known)
+        if is_answer and not is_about_others and not _NO_ANSWER.search(message.text):
+            unclear.discard(message.speaker)
+        elif entry.kind is ReplyKind.COMES and message.speaker in last:
+            continue  # chatter does not undo an answer, but 不请假了 may
+        else:
+            unclear.add(message.speaker)
+        last[message.speaker] = replace(entry, names=message.speaker, by_proxy=False)
+    matched = match_entries([last[who] for who in last if who not in unclear], known)
     asked = [
-        ChainQuestion(entry.line, UNCLEAR, (replace(match, presence=Presence.PRESENT),))
-        for speaker, entry in unclear.items()
-        if speaker not in clear
-        for match in match_entries([entry], known).meant
+        question
+        for speaker, entry in last.items()
+        if speaker in unclear
+        for question in _ask_about_message(entry, known)
     ]
     return replace(matched, asked=(*matched.asked, *asked))
+
+
+def _ask_about_message(entry: ChainEntry, known: TownLookups) -> list[ChainQuestion]:
+    speaker = match_entries([ChainEntry(entry.line, entry.names)], known)
+    return [ask_whether(entry.line, match) for match in speaker.meant]
+
+
+def ask_whether(line: str, match: ChainMatch, *, is_likely: bool = False) -> ChainQuestion:
+    """Return the question whether the person of this line comes or asks leave."""
+    return ChainQuestion(line, UNCLEAR, (match,), is_undecided=True, is_likely=is_likely)
 
 
 def match_entries(links: Sequence[ChainEntry], known: TownLookups) -> MatchedChain:
@@ -161,30 +202,66 @@ def _read_link(link: ChainEntry, known: TownLookups) -> Iterator[ChainMatch | Ch
     persons, unknown = _resolve_names(link, known)
     is_nickname = not persons and not any(error.name in known.namesakes for error in unknown)
     nickname = link.names[:MAX_NICKNAME_LENGTH] if is_nickname else ""
+    is_away = link.kind is not ReplyKind.COMES
     if nickname and nickname in known.nicknames:
-        yield ChainMatch(known.nicknames[nickname], PRESENCES[link.kind], link.reason, nickname)
+        match = ChainMatch(known.nicknames[nickname], PRESENCES[link.kind], link.reason, nickname)
+        yield _read_leave(link, match, known, is_alone=link.has_name_apart) if is_away else match
     elif _is_substitution(link, persons):
         why = "代表不能由别人代替到会，是哪位本人到了？"
-        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
-    elif link.kind is ReplyKind.STAYS_AWAY and persons:
-        yield ChainQuestion(link.line, f"写着“{link.words}”，是请假吗？", _matches(link, persons))
+        guesses = _matches(link, _guess_persons(link, unknown, known))
+        yield ChainQuestion(link.line, why, guesses, is_undecided=is_away)
+    elif persons and is_away:
+        is_list = link.line.startswith(link.words)  # 请假：王建国、李玉梅
+        is_alone = (len(persons) == 1 or is_list) and _is_only_a_reason(
+            _without_names(link, persons), known
+        )
+        for match in _matches(link, persons):
+            yield _read_leave(link, match, known, is_alone=is_alone)
     elif persons and link.kind is ReplyKind.COMES and _has_other_words(link, persons, known):
         for match in _matches(link, persons):
-            yield ChainQuestion(link.line, UNCLEAR, (match,))
+            yield ask_whether(link.line, match)
     elif persons:
         yield from _matches(link, persons)
     else:
         why = unknown[0].message if unknown else "没有看出姓名"
         guesses = _matches(link, _guess_persons(link, unknown, known))
-        yield ChainQuestion(link.line, why, guesses, nickname, PRESENCES[link.kind])
+        has_a_name = any(person.name in link.names for person in known.persons)
+        if is_away and (has_a_name or not link.has_name_apart):
+            nickname = ""  # 老马不, of 老马不请假, is nothing to remember
+        presence = PRESENCES[link.kind]
+        yield ChainQuestion(link.line, why, guesses, nickname, presence, is_undecided=is_away)
+
+
+def _read_leave(
+    link: ChainEntry, match: ChainMatch, known: TownLookups, *, is_alone: bool
+) -> ChainMatch | ChainQuestion:
+    """Only a name, the word for leave and a usual reason are plainly a leave.
+
+    The name `is_alone` if nothing else stands before that word, as 不用 or 帮邓玉梅 may.
+    """
+    if is_alone and link.kind is not ReplyKind.STAYS_AWAY and not link.says_more:
+        return match
+    names_another = any(person.name in link.reason for person in known.persons)
+    return ask_whether(link.line, match, is_likely=is_alone and not names_another)
+
+
+def _is_only_a_reason(words: str, known: TownLookups) -> bool:
+    """Whether the words before a leave are none that matter, or a usual reason: 有事请假."""
+    rest = "".join(filter(str.isalpha, _strip_places_and_fillers(words, known)))
+    return not rest or is_known_reason(rest)
 
 
 def _has_other_words(link: ChainEntry, persons: Sequence[Person], known: TownLookups) -> bool:
     """Whether the link says more than who it is: 赶不回来 and 待定 are no yes."""
+    rest = _strip_places_and_fillers(_without_names(link, persons), known)
+    return any(character.isalpha() for character in rest)
+
+
+def _without_names(link: ChainEntry, persons: Sequence[Person]) -> str:
     rest = "".join(link.names.split())
     for person in persons:
         rest = rest.replace(person.name, "")
-    return any(character.isalpha() for character in _strip_places_and_fillers(rest, known))
+    return rest
 
 
 def _is_substitution(link: ChainEntry, people: Sequence[Person]) -> bool:

@@ -33,6 +33,7 @@ class OpenLine:
 
     reply: UnclearReply
     candidates: Sequence[Person]
+    is_likely_leave: bool = False
 
 
 @dataclass(frozen=True)
@@ -55,7 +56,7 @@ def replies_to(event: Event, known: TownLookups) -> Replies:
         seats.filter(person__township=event.township_id).values_list("person", flat=True)
     )
     waiting = event.unclear_replies.filter(is_settled=False).select_related("person__village")
-    unclear = [OpenLine(reply, _candidates(reply, known)) for reply in waiting]
+    unclear = [_open_line(reply, known) for reply in waiting]
     excused = {person for person, presence in presences(event).items() if presence in ON_LEAVE}
     coming = set(event.sign_ups.values_list("person", flat=True)) - excused
     coming -= {line.reply.person_id for line in unclear}
@@ -67,10 +68,11 @@ def replies_to(event: Event, known: TownLookups) -> Replies:
     return Replies(signed_up, on_leave, silent, unclear)
 
 
-def _candidates(reply: UnclearReply, known: TownLookups) -> list[Person]:
-    if reply.person:
-        return [reply.person]
-    return [match.person for asked in _questions_of(reply, known) for match in asked.may_be]
+def _open_line(reply: UnclearReply, known: TownLookups) -> OpenLine:
+    questions = _questions_of(reply, known)
+    offered = [match.person for asked in questions for match in asked.may_be]
+    is_likely_leave = any(asked.is_likely for asked in questions)
+    return OpenLine(reply, [reply.person] if reply.person else offered, is_likely_leave)
 
 
 def _questions_of(reply: UnclearReply, known: TownLookups) -> Sequence[ChainQuestion]:
@@ -151,9 +153,16 @@ def settle_line(
     if person and presence:
         questions = _questions_of(line, known)
         if line.person is None:
-            nicknames = {asked.nickname: person for asked in questions if asked.nickname}
+            # Where she read the line otherwise, its words hold more than a name.
+            alike = (
+                one for one in questions if (one.presence in ON_LEAVE) == (presence in ON_LEAVE)
+            )
+            nicknames = {asked.nickname: person for asked in alike if asked.nickname}
             remember_nicknames(nicknames, known.township, by)
         reason = next((match.reason for asked in questions for match in asked.may_be), "")
+        stated = (match.presence for asked in questions for match in asked.may_be)
+        if presence == Presence.LEAVE:  # 病假 stays 病假
+            presence = next((one for one in stated if one in ON_LEAVE), presence)
         record_replies(event=event, replies=[ChainMatch(person, presence, reason)], by=by)
         line.refresh_from_db()
         line.person, line.presence = person, presence

@@ -48,7 +48,10 @@ class Event(Row):
     the number rather than a flag lets any other count, however it is written, be exact again.
 
     One that `is_from_news` was first recorded from a news item, and not from a ledger or a plan.
+    `notice` is the clerk's own wording, and `notice_terms` the time and place that it announced.
     """
+
+    NOT_LOGGED = frozenset({"notice", "notice_terms"})  # a notice may name a resident
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     kind = models.CharField("种类", max_length=16, choices=EventKind)
@@ -75,6 +78,8 @@ class Event(Row):
     allowance = models.CharField(
         "误工补贴", max_length=4, choices=Allowance, blank=True, default="", db_default=""
     )
+    notice = models.TextField("通知原文", blank=True, default="", db_default="")
+    notice_terms = models.TextField("通知的时间地点", blank=True, default="", db_default="")
 
     class Meta:
         verbose_name = "会议活动"

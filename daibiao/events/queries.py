@@ -49,13 +49,17 @@ def may_check_in(event: Event, at: datetime) -> bool:
 
 @dataclass(frozen=True)
 class ReminderSpec:
-    """The wording and notice period of the reminders for one register's planned events."""
+    """The wording and notice period of the reminders for one register's planned events.
+
+    An event with a row under one of the relations `left_to` is reminded of by that register.
+    """
 
     register: Register
     what: str
     verb: str
     notice_days: int = 0
     notice_source: str = ""
+    left_to: tuple[str, ...] = ()
 
 
 def find_planned_reminders(
@@ -71,6 +75,7 @@ def _find_planned_events(spec: ReminderSpec, township: Township, today: date) ->
         event__township=township,
         event__standing=Standing.PLANNED,
         event__held_on__lte=today + lookahead,
+        **{f"event__{relation}": None for relation in spec.left_to},
     )
     for row in rows.select_related("event__home").order_by("event__held_on", "pk")[
         :MAX_ITEMS_PER_KIND

@@ -114,7 +114,7 @@ def narrowing_of(figure: Figure, subject: Subject) -> Narrowing | None:
         return above if below else None
     narrowing = _NARROWINGS[subject.kind].get(figure.source.name)
     counts_deputies = subject.kind is SubjectKind.DEPUTY and figure.unit == _PERSONS
-    if narrowing is None or figure.kind is Kind.NAME or figure.also or counts_deputies:
+    if narrowing is None or figure.kind is Kind.NAME or counts_deputies:
         return None
     return narrowing if narrowing.fits(figure) else None
 

@@ -20,6 +20,11 @@ _ONLY_REASONS = re.compile(_REASONS)
 _HEADCOUNT = re.compile(r"\s*(?:共|合?计)\d+[人名位]\s*")
 
 
+def is_known_reason(text: str) -> bool:
+    """Whether the text is nothing but a usual reason for staying away: 住院, 家中有事."""
+    return bool(_ONLY_REASONS.fullmatch(text))
+
+
 class Name(NamedTuple):
     """The name without inner spaces and titles, and what stands behind it in brackets."""
 
@@ -34,7 +39,7 @@ class Name(NamedTuple):
     @property
     def stayed_away(self) -> bool:
         """The same in a list of who attended, where a reason says so too: 冯春生（出差）."""
-        return self.is_absent or bool(_ONLY_REASONS.fullmatch(self.note))
+        return self.is_absent or is_known_reason(self.note)
 
 
 _SEX_SUFFIX = re.compile(r"^([㐀-鿿]{2,3})[·•・]([男女])$")  # 刘建华·男

@@ -18,6 +18,11 @@ MASTHEAD = lazy_re(
 _SENTENCE = lazy_re(r"。|[：:]$|^\S{2,4}[：:]\d|\d[日号].*，")
 _WIDE_STOPS = {",": "，", ";": "；", ":": "："}
 _NARROW_STOP = lazy_re(r"(?<![ -~])[,;:]|[,;](?![ -~])")
+# A line that lists everybody, unlike 张三等参加.
+ROLL = lazy_re(
+    r"(?m)(?:^|(?<=。))(?P<label>参加|参会|出席|到会|到场|请假)(?:人员?|代表)?\s*[：:]"
+    r"\s*(?P<names>[^。\n]+)"
+)
 
 
 def is_furniture(line: str) -> bool:

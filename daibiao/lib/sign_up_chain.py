@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from daibiao.lib.cell_text import half_width
+from daibiao.lib.names import is_known_reason
 from daibiao.lib.personal_numbers import PHONE_KINDS, replace_numbers
 
 
@@ -36,6 +37,17 @@ class ChainEntry:
     reason: str = ""
     by_proxy: bool = False
     guests: int = 0
+
+    @property
+    def says_more(self) -> bool:
+        """Whether words follow the leave that are no usual reason; they may take it back."""
+        return bool(self.reason) and not is_known_reason(self.reason)
+
+    @property
+    def has_name_apart(self) -> bool:
+        """Whether `names` are one word that stands apart from the leave: not so 老马不请假."""
+        is_joined = f"{self.names}{self.words}" in self.line
+        return not is_joined and not re.search(r"[\s,，。]", self.names)
 
 
 @dataclass(frozen=True)

@@ -20,7 +20,7 @@ from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.entries.sign_up_chains import ChainMatch, remember_nicknames
-from daibiao.entries.sign_ups import record_replies
+from daibiao.entries.sign_ups import record_chain, record_replies
 from daibiao.events.actions import Mark
 from daibiao.events.models import Attendance, Presence, Way
 from daibiao.files.actions import link_attachment
@@ -34,7 +34,9 @@ from daibiao.pasting.event_types import (
     REPORT,
     STORY_REGISTER,
     STORY_TYPES,
+    columns_of,
 )
+from daibiao.pasting.notices import keep_notice
 from daibiao.pasting.own_news import OwnNews, keep_news
 from daibiao.pasting.prefill import DAY, additions_to, defaults_of_kind, texts_for
 from daibiao.pasting.queries import RecordedEvent
@@ -66,7 +68,8 @@ class ConfirmedEvent:
     `texts` are the register's form as the clerk sent it, without its roll; they take the place of
     the description's values. With `seen` they are the form of `same`, and correct it; without,
     they only add to it. An event of today that `is_plan` has not begun, so its attendees have only
-    signed up.
+    signed up. A plan keeps the `notice` as she worded it for `notice_day`, and the `unclear_lines`
+    of its replies.
     """
 
     description: Description
@@ -90,6 +93,9 @@ class ConfirmedEvent:
     texts: Mapping[str, str] | None = None
     seen: str = ""
     is_plan: bool = False
+    notice: str = ""
+    notice_day: date | None = None
+    unclear_lines: Sequence[str] = ()
 
 
 @transaction.atomic
@@ -113,7 +119,10 @@ def record_event(event: ConfirmedEvent, known: TownLookups, today: date, by: Aut
         entry = _register_reports(event, reporters, known, today, by)[0]
     else:
         entry = _register_or_join(event, known, today, by)
+        _note_group(entry, event.organiser, by)
         _mark_attendees(entry, event, today, by)
+        if is_planned(entry):
+            _keep_words_of_plan(entry, event, known, by)
         _register_reports(event, event.reporters or (), known, today, by)
     keep_news(entry, event.news, event.own_news, by)
     holder = entry.shared or entry.row
@@ -175,6 +184,25 @@ def _register_or_join(
         activity.local_kind = kind.local_kind
         save(row=activity, township=known.township.pk, by=by)
     return entry
+
+
+def _note_group(entry: RegisterRow, organiser: str, by: Author) -> None:
+    """A training or an inspection has no 组织单位 of its own; its activity holds the group."""
+    if not organiser or "organiser" in columns_of(entry.slug):
+        return
+    if activity := Activity.objects.filter(event=entry.shared, organiser="").first():
+        activity.organiser = organiser
+        save(row=activity, township=entry.township.pk, by=by)
+        entry.shared.refresh_from_db()
+
+
+def _keep_words_of_plan(
+    entry: RegisterRow, event: ConfirmedEvent, known: TownLookups, by: Author
+) -> None:
+    if event.notice:
+        keep_notice(entry, event.notice, event.notice_day, by)
+    for line in event.unclear_lines:
+        record_chain(event=entry.shared, text=line, known=known, by=by)
 
 
 def _note_origin(entry: RegisterRow, event: ConfirmedEvent, by: Author) -> None:

@@ -10,12 +10,12 @@ from daibiao.entries.sign_up_chains import (
     ChainMatch,
     ChainQuestion,
     MatchedChain,
-    as_leave,
+    ask_whether,
     match_chat,
     match_entries,
 )
 from daibiao.events.models import Presence
-from daibiao.lib.names import Name, read_names
+from daibiao.lib.names import Name, is_known_reason, read_names
 from daibiao.lib.sign_up_chain import ChainEntry, parse_entry, read_chain
 from daibiao.pasting.source import Source
 
@@ -24,6 +24,7 @@ _RESIDENT = re.compile(
 )
 _NOT_THERE = re.compile(r"(?:代表|等人?)*(?:的|家|[^，。]{0,12}(?:提出|领衔|反映)的)")
 _AFTER_A_NAME = re.compile(r"\W|$|代表|同志|主[持席任]|带[队领]|请假|[和与及等在向到因就]|[两二三]")
+_AROUND_NAMES = re.compile(r"代表|同志|[和与及]|[^\w？?]")
 _ABSENT = re.compile(r"缺席|未能?(?:参加|到|出席)|没有?[来到去]")
 
 
@@ -33,7 +34,7 @@ def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
     A notice names those who are invited or in charge, so only the replies to it count.
     """
     if source.chain:
-        return match_entries([*map(as_leave, read_chain(source.chain))], known)
+        return match_entries(read_chain(source.chain), known)
     if source.chat:
         return match_chat(source.chat, known)
     readings = [] if source.is_notice else list(_from_prose(source.sentences, known))
@@ -43,8 +44,8 @@ def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
     listed = match_entries(_listed_entries(source), known)
     readings += [*listed.meant, *listed.asked]
     matches = {one.person.pk: one for one in readings if isinstance(one, ChainMatch)}
-    questions = {one.line: one for one in readings if isinstance(one, ChainQuestion)}
-    return MatchedChain(tuple(matches.values()), tuple(questions.values()))
+    questions = dict.fromkeys(one for one in readings if isinstance(one, ChainQuestion))
+    return MatchedChain(tuple(matches.values()), tuple(questions))
 
 
 def _listed_names(source: Source) -> list[Name]:
@@ -55,11 +56,11 @@ def _listed_names(source: Source) -> list[Name]:
 def _listed_entries(source: Source) -> list[ChainEntry]:
     """Read each name after 参加： or 请假： as a line of a sign-up list."""
     lines = [
-        f"{name.text} {name.note} {word}"
+        f"{name.text} {word} {name.note}"
         for names, word in ((source.present, ""), (source.excused, "请假"))
         for name in read_names(names.partition("等")[0])
     ]
-    return [as_leave(entry) for line in lines if (entry := parse_entry(line))]
+    return [entry for line in lines if (entry := parse_entry(line))]
 
 
 def _from_prose(
@@ -73,10 +74,17 @@ def _from_prose(
             if (presence == Presence.PRESENT and "请假" in clause) or _ABSENT.search(clause):
                 continue
             named = [ChainMatch(p, presence) for p in known.persons if p.name == match[0]]
-            if len(named) == 1:
-                yield named[0]
+            is_undecided = presence == Presence.LEAVE and not _is_plain_leave(clause, pattern)
+            if len(named) > 1:
+                why = f"名册中有{len(named)}位，是哪一位？"
+                yield ChainQuestion(match[0], why, tuple(named), is_undecided=is_undecided)
             else:
-                yield ChainQuestion(match[0], f"名册中有{len(named)}位，是哪一位？", tuple(named))
+                yield ask_whether(clause.strip("。"), named[0]) if is_undecided else named[0]
+
+
+def _is_plain_leave(clause: str, names: re.Pattern[str]) -> bool:
+    """Whether the clause holds only names, a usual reason and the word for leave."""
+    return is_known_reason(_AROUND_NAMES.sub("", names.sub("", clause)))
 
 
 def _is_attendee(match: re.Match[str]) -> bool:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.lib.more_than import read_more_than
 from daibiao.pasting.counts import find_counts
-from daibiao.pasting.event_types import EVENT_TYPES, GROUP, OTHER, SESSION, find_cues
+from daibiao.pasting.event_types import EVENT_TYPES, OTHER, SESSION, find_cues
 from daibiao.pasting.findings import Finding
 from daibiao.pasting.source import LEADING_SENTENCES, Source
 from daibiao.pasting.titles import find_session_name, find_subjects, find_titles, name_of_file
@@ -16,7 +16,6 @@ from daibiao.pasting.titles import find_session_name, find_subjects, find_titles
 MAX_PLACE_LENGTH = 40
 MAIN_LEADS = 2  # the headline and the dated sentence
 MAX_OFFERED_PLACES = 3
-_WITHOUT_OWN_SUBJECT = frozenset({GROUP, OTHER, "training"})  # their names do not say what about
 _AHEAD = ("下一步", "下一阶段", "今后")
 _CARRIED_OUT = re.compile("(?:开展|进行)了?(?:专题|专项|集中|实地)?$")
 _PURPOSE = re.compile(r"(?:^|(?<=[，。]))(?:为了?|根据|按照|贯彻|落实|继)[^，。]*，")
@@ -70,7 +69,7 @@ def describe(
     key = types[0].value if types else ""
     titles = find_session_name(source.headline, lead) if key == SESSION else []
     titles = titles or find_titles(source, file_name)
-    if not titles and source.is_notice and key in _WITHOUT_OWN_SUBJECT:
+    if not titles and source.is_notice and key and key != SESSION and EVENT_TYPES[key].has_subject:
         titles = find_subjects(source)
     findings = [*types, *titles]
     findings += _find_places(source, lead, places)

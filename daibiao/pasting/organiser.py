@@ -21,6 +21,8 @@ def find_organiser(source: Source, attendees: MatchedChain, known: TownLookups) 
     Where it names none, the group of all who came is offered; 小组活动 in the text makes it sure.
     """
     opening = "\n".join((source.headline, *source.sentences[:LEADING_SENTENCES]))
+    if source.is_notice:  # its addressees may stand in the greeting, or in the last line
+        opening = source.lead
     names = sorted((re.escape(group.name) for group in known.groups), key=len, reverse=True)
     named = {
         group.name: words

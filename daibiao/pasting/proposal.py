@@ -88,6 +88,13 @@ class Proposal:
         )
 
     @property
+    def notice(self) -> str:
+        """The words to keep as the notice. What comes back above the replies is no new one."""
+        source = self.source
+        is_repeated = bool(self.alike) and bool(source.chain or source.chat)
+        return source.lead if source.is_notice and not is_repeated else ""
+
+    @property
     def has_listed_roll(self) -> bool:
         """Whether it lists who came, as the office's own record does and a news item does not."""
         return self.source.lists_everybody and bool(self.present)
@@ -104,6 +111,11 @@ class Proposal:
     @property
     def excused(self) -> list[ChainMatch]:
         return [match for match in self.attendees.meant if match.presence != Presence.PRESENT]
+
+    @property
+    def likely_excused(self) -> list[ChainMatch]:
+        """Those whose leave is asked about, and preselected."""
+        return [asked.may_be[0] for asked in self.attendees.asked if asked.is_likely]
 
     @property
     def questions(self) -> list[str]:

@@ -9,7 +9,14 @@ from dataclasses import dataclass
 from datetime import date
 from itertools import takewhile
 
-from daibiao.lib.news_layout import BYLINE, MASTHEAD, is_furniture, may_be_headline, widen_stops
+from daibiao.lib.news_layout import (
+    BYLINE,
+    MASTHEAD,
+    ROLL,
+    is_furniture,
+    may_be_headline,
+    widen_stops,
+)
 from daibiao.lib.sign_up_chain import ChatMessage, is_chain, split_chain, split_chat
 from daibiao.prose.normalization.tidy import without_line_wraps
 
@@ -27,11 +34,6 @@ _NOTICE = re.compile(r"@所有人|通知|接龙|定于|拟于|将于|改到|改�
 _NEWS = re.compile(r"代表们|近日|日前|下一步|据悉|会上|此次|[^加不]了[^，。的]")
 # From such a word to the end of its sentence, a text tells of another day's place and people.
 _OTHER_TIMES = re.compile(r"(?:下一?次|上一?次|此前|之前，|活动前，|早在)[^。！\n]*")
-# A line that lists everybody, unlike 张三等参加.
-_ROLL = re.compile(
-    r"(?:^|(?<=。))(?P<label>参加|参会|出席|到会|到场|请假)(?:人员?|代表)?\s*[：:]\s*(?P<names>[^。\n]+)",
-    re.MULTILINE,
-)
 _SENTENCE_END = re.compile(r"(?<=[。！!\n])")
 _IDLE_SPACE = re.compile(r"(?<![一-鿿]) | (?![一-鿿])")  # one between two words parts them
 LEADING_SENTENCES = 3  # later ones tell of other things than the event itself
@@ -45,7 +47,8 @@ class Source:
 
     `is_notice` means that it announces the event rather than reports it.
     `masthead` is the name of the bulletin in which it appeared, if it says so. `present` and
-    `excused` are the lists after 参加： and 请假： in a report of the event.
+    `excused` are the lists after 参加： and 请假： in a report of the event. `lead` is
+    the text before the replies, as it was written.
     """
 
     headline: str
@@ -57,6 +60,7 @@ class Source:
     masthead: str = ""
     present: str = ""
     excused: str = ""
+    lead: str = ""
 
     @property
     def is_news(self) -> bool:
@@ -81,7 +85,7 @@ def split_source(text: str, names: frozenset[str]) -> Source:
         before, entries = split_chain(text)
         if "接龙" in before or (any(name in entries for name in names) and "。" not in entries):
             lead, chain = before, entries
-    lead = widen_stops(without_line_wraps(lead))
+    as_written, lead = lead.strip(), widen_stops(without_line_wraps(lead))
     # The cells of a masthead that was set as a table are lines of their own.
     spaced = [_SMILEY.sub("", line).strip() for line in re.split(r"[\r\n\t]+", lead)]
     lines = [_without_spaces(line) for line in spaced]
@@ -93,7 +97,7 @@ def split_source(text: str, names: frozenset[str]) -> Source:
     is_notice = bool(_NOTICE.search(lead)) and (
         "通知" in "".join(lines[:2]) or not _NEWS.search(prose)
     )
-    lists = [] if is_notice or chain or chat else [*_ROLL.finditer("\n".join(spaced))]
+    lists = [] if is_notice or chain or chat else [*ROLL.finditer("\n".join(spaced))]
     return Source(
         present="、".join(one["names"] for one in lists if one["label"] != "请假"),
         excused="、".join(one["names"] for one in lists if one["label"] == "请假"),
@@ -101,6 +105,7 @@ def split_source(text: str, names: frozenset[str]) -> Source:
         sentences=tuple(filter(None, (part.strip() for part in _SENTENCE_END.split(prose)))),
         issued_on=issued_on,
         is_notice=is_notice,
+        lead=as_written,
         chain=chain,
         chat=tuple(chat),
         masthead=next((line for line in lines[:2] if MASTHEAD.search(line) and "简报" in line), ""),

@@ -15,6 +15,7 @@ MAX_SUBJECT_LENGTH = 30
 _CLAUSE_END = re.compile(r"[，。；！!\n]")
 # What follows the verb in 学习代表法, but not in 学习时间：上午 or 培训结束后.
 _OBJECT = re.compile(r"(?![时地期结对人])[^：:请]{2,}")
+_BEFORE_THE_VERB = re.compile(r"^$|组织.*(?:小组|代表)$")
 _LABELLED = re.compile(r"^(?:内容|主题)[：:]([^，。；]+)$")  # as our own notices have it
 # What is left of a file's name without these says what the item is about: not so 信息12.docx.
 _FILING_WORDS = re.compile(r"信息|简报|新闻|新建|文本|文档|副本|[稿第期号年月日]|[^一-鿿]")
@@ -52,19 +53,19 @@ def find_titles(source: Source, file_name: str) -> list[Finding]:
 def find_subjects(source: Source) -> list[Finding]:
     """Return a notice's clauses that say what will be done, such as 学习新修改的代表法.
 
-    Such a clause opens with the word for a kind of event. All but the first are offers.
+    Such a clause opens with the word for a kind of event, or has it right after those who go:
+    组织第一代表小组视察水渠. All but the first are offers.
     """
     clauses = (part for text in source.sentences for part in _CLAUSE_END.split(text))
-    subjects = [
-        clause
-        for clause in dict.fromkeys(clauses)
-        if len(clause) <= MAX_SUBJECT_LENGTH
-        and any(
-            cue.match.start() == 0 and _OBJECT.fullmatch(clause, cue.match.end())
-            for cue in find_cues(clause)
-            if cue.key not in {OTHER, GROUP}
-        )
-    ]
+    subjects = dict.fromkeys(
+        clause[cue.match.start() :]
+        for clause in clauses
+        for cue in find_cues(clause)
+        if cue.key not in {OTHER, GROUP}
+        and _BEFORE_THE_VERB.search(clause[: cue.match.start()])
+        and _OBJECT.fullmatch(clause, cue.match.end())
+        and len(clause) - cue.match.start() <= MAX_SUBJECT_LENGTH
+    )
     return [Finding("title", one, one, is_offer=at > 0) for at, one in enumerate(subjects)]
 
 

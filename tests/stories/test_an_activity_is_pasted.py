@@ -56,9 +56,13 @@ def test_a_planned_activity_gives_a_notice_to_copy(desk: Desk) -> None:
     desk.submit("登记", exact=True)
     page.get_by_role("button", name="复制到微信群").click()
     expect(page.get_by_role("button", name="已复制")).to_be_visible()
-    page.get_by_label("把群里的接龙整段粘贴在这里").press("Control+V")
-    page.keyboard.insert_text("王建国 请假\n2. 郭占林")
-    desk.submit("记下回话")
+    expect(page.get_by_label("把群里的接龙整段粘贴在这里")).to_be_focused()
+    # Stands in for the group, where the deputies add their lines.
+    notice = page.get_by_role("textbox", name="发到群里的通知")
+    notice.fill(f"{notice.input_value()}王建国 请假\n2. 郭占林")
+    page.get_by_role("button", name=re.compile("已复制|复制到微信群")).click()
+    with page.expect_navigation():
+        page.keyboard.press("Control+V")
     desk.reads("报名 1 人，请假 1 人")
     silent = page.get_by_label("还没有回话的代表").input_value()
     assert "王建国" not in silent

@@ -98,9 +98,44 @@ def test_an_empty_chain_asks_nothing() -> None:
 
 def test_a_chat_is_read_by_its_senders_and_a_notice_is_no_answer() -> None:
     notice = "下河村陈小满 8:01\n各位代表，不能参加的请假。"
-    chain, _ = read(f"{notice}\n王春生:\n+1\n\n李二梅 2025/12/20 8:13\n请假，去县城")
+    chain, _ = read(f"{notice}\n王春生:\n+1\n\n李二梅 2025/12/20 8:13\n请假，外出务工")
     assert [(m.person.name, m.presence) for m in chain.meant] == [
         ("王春生", "present"),
         ("李二梅", "leave"),
     ]
     assert [question.may_be[0].person.name for question in chain.asked] == ["陈小满"]
+
+
+NO_PLAIN_LEAVE = [
+    "没问题不请假",
+    "不用请假，准时到",
+    "帮李二梅请假",
+    "李二梅 请假",
+    "请假取消",
+    "请假，算了还是来",
+    "请假的是李二梅",
+    "要请假吗？",
+    "不能不去",
+]
+
+
+@pytest.mark.parametrize("words", NO_PLAIN_LEAVE)
+@pytest.mark.parametrize("layout", ["1. 王春生 {}", "1. 王春生{}", "天道酬勤:\n好\n王春生:\n{}"])
+def test_only_a_plain_leave_is_taken_unasked(layout: str, words: str) -> None:
+    chain, _ = read(layout.format(words))
+    assert chain.meant == ()
+    offered = [match for asked in chain.asked for match in asked.options.values()]
+    assert {m.answer for m in offered if m.person.name == "王春生"} == {"来", "请假"}
+    assert not any(asked.nickname for asked in chain.asked)
+
+
+@pytest.mark.parametrize(
+    "line", ["王春生请假", "王春生 有事请假", "请假：王春生", "东坡村王春生（请假，家中有事）"]
+)
+def test_a_plain_leave_is_no_question(line: str) -> None:
+    assert meant(f"1. {line}") == {"王春生": "leave"}
+
+
+def test_a_later_message_may_take_a_leave_back() -> None:
+    chain, _ = read("王春生:\n请假\n王春生:\n不请假了")
+    assert (chain.meant, len(chain.asked)) == ((), 1)

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from functools import partial
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, F, OuterRef, QuerySet, Subquery, Sum
+from django.db.models.functions import Coalesce
 
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.congress.kinds.attendance import REGISTER
-from daibiao.events.models import ON_LEAVE, Attendance, EventKind, Presence, Way
+from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
 from daibiao.figures.catalogue.activities import ACTIVITIES, OWN
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES, STILL_SERVING
 from daibiao.figures.catalogue.sessions import SESSIONS
@@ -32,6 +33,7 @@ from daibiao.figures.source import Source, register_source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Party
 from daibiao.people.queries import still_in_office
+from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
 ROWS = register_source(REGISTER, also=(("events.Event", "event__pk"),))
@@ -52,6 +54,53 @@ attendance = partial(
     unit="人次",
     kind=Kind.FLOW,
     measure=total("heads"),
+)
+
+
+def _heads_on_roll(**lookups: str) -> Subquery:
+    marks = Attendance.everybody.counted().filter(event=OuterRef("pk"), **lookups)
+    by_event = marks.exclude(way=Way.MENTIONED).order_by().values("event")
+    return Subquery(by_event.annotate(all=Sum("heads")).values("all"))
+
+
+def _events_with_unmarked(townships: QuerySet[Township], period: Period) -> QuerySet[Event]:
+    """Return the events whose 应到 is more than their roll has marks, with that number.
+
+    A roll that lacks some of the 实到 is only a part, and says nothing of the others.
+    """
+    due, present = (
+        Coalesce(*(f"{row}__{count}" for row in ("activity", "session", "presidium_meeting")))
+        for count in ("due", "present")
+    )
+    events = Event.objects.counted().filter(
+        township__in=townships, held_on__range=(period.first, counted_until(period))
+    )
+    return events.annotate(
+        came=present,
+        called=_heads_on_roll(presence=Presence.PRESENT),
+        unmarked=due - _heads_on_roll(),
+    ).filter(came=F("called"), unmarked__gt=0)
+
+
+UNMARKED = Figure(
+    code="unmarked.due",
+    name="应到而没有登记到会情况的",
+    unit="人次",
+    kind=Kind.FLOW,
+    source=Source(
+        name="unmarked",
+        register=None,
+        rows=_events_with_unmarked,
+        township="township",
+        day="held_on",
+        title="title",
+        title_words="{}（应到而没有登记到会情况的）",
+        noted_as=(),
+        key_base=10**12,
+    ),
+    measure=total("unmarked"),
+    needs=empty_means_none("held_on"),
+    counts="",
 )
 
 
@@ -97,8 +146,9 @@ FIGURES = (
         code="attendance.due",
         name="考勤应到",
         where=DUE,
+        also=UNMARKED,
         needs=ROLL_CALLED,
-        counts="期内考勤簿各次会议活动应到的代表（当日在任）之和",
+        counts="期内考勤簿各次会议活动应到的代表（当日在任）之和，和记录表上的应到相同：应到而没有登记到会情况的也算",
         example="会议活动应到167人次。",
     ),
     attendance(

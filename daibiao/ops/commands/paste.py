@@ -141,6 +141,8 @@ def _paste(file: Path, town: Township, args: argparse.Namespace) -> dict[str, An
             news=text if proposal.is_news else "",
             own_news=own,
             organiser=proposal.organiser,
+            notice=proposal.notice,
+            notice_day=proposal.found.day,
             has_listed_roll=proposal.has_listed_roll,
         )
         try:
@@ -166,7 +168,9 @@ def _as_json(proposal: Proposal, known: TownLookups) -> dict[str, Any]:
         "category": proposal.category or None,
         "planned": proposal.is_planned,
         "present": [known.called(match.person) for match in proposal.present],
-        "absent": [known.called(match.person) for match in proposal.excused],
+        "absent": [
+            known.called(match.person) for match in (*proposal.excused, *proposal.likely_excused)
+        ],
         "questions": proposal.questions,
         "joins": proposal.same.row if proposal.same else None,
     }

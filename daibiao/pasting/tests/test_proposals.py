@@ -49,7 +49,7 @@ def fields_of(proposal: Proposal) -> dict[str, Any]:
         "title": proposal.description.subject,
         "planned": proposal.is_planned,
         "present": {match.person.name for match in proposal.present},
-        "absent": {match.person.name for match in proposal.excused},
+        "absent": {match.person.name for match in (*proposal.excused, *proposal.likely_excused)},
     }
 
 

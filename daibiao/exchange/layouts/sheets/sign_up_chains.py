@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.splitters.generated_table import build_table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.layouts.tables.sections import split_day
 from daibiao.lib.cell_names import cell_name
+from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
 from daibiao.reading.choice_matching import match_choice_codes as choose_word
@@ -144,6 +145,12 @@ def _activity_page(
     return Page(sheet.name, kind.code, f"按接龙认定为“{kind.name}”", layout=LOG, source=table)
 
 
+def _is_unclear_leave(link: ChainEntry) -> bool:
+    """Whether more than a name and a usual reason stand around the word for leave."""
+    is_leave = link.kind not in {ReplyKind.COMES, ReplyKind.STAYS_AWAY}
+    return is_leave and (link.says_more or len(read_names(link.names)) > 1)
+
+
 @dataclass
 class ChainLines:
     """The lines of a chain, with the row numbers of their links."""
@@ -158,6 +165,9 @@ class ChainLines:
             line.cells = {name: cell_name(line.row, 0) for name in line.columns}
             for problem in line.problems:
                 problem.cell = cell_name(line.row, 0)
+            if _is_unclear_leave(link):
+                message = f"“{link.line}”没有说清是来还是请假"
+                line.doubt("unclear_reply", message, field="presence")
             if link.guests:
                 line.unmapped_cells += (f"另带{link.guests}人",)
             yield line

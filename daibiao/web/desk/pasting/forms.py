@@ -297,11 +297,16 @@ class TextForm(forms.Form):
         anyone = self.known.persons if question.nickname else ()
         rest = [p for p in anyone if p.pk in self.known.in_office and p not in likely]
         is_remembered = not question.why
+        answers = [
+            (value, self._describe_answer(question, match))
+            for value, match in question.options.items()
+        ]
+        unanswered = "以后再确认" if self.proposal.is_planned else "不计入"
         return forms.ChoiceField(
             label=f"“{question.line}”",
             required=False,
-            choices=[("", "不计入"), *((p.pk, self.known.called(p)) for p in (*likely, *rest))],
-            initial=likely[0].pk if is_remembered else "",
+            choices=[("", unanswered), *answers, *((p.pk, self.known.called(p)) for p in rest)],
+            initial=likely[0].pk if is_remembered else question.guess or "",
             help_text=conditional_escape(
                 "上次认的是这一位；不对可以改。"
                 if is_remembered
@@ -311,10 +316,16 @@ class TextForm(forms.Form):
             ),
         )
 
+    def _describe_answer(self, question: ChainQuestion, match: ChainMatch) -> str:
+        name = self.known.called(match.person)
+        return f"{name} {match.answer}" if question.is_undecided else name
+
     def preselect_answers(self, marks: Mapping[int, str]) -> None:
         """Answer an unclear line as the recorded event's roll does, which may hold a correction."""
         for number, asked in enumerate(self.name_questions):
-            fitting = [m.person.pk for m in asked.may_be if marks.get(m.person.pk) == m.presence]
+            fitting = [
+                key for key, m in asked.options.items() if marks.get(m.person.pk) == m.presence
+            ]
             if len(fitting) == 1 and not asked.nickname:
                 self.initial.setdefault(f"who-{number}", fitting[0])
 
@@ -477,23 +488,18 @@ class TextForm(forms.Form):
         return [*ticked, *data["other_reporters"]]
 
     @cached_property
-    def _answers(self) -> list[tuple[ChainQuestion, Person]]:
-        persons = {str(person.pk): person for person in self.known.persons}
-        return [
-            (question, person)
-            for number, question in enumerate(self.name_questions)
-            if (person := persons.get(self.cleaned_data[f"who-{number}"]))
-        ]
+    def _answers(self) -> list[tuple[ChainQuestion, ChainMatch]]:
+        answers = []
+        for number, asked in enumerate(self.name_questions):
+            anyone = {str(one.pk): ChainMatch(one, asked.presence) for one in self.known.persons}
+            if match := (anyone | asked.options).get(self.cleaned_data[f"who-{number}"]):
+                answers.append((asked, match))
+        return answers
 
     @property
     def identified(self) -> list[ChainMatch]:
         """The deputies whom the clerk recognised in the unclear lines."""
-        return [
-            next(
-                (m for m in asked.may_be if m.person == person), ChainMatch(person, asked.presence)
-            )
-            for asked, person in self._answers
-        ]
+        return [match for _, match in self._answers]
 
     @property
     def unidentified_lines(self) -> list[str]:
@@ -502,7 +508,7 @@ class TextForm(forms.Form):
 
     @property
     def nicknames(self) -> dict[str, Person]:
-        return {asked.nickname: person for asked, person in self._answers if asked.nickname}
+        return {asked.nickname: match.person for asked, match in self._answers if asked.nickname}
 
     def _remember_asked(self, marks: Sequence[str]) -> None:
         """Put the marks into the page that comes back, so that a second press confirms them."""

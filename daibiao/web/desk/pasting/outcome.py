@@ -28,7 +28,9 @@ def describe_recorded(pasted: PastedEvent, entry: RegisterRow) -> str:
     if pasted.kind == REPORT and not pasted.form.reporting_deputies:
         sentences.append("没有写谁述职，不计入代表个人的述职次数。")
     if lines := pasted.form.unidentified_lines:
-        sentences.append(f"有{len(lines)}处称呼没有选是哪位代表，没有计入。")
+        waits = entry.shared.unclear_replies.filter(is_settled=False).exists()
+        fate = "没有看明白，留在“谁回了话”里" if waits else "称呼没有选是哪位代表，没有计入"
+        sentences.append(f"有{len(lines)}处{fate}。")
     if lost := pasted.lost_headings:
         labels = "、".join(f"“{heading}”" for heading in lost)
         sentences.append(f"这本台账没有{labels}一栏，没有登记。")

@@ -311,6 +311,13 @@ class PastedEvent:
         return is_today and is_open and not (self.proposal.is_news or self.is_story)
 
     @property
+    def group_beside_form(self) -> str:
+        """The group that the text names, for a register whose form has no 组织单位."""
+        has_activity = BY_SLUG[self.slug].general_register is not None
+        is_taken = self.same is not None and self.same.event.group_id is not None
+        return self.values.get("organiser", "") if has_activity and not is_taken else ""
+
+    @property
     def is_story(self) -> bool:
         return self.kind in STORY_TYPES
 

@@ -133,11 +133,11 @@ def _question_context(roll: Roll, question: ChainQuestion) -> dict[str, Any]:
     names = {seat.person.pk: seat.name for seat in roll.seats}
     candidates = [
         {
-            "who": str(match.person.pk),
+            "who": value,
             "name": names.get(match.person.pk, match.person.name),
-            "away": "" if match.presence == HERE else Presence(match.presence).label,
+            "away": match.answer if question.is_undecided or match.presence != HERE else "",
         }
-        for match in question.may_be
+        for value, match in question.options.items()
     ]
     proposed = {match.person.pk for match in question.may_be}
     anyone = [(str(pk), name) for pk, name in names.items() if pk not in proposed]
@@ -158,7 +158,7 @@ def page_context(roll: Roll, sent_roll: RollSubmission) -> dict[str, Any]:
             {
                 "number": n,
                 "asked": _question_context(roll, asked),
-                "answer": sent_roll.answers.get(n),
+                "answer": sent_roll.answers.get(n, asked.guess),
             }
             for n, asked in enumerate(sent_roll.asked)
         ],

@@ -54,7 +54,9 @@ class RollForm(forms.Form):
                     label=f"{seat.name}的{label}", required=False
                 )
         for name in self.data:
-            if name.startswith((ANSWER_PREFIX, ANYONE_PREFIX)):
+            if name.startswith(ANSWER_PREFIX):
+                self.fields[name] = forms.RegexField(r"^\d+(:[a-z]+)?$", required=False)
+            elif name.startswith(ANYONE_PREFIX):
                 self.fields[name] = KeyField(required=False)
 
     @property

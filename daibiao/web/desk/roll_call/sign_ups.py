@@ -1,4 +1,4 @@
-"""Take the replies to a planned event's notice: a pasted 接龙, ticks, or one unclear line."""
+"""Take the replies to a planned event's notice: a pasted 接龙, ticks, or unclear lines."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from daibiao.entries.sign_up_chains import ChainMatch
 from daibiao.entries.sign_ups import record_chain, record_replies, settle_line
 from daibiao.events.models import Event, Presence
 from daibiao.lib.refusal import Refused
+from daibiao.pasting.notices import without_notice
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField, MultilineField
@@ -44,33 +45,47 @@ class RepliesForm(forms.Form):
         ticked = [one for one in known.persons if one.pk in coming - was_coming]
         replies = [ChainMatch(one, Presence.PRESENT) for one in ticked]
         record_replies(event=event, replies=replies, withdrawn=was_coming - coming, by=by)
-        record_chain(event=event, text=cleaned["chain"], known=known, by=by)
+        record_chain(event=event, text=without_notice(cleaned["chain"]), known=known, by=by)
 
 
-class UnclearLineForm(forms.Form):
-    """What the clerk makes of one unclear `line`. `person` is asked for if it names nobody."""
+class UnclearLinesForm(forms.Form):
+    """What the clerk makes of the unclear `lines`; one without an answer goes on waiting.
 
-    line = KeyField()
-    answer = forms.ChoiceField(label="回话", choices=ANSWERS.items(), widget=forms.RadioSelect)
+    Each has an answer, and a person if it names nobody.
+    """
 
-    def __init__(self, data: QueryDict, known: TownLookups) -> None:
+    lines = ListField(KeyField(), widget=forms.MultipleHiddenInput)
+
+    def __init__(self, data: QueryDict, event: Event, known: TownLookups) -> None:
         super().__init__(data)
         self.persons = {str(one.pk): one for one in known.persons}
-        choices = [(key, known.called(one)) for key, one in self.persons.items()]
-        self.fields["person"] = forms.ChoiceField(
-            label="哪位代表", choices=[("", "请选择"), *choices], required=False
-        )
+        people = [("", "请选择"), *((key, known.called(one)) for key, one in self.persons.items())]
+        sent = self["lines"].data or ()
+        # A line that is gone was sent twice, or settled by a colleague.
+        waiting = event.unclear_replies.filter(is_settled=False).select_related("person")
+        self.waiting = [line for line in waiting if str(line.pk) in sent]
+        for line in self.waiting:
+            self.fields[f"{line.pk}-answer"] = forms.ChoiceField(
+                label=f"“{line.line}”",
+                choices=ANSWERS.items(),
+                widget=forms.RadioSelect,
+                required=False,
+            )
+            if line.person is None:
+                self.fields[f"{line.pk}-person"] = forms.ChoiceField(
+                    label="哪位代表", choices=people, required=False
+                )
 
     def store(self, event: Event, known: TownLookups, by: Author) -> None:
         cleaned = self.cleaned_data
-        line = event.unclear_replies.filter(pk=cleaned["line"], is_settled=False).first()
-        if line is None:
-            return  # pressed twice, or settled by a colleague
-        person = line.person or self.persons.get(cleaned["person"])
-        presence = "" if cleaned["answer"] == SET_ASIDE else cleaned["answer"]
-        if presence and person is None:
-            raise ValidationError({"person": f"请选“{line.line}”是哪位代表。"})
-        settle_line(line=line, person=person, presence=presence, known=known, by=by)
+        for line in self.waiting:
+            if not (answer := cleaned[f"{line.pk}-answer"]):
+                continue
+            person = line.person or self.persons.get(cleaned[f"{line.pk}-person"])
+            presence = "" if answer == SET_ASIDE else answer
+            if presence and person is None:
+                raise ValidationError({f"{line.pk}-person": f"请选“{line.line}”是哪位代表。"})
+            settle_line(line=line, person=person, presence=presence, known=known, by=by)
 
 
 @require_POST
@@ -79,8 +94,8 @@ def save_replies(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     must_write(desk)
     entry, back = get_event_row(desk, slug, pk), f"{reverse('row', args=[slug, pk])}#t-replies"
     known = lookups_for_event(desk, entry.shared)
-    form: UnclearLineForm | RepliesForm = UnclearLineForm(request.POST, known)
-    if form["line"].data is None:
+    form: UnclearLinesForm | RepliesForm = UnclearLinesForm(request.POST, entry.shared, known)
+    if not form["lines"].data:
         form = RepliesForm(request.POST)
 
     @transaction.atomic

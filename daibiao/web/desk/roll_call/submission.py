@@ -141,10 +141,10 @@ def _read_chain(roll: RollSubmission, sent: Mapping[str, Any], known: TownLookup
         anyone = persons.get(sent.get(f"{ANYONE_PREFIX}{number}", 0)) if question.nickname else None
         if anyone is None and f"{ANSWER_PREFIX}{number}" not in sent:
             continue
-        key = anyone.pk if anyone else sent[f"{ANSWER_PREFIX}{number}"]
-        roll.answers[number] = str(key or "")
-        others = [ChainMatch(anyone, question.presence)] if anyone else []
-        if chosen := next((m for m in (*question.may_be, *others) if m.person.pk == key), None):
+        value = str(anyone.pk) if anyone else sent[f"{ANSWER_PREFIX}{number}"]
+        roll.answers[number] = value
+        other = ChainMatch(anyone, question.presence) if anyone else None
+        if chosen := question.options.get(value, other):
             roll.take(chosen)
             if question.nickname:
                 roll.nicknames |= {question.nickname: chosen.person}

@@ -40,5 +40,6 @@ def _describe_line(line: OpenLine, known: TownLookups) -> dict[str, Any]:
         "words": reply.line,
         "name": known.called(reply.person) if reply.person else "",
         "offered": [(one.pk, known.called(one)) for one in offered],
+        "is_likely_leave": line.is_likely_leave,
         "guess": likely[0].pk if len(likely) == 1 else None,
     }

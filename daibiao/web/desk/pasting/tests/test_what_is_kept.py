@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from io import BytesIO
 
 import docx
@@ -9,12 +10,15 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from daibiao.activities import queries as activities
 from daibiao.activities.models import Activity
 from daibiao.events.models import Event
-from daibiao.people.models import Group, Role
+from daibiao.people.models import Group, GroupRole, Person, Role
 from daibiao.places.models import Township
-from daibiao.web.desk.pasting.tests.test_pasting import paste, town
+from daibiao.supervision import queries as supervision
+from daibiao.web.desk.pasting.tests.test_pasting import paste, roll, town
 from tests.support.builders import a_deputy, an_account
+from tests.support.forms import open_form
 
 __all__ = ["town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]
@@ -33,7 +37,7 @@ def test_the_notice_keeps_its_subject_and_addressees(clerk: Client, town: Townsh
     page = clerk.get(paste(clerk, NOTICE).send(clerk)["Location"])
     notice = page.context["notice"]
     assert "第二代表小组各位代表：" in notice
-    assert "内容：学习新修改的代表法\n" in notice
+    assert NOTICE in notice
 
     paste(clerk, f"{notice}王建国\n2. 李秀英").send(clerk)
     assert Event.objects.get().sign_ups.count() == 2
@@ -58,3 +62,65 @@ def test_the_sheet_has_the_account_for_whoever_may_read_it(
     assert ("灌渠年久失修，应当赶在春灌前清淤" in text) is may_read
     assert "长庚" not in text
     assert "负责人签字" in text
+
+
+def a_group_of(town: Township, *names: str) -> None:
+    group = Group.objects.create(township=town, name="第一代表小组")
+    for person in Person.objects.filter(name__in=names):
+        GroupRole.objects.create(group=group, person=person)
+
+
+INSPECTION = "定于11月25日上午9点组织第一代表小组视察柳湾村灌溉水渠修复工程，请在镇政府门口集合。"
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        (INSPECTION, "视察柳湾村灌溉水渠修复工程"),
+        (
+            "第一代表小组各位代表：\n定于11月25日开展小组活动，走访选民，征求对明年民生实事的意见。",
+            "走访选民",
+        ),
+    ],
+)
+def test_a_notice_goes_to_its_group_in_her_words(
+    clerk: Client, town: Township, text: str, title: str
+) -> None:
+    a_group_of(town, "王建国", "李秀英")
+    page = clerk.get(paste(clerk, text).send(clerk)["Location"])
+    assert text in page.context["notice"]
+    assert page.context["replies"]["silent"] == ["王建国", "李秀英"]
+    today = date(2025, 11, 20)
+    dues = [*activities.due(town, today), *supervision.due(town, today)]
+    assert [due.title for due in dues] == [title]
+
+
+def test_a_moved_plan_announces_its_new_day_first(clerk: Client) -> None:
+    address = paste(clerk, INSPECTION).send(clerk)["Location"]
+    open_form(clerk, f"{address}edit/", "seen").send(clerk, event__held_on="2025-11-27")
+    new, _, old = clerk.get(address).context["notice"].partition("原通知：")
+    assert "11月27日" in new
+    assert INSPECTION in old
+
+
+def test_unclear_replies_under_a_pasted_notice_wait_in_the_box(clerk: Client) -> None:
+    text = f"#接龙\n{INSPECTION}\n1. 王建国 不用请假，准时到\n2. 李秀英"
+    page = clerk.get(paste(clerk, text).send(clerk)["Location"])
+    assert [line["name"] for line in page.context["replies"]["unclear"]] == ["王建国"]
+    assert roll() == {}
+
+
+def test_an_account_gives_no_leave_that_it_denies(clerk: Client) -> None:
+    text = "11月18日，镇人大在柳湾村召开座谈会。王建国带病参加不肯请假，马学文代表请假。"
+    paste(clerk, text).send(clerk)
+    assert roll() == {"马学文": "leave"}
+
+
+def test_the_sheet_has_no_gaps_and_names_nobody_twice(clerk: Client) -> None:
+    paste(clerk, ACCOUNT.replace("去年浇地等了半个月", "老伴瘫痪在床")).send(clerk)
+    file = clerk.get(reverse("row-sheet", args=["activities", Activity.objects.get().pk, "docx"]))
+    text = "".join(docx.Document(BytesIO(file.getvalue())).element.xpath("//w:t/text()"))
+    assert "清淤" in text
+    assert "瘫痪" not in text
+    assert "（略）" not in text
+    assert text.count("李秀英") == 1

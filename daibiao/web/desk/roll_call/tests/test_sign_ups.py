@@ -14,7 +14,7 @@ from daibiao.activities.models import Training
 from daibiao.events.models import Attendance, SignUp, UnclearReply
 from daibiao.people.models import Nickname, Person, Role
 from tests.support.builders import a_deputy, a_township, an_account
-from tests.support.forms import confirm_questions, open_form
+from tests.support.forms import confirm_questions, form_having, open_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]
 CHAIN = "#接龙\n1. 孙建平 参加\n2. 李桂芳\n3. 周永强 请假 住院\n"
@@ -93,7 +93,8 @@ UNCLEAR = """1. 孙建平
 def settle(clerk: Client, words: str, answer: str, **more: object) -> str:
     line = UnclearReply.objects.get(line__contains=words)
     url = reverse("roll-replies", args=["trainings", Training.objects.get().pk])
-    return str(clerk.post(url, {"line": line.pk, "answer": answer, **more}, follow=True).text)
+    values = {f"{line.pk}-{name}": value for name, value in {"answer": answer, **more}.items()}
+    return str(clerk.post(url, {"lines": line.pk, **values}, follow=True).text)
 
 
 def open_lines(page: str) -> list[str]:
@@ -138,3 +139,28 @@ def test_a_line_without_a_name_is_given_to_a_deputy(clerk: Client) -> None:
     settle(clerk, "平安是福", "present", person=Person.objects.get(name="王玉梅").pk)
     assert signed_up() == {"孙建平", "王玉梅"}
     assert Nickname.objects.get(name="平安是福").person.name == "王玉梅"
+
+
+DOUBTFUL = "1. 孙建平 没问题不请假\n2. 李桂芳 帮王玉梅请假\n3. 周永强 病假，要去县医院"
+
+
+def test_several_unclear_lines_are_settled_in_one_form(clerk: Client) -> None:
+    assert len(open_lines(reply(clerk, chain=DOUBTFUL))) == 3
+    assert not Attendance.objects.exists()
+    first = UnclearReply.objects.get(person__name="孙建平")
+    open_form(clerk, address(), "lines").send(clerk, **{f"{first.pk}-answer": "present"})
+    assert signed_up() == {"孙建平"}
+    leaves = Attendance.objects.values_list("person__name", "presence", "reason")
+    assert [*leaves] == [("周永强", "sick", "要去县医院")]
+    assert open_lines(clerk.get(address()).text) == ["李桂芳 帮王玉梅请假"]
+
+
+def test_the_roll_call_offers_both_answers(clerk: Client) -> None:
+    url, key = f"{address()}roll/", Person.objects.get(name="孙建平").pk
+    page = open_form(clerk, url, "seen").send(clerk, chain=DOUBTFUL, read="1")
+    answers = {"ask-0": f"{key}:present", "ask-1": ""}
+    with time_machine.travel(datetime(2025, 11, 25, 2, tzinfo=UTC)):
+        clerk.force_login(an_account(Role.CLERK, Training.objects.get().event.township, "second"))
+        form_having(page, url, "seen").send(clerk, **answers)
+    marks = dict(Attendance.objects.values_list("person__name", "presence"))
+    assert marks == {"孙建平": "present", "周永强": "sick"}
