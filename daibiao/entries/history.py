@@ -41,6 +41,7 @@ VERBS = {
     "detach": "移除文件",
     "confirm": "点了名，转为已确认",
     "follow": "按点名改人数",
+    "announce": "存下通知原文",
     "submit": "代表签名提出",
     "hand-over": "交办",
     "reassign": "调整承办单位",

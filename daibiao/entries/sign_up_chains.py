@@ -168,7 +168,18 @@ def match_chat(chat: Sequence[ChatMessage], known: TownLookups) -> MatchedChain:
 
 def _ask_about_message(entry: ChainEntry, known: TownLookups) -> list[ChainQuestion]:
     speaker = match_entries([ChainEntry(entry.line, entry.names)], known)
-    return [ask_whether(entry.line, match) for match in speaker.meant]
+    is_likely = (
+        entry.kind is ReplyKind.STAYS_AWAY  # 今天去不了
+        and sum(person.name in entry.line for person in known.persons) <= 1
+        and not _NO_ANSWER.search(entry.line)
+    )
+    presence = Presence.LEAVE if is_likely else Presence.PRESENT
+    return [
+        ask_whether(
+            entry.line, ChainMatch(match.person, presence, entry.reason), is_likely=is_likely
+        )
+        for match in speaker.meant
+    ]
 
 
 def ask_whether(line: str, match: ChainMatch, *, is_likely: bool = False) -> ChainQuestion:

@@ -24,4 +24,5 @@ CONTROL_SUMS: dict[str, tuple[str, ...]] = {
     "disputes.settled": ("disputes.written", "disputes.oral", "disputes.form_not_stated"),
     "deputies.persons": ("groups.members", "groups.ungrouped"),
     "funds.available": ("funds.opening", "funds.appropriated"),
+    "attendance.due": ("attendance.present", "attendance.leave", "attendance.absent"),
 }

@@ -39,7 +39,7 @@ def keep_notice(entry: RegisterRow, text: str, day: date | None, by: Author) -> 
     event = Event.objects.get(pk=entry.shared.pk)
     event.notice = text.replace(CHAIN_MARK, "").replace(ASK_FOR_REPLIES, "").strip()
     event.notice_terms = "".join(_time_and_place(entry)) if day in {None, event.held_on} else ""
-    save(row=event, township=event.township_id, by=by)
+    save(row=event, township=event.township_id, by=by, verb="announce")
 
 
 def without_notice(chain: str) -> str:

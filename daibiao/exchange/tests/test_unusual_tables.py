@@ -19,6 +19,13 @@ def test_pasted_sign_up_chain_is_read_as_attendance() -> None:
     assert [line.cell("person") for line in lines] == ["A3", "A4", "A5"]
 
 
+def test_a_sign_up_chain_asks_about_a_leave_among_other_words() -> None:
+    replies = ("1. 陈立新 请假", "2. 王秀芳 没问题不请假", "3. 周大明不请假", "4. 赵华 请假取消")
+    _, lines = read_table(["#接龙"], ["6月12日集中学习"], *([reply] for reply in replies))
+    asked = [any(problem.code == "unclear_reply" for problem in line.problems) for line in lines]
+    assert asked == [False, True, True, True]
+
+
 def test_side_by_side_income_and_expenses_are_one_funds_register() -> None:
     page, lines = read_table(
         ["代表活动经费公示", "", "", "", "", ""],

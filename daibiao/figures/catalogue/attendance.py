@@ -96,6 +96,7 @@ UNMARKED = Figure(
         title="title",
         title_words="{}（应到而没有登记到会情况的）",
         noted_as=(),
+        about="会议活动",
         key_base=10**12,
     ),
     measure=total("unmarked"),

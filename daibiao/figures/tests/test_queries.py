@@ -15,7 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 
-QUERIES = 50  # 47 sources and the two names
+QUERIES = 51  # 48 sources and the two names
 
 
 def fill(office: Office, rows: int) -> None:

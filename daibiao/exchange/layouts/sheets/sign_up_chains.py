@@ -13,7 +13,6 @@ from daibiao.exchange.layouts.splitters.generated_table import build_table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.layouts.tables.sections import split_day
 from daibiao.lib.cell_names import cell_name
-from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
 from daibiao.reading.choice_matching import match_choice_codes as choose_word
@@ -146,9 +145,9 @@ def _activity_page(
 
 
 def _is_unclear_leave(link: ChainEntry) -> bool:
-    """Whether more than a name and a usual reason stand around the word for leave."""
+    """Whether more than a name and a usual reason may stand around the word for leave."""
     is_leave = link.kind not in {ReplyKind.COMES, ReplyKind.STAYS_AWAY}
-    return is_leave and (link.says_more or len(read_names(link.names)) > 1)
+    return is_leave and (link.says_more or not link.has_name_apart)
 
 
 @dataclass

@@ -78,7 +78,8 @@ def control_sum(
     codes = CONTROL_SUMS.get(figure.code)
     if not codes:
         return ""
-    parts = count(towns, period, [BY_CODE[code] for code in codes])
+    addends = [BY_CODE[code] for code in codes]
+    parts = count(towns, period, [*addends, figure.also] if figure.also else addends)
     formula = "＋".join(f"{part.figure.name}{part.value}" for part in parts.values())
     return f"{counted.value}＝{formula}"
 
