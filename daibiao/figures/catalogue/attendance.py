@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import partial
 
 from django.db.models import Exists, F, OuterRef, QuerySet, Subquery, Sum
-from django.db.models.functions import Coalesce
 
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.congress.kinds.attendance import REGISTER
@@ -57,29 +56,23 @@ attendance = partial(
 )
 
 
-def _heads_on_roll(**lookups: str) -> Subquery:
-    marks = Attendance.everybody.counted().filter(event=OuterRef("pk"), **lookups)
+def _heads_on_roll() -> Subquery:
+    marks = Attendance.everybody.counted().filter(event=OuterRef("pk"))
     by_event = marks.exclude(way=Way.MENTIONED).order_by().values("event")
     return Subquery(by_event.annotate(all=Sum("heads")).values("all"))
 
 
 def _events_with_unmarked(townships: QuerySet[Township], period: Period) -> QuerySet[Event]:
-    """Return the events whose 应到 is more than their roll has marks, with that number.
+    """Return the activities at which some of the group have no mark, with their number.
 
-    A roll that lacks some of the 实到 is only a part, and says nothing of the others.
+    Their 应到 was taken from the roll. A typed one is the register's own, and not the roll's.
     """
-    due, present = (
-        Coalesce(*(f"{row}__{count}" for row in ("activity", "session", "presidium_meeting")))
-        for count in ("due", "present")
-    )
     events = Event.objects.counted().filter(
-        township__in=townships, held_on__range=(period.first, counted_until(period))
+        township__in=townships,
+        held_on__range=(period.first, counted_until(period)),
+        activity__filled__has_keys=("due", "present"),
     )
-    return events.annotate(
-        came=present,
-        called=_heads_on_roll(presence=Presence.PRESENT),
-        unmarked=due - _heads_on_roll(),
-    ).filter(came=F("called"), unmarked__gt=0)
+    return events.annotate(unmarked=F("activity__due") - _heads_on_roll()).filter(unmarked__gt=0)
 
 
 UNMARKED = Figure(
@@ -149,7 +142,7 @@ FIGURES = (
         where=DUE,
         also=UNMARKED,
         needs=ROLL_CALLED,
-        counts="期内考勤簿各次会议活动应到的代表（当日在任）之和，和记录表上的应到相同：应到而没有登记到会情况的也算",
+        counts="期内考勤簿各次会议活动应到的代表（当日在任）之和；小组活动按全组的人算，没有登记到会情况的也在内",
         example="会议活动应到167人次。",
     ),
     attendance(

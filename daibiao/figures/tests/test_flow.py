@@ -74,18 +74,6 @@ def test_leave_and_session_absence_are_counted_separately(office: Office) -> Non
     assert office.value("attendance.session_absentees") == 1
 
 
-@pytest.mark.parametrize(("present", "due"), [(1, 12), (8, 2)])
-def test_those_due_are_the_register_s_if_the_roll_has_all_who_came(
-    office: Office, present: int, due: int
-) -> None:
-    event = office.event(DAY)
-    Activity.objects.create(event=event, due=12, present=present, leave=1)
-    for person, presence in zip(office.deputies, ("present", "leave"), strict=True):
-        Attendance.objects.create(event=event, person=person, presence=presence)
-    assert office.value("attendance.due") == due
-    assert office.value("attendance.absent") == 0
-
-
 def test_attendance_at_a_cancelled_event_does_not_count(office: Office) -> None:
     event = office.event(DAY, standing="cancelled")
     Attendance.objects.create(event=event, person=office.deputies[0], presence="present")

@@ -13,6 +13,9 @@ from django.urls import reverse
 from daibiao.activities import queries as activities
 from daibiao.activities.models import Activity
 from daibiao.events.models import Event
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import count
+from daibiao.lib.periods import Period
 from daibiao.people.models import Group, GroupRole, Person, Role
 from daibiao.places.models import Township
 from daibiao.supervision import queries as supervision
@@ -124,3 +127,14 @@ def test_the_sheet_has_no_gaps_and_names_nobody_twice(clerk: Client) -> None:
     assert "瘫痪" not in text
     assert "（略）" not in text
     assert text.count("李秀英") == 1
+
+
+def test_the_figures_expect_the_whole_group_as_the_sheet_does(
+    clerk: Client, town: Township
+) -> None:
+    a_group_of(town, "王建国", "李秀英", "马占林", "马学文")
+    paste(clerk, ACCOUNT.replace("镇人大", "第一代表小组") + "\n请假：马占林").send(clerk)
+    assert Activity.objects.get().due == 4
+    figures = [BY_CODE["attendance.due"], BY_CODE["attendance.rate"]]
+    counted = count(Township.objects.all(), Period.year(2025), figures)
+    assert [one.value for one in counted.values()] == [4, 50]
