@@ -410,7 +410,8 @@ def _with_narrowing(figure: Figure, code: str, subject: Subject, narrowing: Narr
         above, below = (of_subject(one, subject) for one in (figure.numerator, figure.denominator))
         return replace(named, numerator=above, denominator=below)
     where = figure.where & narrowing.where(figure.source, subject)
-    return replace(named, where=where, needs=figure.needs + narrowing.needs(figure))
+    # The rows of a second table belong to the whole town.
+    return replace(named, where=where, needs=figure.needs + narrowing.needs(figure), also=None)
 
 
 def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:

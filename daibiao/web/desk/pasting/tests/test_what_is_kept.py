@@ -14,7 +14,9 @@ from daibiao.activities import queries as activities
 from daibiao.activities.models import Activity
 from daibiao.events.models import Event
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import of_subject, require_figure
 from daibiao.figures.count import count
+from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.people.models import Group, GroupRole, Person, Role
 from daibiao.places.models import Township
@@ -138,3 +140,7 @@ def test_the_figures_expect_the_whole_group_as_the_sheet_does(
     figures = [BY_CODE["attendance.due"], BY_CODE["attendance.rate"]]
     counted = count(Township.objects.all(), Period.year(2025), figures)
     assert [one.value for one in counted.values()] == [4, 50]
+    own = Subject(SubjectKind.DEPUTY, Person.objects.get(name="王建国").pk - town.pk)
+    figures = [require_figure(of_subject(one.code, own)) for one in figures]
+    counted = count(Township.objects.all(), Period.year(2025), figures)
+    assert [one.value for one in counted.values()] == [1, 100]
