@@ -114,8 +114,9 @@ def draw_session(page: Page, address: str) -> list[bytes]:
     page.goto(f"{address}/registers/sessions/")
     page.locator(".row-link").first.click()
     meeting = page.locator("a[href^='/meetings/']").first.get_attribute("href")
-    page.goto(f"{address}{meeting}papers/")
-    links = (page.locator(f"a[href*='/paper/{kind}-'][href$='/pdf/']") for kind in SESSION_PAPERS)
+    key = (meeting or "").split("/")[2]
+    page.goto(f"{address}/meetings/{key}/papers/")
+    links = (page.locator(f"a[href*='/paper/{kind}'][href$='/pdf/']") for kind in SESSION_PAPERS)
     return [first_page(page, f"{address}{link.last.get_attribute('href')}") for link in links]
 
 

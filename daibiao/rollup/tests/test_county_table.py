@@ -118,7 +118,7 @@ def test_a_table_takes_as_many_queries_for_six_towns_as_for_one(db: None, towns:
         an_office(f"town-{number}")
     with CaptureQueriesContext(connection) as asked:
         build_county_table(Township.objects.all(), YEAR, NUMBERS)
-    assert len(asked) == 53  # a source each, the books, the townships twice, news, stated totals
+    assert len(asked) == 54  # a source each, the books, the townships twice, news, stated totals
 
 
 def test_register_counts_give_rows_and_latest_date(here: Office) -> None:

@@ -192,7 +192,7 @@ def test_a_proposed_story_is_shown_and_confirmed_without_being_copied(clerk: Cli
     row = Opinion.objects.get()
     page = f"/registers/opinions/{row.pk}/"
     assert "照记录写入" not in clerk.get(page).text  # there is no story before a result
-    Opinion.objects.update(result="closed", resulted_on=row.received_on, answer="已经修好")
+    Opinion.objects.update(result="closed", resulted_on=row.received_on)
     assert "照记录写入" in clerk.get(page).text
     clerk.post(f"/report/material/opinions/{row.pk}/", {"note-problems": row.content})
     assert "已核对" in clerk.get(page).text
