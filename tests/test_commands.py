@@ -344,7 +344,7 @@ def test_paste(office: Installation, tmp_path: Path) -> None:
         "inspections",
         "2023-05-11",
         "双峪村",
-        None,
+        "视察河道治理",
         True,
     ]
 

@@ -70,8 +70,10 @@ def _events_with_unmarked(townships: QuerySet[Township], period: Period) -> Quer
     events = Event.objects.counted().filter(
         township__in=townships,
         held_on__range=(period.first, counted_until(period)),
-        activity__filled__has_keys=("due", "present"),
+        activity__filled__has_key="due",
     )
+    # Not `has_keys`: a prepared statement takes no list as a parameter.
+    events = events.filter(activity__filled__has_key="present")
     return events.annotate(unmarked=F("activity__due") - _heads_on_roll()).filter(unmarked__gt=0)
 
 
