@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from http import HTTPStatus
@@ -25,7 +25,7 @@ from daibiao.entries.models import Ticket
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow, wrap_row
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.blocks import MAX_ROWS
+from daibiao.pasting.blocks import MAX_ROWS, remark_field
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk
@@ -198,6 +198,8 @@ def _write_row(
     """Return `tried` with its outcome. The row notes what it was asked and told."""
     stored = get_row(writer.desk, form.slug, row.key) if row.key else None
     former = build_form_texts(stored, writer.known) if stored else {}
+    if stored and row.is_found_by_number:
+        form = _adding_to_remark(form, remark_field(stored.register), former)
     outcome = writer.write(form, stored, form.ticket)
     row.asked = [question.mark for question in outcome.questions]
     if stored and outcome.is_saved:
@@ -205,6 +207,16 @@ def _write_row(
     elif stored and outcome.status == HTTPStatus.CONFLICT:
         row.seen = seal_form(former, form.slug, stored.row.pk)  # the page shows the other's value
     return replace(tried, outcome=outcome, stored=stored, former=former)
+
+
+def _adding_to_remark(form: SubmittedForm, name: str, former: Mapping[str, str]) -> SubmittedForm:
+    """Unknown columns go to the remark, and must not replace what it holds."""
+    added, remark = form.texts.get(name), former.get(name)
+    if not (added and remark):
+        return form
+    return replace(
+        form, texts={**form.texts, name: remark if added in remark else f"{remark}；{added}"}
+    )
 
 
 @require_POST

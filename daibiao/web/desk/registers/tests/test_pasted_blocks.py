@@ -220,3 +220,12 @@ def test_replies_find_their_suggestions_by_number(clerk: Paster) -> None:
 
 def test_a_visit_without_a_deputy_says_so(clerk: Paster) -> None:
     assert "没有写走访代表" in clerk.paste("visits", "王建国 6.1 梁玉花", "_ 6.2 梁玉花")
+
+
+def test_an_unknown_column_adds_to_the_remark_of_a_stored_suggestion(clerk: Paster) -> None:
+    clerk.paste("suggestions", "建议号 收到时间 建议标题 备注", "1 3.1 修桥 急")
+    clerk.press("write")
+    for _ in range(2):
+        clerk.paste("suggestions", "建议号 收到时间 建议标题 天气", "1 3.1 修桥 晴")
+        clerk.press("write")
+    assert Suggestion.objects.get().remark == "急；天气：晴"
