@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 import pytest
@@ -195,3 +196,20 @@ def test_a_lost_answer_and_an_ended_login_lose_and_double_nothing(clerk: Desk) -
     rows.nth(1).get_by_label("联系事项").press("Enter")
     expect(rows.nth(1)).to_contain_text("已保存")
     assert new_visits(last) == [("王建国", 18, head, "看秋收和用工")]
+
+
+@pytest.mark.today("2026-01-04")
+def test_in_january_last_years_line_asks_for_the_day_of_feedback(clerk: Desk) -> None:
+    page, row = clerk.page, rows_of(clerk).nth(1)
+    clerk.open("/registers/opinions/")
+    clerk.reads("以下是2025年的")
+    rows_of(clerk).first.get_by_label("日期").click()
+    line = ("12.10", "", "", "", "桥头的灯不亮", "", "水利站", "12.11", "12.20", "换了灯", "满意")
+    type_cells(clerk, *line[:8])
+    expect(row).to_contain_text("已保存")
+    row.locator("[data-name=resulted_on]").click()
+    type_cells(clerk, *line[8:])
+    note_of(clerk).get_by_label("反馈时间").fill("12.26")
+    page.keyboard.press("Enter")
+    expect(row).to_contain_text("已办结，已反馈")
+    assert Opinion.objects.latest("pk").told_on == date(2025, 12, 26)
