@@ -18,6 +18,7 @@ from daibiao.lib.cell_text import half_width, remove_spaces
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.date_text import format_day
 from daibiao.lib.dates import PartialDate, read_text
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 
 RELATIVE_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2, "大前天": -3, "大后天": 3}
@@ -30,7 +31,7 @@ EVENT_HORIZON = timedelta(days=92)
 MATTER_HORIZON = timedelta(days=183)
 
 _FOUR_DIGITS = re.compile(r"(0[1-9]|1[0-2])([0-3][0-9])")
-_WITH_FULL_STOP = re.compile(r"(\d{1,2})。(\d{1,2})")  # an input method turns 3.5 into 3。5
+_WITH_FULL_STOP = lazy_re(r"(\d{1,2})。(\d{1,2})")  # an input method turns 3.5 into 3。5
 _completed: ContextVar[dict[str, str] | None] = ContextVar("completed_dates", default=None)
 
 

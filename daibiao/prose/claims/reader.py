@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import UNCLEAR, Claim, heading_claim
 from daibiao.prose.claims.frame import NO_FRAME, Frame
 from daibiao.prose.claims.lead_ins import attach_subjects
@@ -34,7 +35,7 @@ _NARROWING |= {"结转", "会上", "闭会"}
 _ON_SUGGESTIONS = re.compile(
     r"\s*(?:[^\n。]{0,40}\n+)?[^\n。]{0,50}建议[^\n。]{0,10}[办督]理?[^\n。]{0,16}\n"
 )
-_A_YEAR = re.compile(r"20\d\d")
+_A_YEAR = lazy_re(r"20\d\d")
 _COUNTED = frozenset({"意见", "建议", "代表建议", "问题", "纠纷"})
 
 
