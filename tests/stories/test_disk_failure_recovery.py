@@ -63,6 +63,8 @@ def set_up_second_copy(desk: Desk, stick: Path) -> list[str]:
 
 def attach_photo(desk: Desk, photo: Path) -> None:
     photo.write_bytes(a_photo())
+    desk.page.locator(".more-menu > summary").click()
+    desk.page.get_by_role("link", name="加照片、附件").click()
     desk.page.get_by_label("加照片、扫描件或文件").set_input_files(photo)
     desk.submit("上传")
     desk.reads("已加 1 个文件")
