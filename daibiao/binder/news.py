@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
@@ -16,7 +16,7 @@ from daibiao.people.visibility import may_see
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.cleared_news import MAYBE_A_NAME, OMISSION, ClearedNews
+from daibiao.reports.cleared_news import OMISSION, ClearedNews
 from daibiao.reports.drafting import news_body
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.serialization import from_stored
@@ -33,6 +33,8 @@ LABELS = {
     "result": "结果和打算",
 }
 _BLANK = re.compile("[XxＸ×]{2,}")
+
+SOME_LEFT_OUT = "（涉及个人情况的内容和名单从略。）"
 
 
 @dataclass(frozen=True)
@@ -91,16 +93,10 @@ def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
         return ()
     if narrative_of(entry).is_bound:
         return ()
-    residents = ResidentNames(towns_of(entry.township))
-    news = ClearedNews.of(note, residents)
-    if not news.names_someone_in_need:
-        # The sheet is signed as it comes, so a word that only looks like a name (灌渠) stays.
-        guessed = [name.text for name in news.names if name.doubt == MAYBE_A_NAME]
-        corrections = replace(news.corrections, shown=[*news.corrections.shown, *guessed])
-        news = ClearedNews(note.material, residents, corrections)
-    # The sheet is a record of its own and no copy of the text, so it marks no gaps.
-    paragraphs = (text.replace(OMISSION, "") for text in split_headline(news.text)[1])
-    return tuple(filter(None, paragraphs))
+    text = ClearedNews.of(note, ResidentNames(towns_of(entry.township))).text
+    # Marks in the middle would break up the account, so one line at its end stands for all gaps.
+    paragraphs = (one.replace(OMISSION, "") for one in split_headline(text)[1])
+    return (*filter(None, paragraphs), *([SOME_LEFT_OUT] if OMISSION in text else []))
 
 
 def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:

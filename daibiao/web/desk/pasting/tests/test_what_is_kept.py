@@ -64,7 +64,7 @@ def test_the_sheet_has_the_account_for_whoever_may_read_it(
     file = reader.get(reverse("row-sheet", args=["activities", Activity.objects.get().pk, "docx"]))
     tables = docx.Document(BytesIO(file.getvalue())).tables
     text = "".join(cell.text for table in tables for row in table.rows for cell in row.cells)
-    assert ("灌渠年久失修，应当赶在春灌前清淤" in text) is may_read
+    assert ("年久失修，应当赶在春灌前清淤" in text) is may_read
     assert "长庚" not in text
     assert "负责人签字" in text
 
@@ -128,6 +128,7 @@ def test_the_sheet_has_no_gaps_and_names_nobody_twice(clerk: Client) -> None:
     assert "清淤" in text
     assert "瘫痪" not in text
     assert "（略）" not in text
+    assert text.count("从略") == 1
     assert text.count("李秀英") == 1
 
 
@@ -144,3 +145,10 @@ def test_the_figures_expect_the_whole_group_as_the_sheet_does(
     figures = [require_figure(of_subject(one.code, own)) for one in figures]
     counted = count(Township.objects.all(), Period.year(2025), figures)
     assert [one.value for one in counted.values()] == [1, 100]
+
+
+def test_the_sheet_masks_a_name_that_nothing_introduces(clerk: Client) -> None:
+    paste(clerk, ACCOUNT.replace("村民贺长庚说", "路过的马老五插话")).send(clerk)
+    file = clerk.get(reverse("row-sheet", args=["activities", Activity.objects.get().pk, "docx"]))
+    text = "".join(docx.Document(BytesIO(file.getvalue())).element.xpath("//w:t/text()"))
+    assert "马某某插话" in text
