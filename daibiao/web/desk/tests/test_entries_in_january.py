@@ -7,6 +7,7 @@ from datetime import date
 from html import unescape
 
 import pytest
+from django.urls import reverse
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.households.models import Visit
@@ -143,3 +144,12 @@ def test_a_hardship_in_a_visits_open_column_is_asked_about(roles: Roles) -> None
 
     roles.clerk.post(address, visit | {"matter": "宣传低保政策", "needs": hardship})
     assert Visit.objects.get().needs == hardship
+
+
+@pytest.mark.parametrize(("words", "is_asked"), [("老人患糖尿病", True), ("排查隐患防虫病", False)])
+def test_a_deputys_phone_asks_about_a_hardship_too(
+    roles: Roles, words: str, *, is_asked: bool
+) -> None:
+    form = open_form(roles.deputy, reverse("my-visit-new"), "matter")
+    answer = form.send(roles.deputy, head="马秀英", matter=words)
+    assert ("病情、难处" in answer.text, Visit.objects.exists()) == (is_asked, not is_asked)
