@@ -5,7 +5,6 @@ It is kept among the job's answers, and so is remembered when the import is writ
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import Any
@@ -19,11 +18,11 @@ from daibiao.exchange.jobs.lifecycle import save_answers
 from daibiao.exchange.kinds.jobs import ImportJob, JobSheet
 from daibiao.exchange.plan.guesses import GuessKind, SettledBy, guess_key
 from daibiao.exchange.resolve.decisions import all_rows_place
+from daibiao.reading.spelling import unit_of
 from daibiao.registers.author import Author
 
 CONFIRMED = "已确认"
 LATER = "暂不答复"
-_MONEY_UNIT = re.compile(r"（万?元）$")
 
 
 def table_key(file: str, sheet: str, table: int) -> str:
@@ -101,9 +100,15 @@ def _is_in_own_words(page: JobSheet) -> bool:
     own = {one.field: "".join(one.heading.split()) for one in BY_CODE[page.register].columns}
     words = (word for column in columns for word in column["words"] if word["is_new"])
     return all(
-        own.get(column["use"]) in {column["name"], _MONEY_UNIT.sub("", column["name"])}
+        own.get(column["use"]) in {column["name"], _without_money_unit(column["name"])}
         for column in columns
     ) and all(word["text"] in {word["effect"], word["effect"].partition("（")[0]} for word in words)
+
+
+def _without_money_unit(heading: str) -> str:
+    """The importer converts by this unit, so it does not make the heading another."""
+    unit = unit_of(heading)
+    return heading.removesuffix(f"（{unit}）") if unit in {"元", "万元"} else heading
 
 
 def _new_marks(pages: Iterable[JobSheet]) -> list[str]:
