@@ -72,7 +72,11 @@ def preview_context(
     known, on_form = lookups_for(desk), {one.name: one for one in get_form_fields(register.slug)}
     shared = state.shared_fields(register)
     refused = [_refused_row(one, state, on_form, shared) for one in results if not one.is_right]
-    fresh = [one for one in results if is_trial and one.outcome and one.is_right]
+    fresh = [
+        (one, one.outcome.entry)
+        for one in results
+        if is_trial and one.outcome and one.outcome.entry
+    ]
     outcomes = [one.outcome for one in results if one.outcome]
     editable = MAX_INPUTS // (len(state.fields) + 2)
     return {
@@ -88,7 +92,7 @@ def preview_context(
         "refused": refused[:editable],
         "refused_count": len(refused),
         "asked_count": sum(bool(one.questions) and not one.wrong for one in outcomes),
-        "right": [_right_row(one, state, on_form, known) for one in fresh],
+        "right": [_right_row(one, entry, state, on_form, known) for one, entry in fresh],
         "written_count": len(results) - len(refused) - len(fresh),
         "dropped_count": sum(row.is_dropped for row in state.rows),
     }
@@ -117,13 +121,12 @@ def _refused_row(
 
 def _right_row(
     result: RowResult,
+    entry: RegisterRow,
     state: BlockState,
     on_form: Mapping[str, FormField],
     known: TownLookups,
 ) -> PreviewRow:
     """Days, names and choices are shown as they were understood, and words as they came."""
-    assert result.outcome and result.outcome.entry  # noqa: S101, PT018 - it was saved
-    entry = result.outcome.entry
     parsed = {name for name in state.fields if name in on_form and _is_parsed(on_form[name])}
     stored = build_form_texts(entry, known, parsed)
     now = build_form_texts(entry, known) if result.former else {}

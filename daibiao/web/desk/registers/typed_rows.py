@@ -78,6 +78,7 @@ class TypedLine:
     is_void: bool
     files: int
     has_slip: bool
+    is_secret: bool
 
 
 def book_columns(register: Register) -> tuple[Column, ...]:
@@ -148,6 +149,7 @@ def _line(
         is_void=standing == Standing.VOID,
         files=row.files_there,
         has_slip=is_in_hand and has_slip(row),
+        is_secret=getattr(row, "secret", False),
     )
 
 
