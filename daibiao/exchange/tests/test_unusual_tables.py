@@ -21,9 +21,10 @@ def test_pasted_sign_up_chain_is_read_as_attendance() -> None:
 
 def test_a_sign_up_chain_asks_about_a_leave_among_other_words() -> None:
     replies = ("1. 陈立新 请假", "2. 王秀芳 没问题不请假", "3. 周大明不请假", "4. 赵华 请假取消")
+    replies += ("5. 吴小燕（请假，去县里办事）", "6. 郑国栋 请假，去县里办事的话")
     _, lines = read_table(["#接龙"], ["6月12日集中学习"], *([reply] for reply in replies))
     asked = [any(problem.code == "unclear_reply" for problem in line.problems) for line in lines]
-    assert asked == [False, True, True, True]
+    assert asked == [False, True, True, True, False, True]
 
 
 def test_side_by_side_income_and_expenses_are_one_funds_register() -> None:
