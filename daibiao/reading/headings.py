@@ -148,9 +148,14 @@ def is_grouped_date(spellings: tuple[str, ...]) -> bool:
     return len(spellings) > 1 and spellings[-1] in ("日期", "时间")
 
 
+def heading_parts(text: str) -> list[str]:
+    """Split a heading at its commas and conjunctions, whether or not the parts are known."""
+    return [word.strip() for word in _AND.split(text) if word.strip()]
+
+
 def headings_in(text: str) -> list[str]:
     """Split a combined heading (时间、地点); return [] if it is one known word."""
-    words = [word.strip() for word in _AND.split(text) if word.strip()]
+    words = heading_parts(text)
     if plain(text) in all_known_headings():
         return []
     if len(words) < 2:

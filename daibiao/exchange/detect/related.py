@@ -13,12 +13,12 @@ from daibiao.exchange.layouts.columns.headcounts import headcount_page
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.splitters.logbook import OPINIONS
 from daibiao.exchange.layouts.splitters.selection import ACTIVITIES, SESSIONS, TITLE, is_session
-from daibiao.exchange.plan.model import RelatedPlan
+from daibiao.exchange.plan.model import RelatedPlan, SentenceSplit
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.reading.choice_matching import match_choice_codes
-from daibiao.reading.headings import Heading
+from daibiao.reading.headings import Heading, heading_parts
 from daibiao.reading.lookups.events import is_congress
-from daibiao.reading.schemas import schemas_by_code
+from daibiao.reading.schemas import fields_named, schemas_by_code
 from daibiao.reading.subjects import registers_named_by
 from daibiao.reading.yes_or_no import SECRET
 from daibiao.registers.columns import Kind
@@ -35,6 +35,7 @@ _VISIT_FIELDS = {
     "village": "village",
 }
 _KIND = "kind"
+_TOPIC_FIELDS = ("topic", "topics")
 _DISSOLVED = "dissolved_on"
 _PARTY_REGISTER = "party-support"  # the meetings of the party's committee, whatever they are called
 _MIXED = frozenset(register.slug for register in REGISTERS if register.import_hints.shares_sheet)
@@ -54,7 +55,8 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     column, registers = _registers_by_word(primary, rows)
     for code in sorted(registers.keys() - {primary.kind.code}):
         plan = RelatedPlan(code, "moved", column=names[column], words=sorted(registers[code]))
-        yield plan, match_as(schemas_by_code()[code], headings, rows, hints)
+        match = match_as(schemas_by_code()[code], headings, rows, hints)
+        yield plan, _with_topics(match, builder.plan.splits)
     if registers:
         return
     if code := _other_events(builder, primary, rows):
@@ -66,6 +68,28 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
         fields = [name for name, at in match.columns.items() if names[at] == plan.column]
         plan.word_field = fields[0] if len(fields) > 1 else ""
         yield plan, match
+
+
+def _with_topics(match: Match, splits: Sequence[SentenceSplit]) -> Match:
+    """Return the match with a column such as 说了些啥，定了些啥 as a guess for its topics."""
+    field = next((field for field in match.open if field.name in _TOPIC_FIELDS), None)
+    if field is None:
+        return match
+    # Splitting its sentences for the table's own register may have renamed it to 备注.
+    renamed = any(split.rest_is_remark and _asks_for_topics(split.column) for split in splits)
+    for name, heading in [*match.headings.items()]:
+        is_both = name == "decision" and _asks_for_topics(heading.text)  # 说了啥，定了啥
+        if is_both or (renamed and name.endswith("remark")):
+            match.find(field, match.free(name))
+            return match
+    if unread := next((h for h in match.rest if _asks_for_topics(h.text)), None):
+        match.find(field, unread)
+    return match
+
+
+def _asks_for_topics(heading: str) -> bool:
+    words = (word for part in heading_parts(heading) for word in Heading(0, part).spellings)
+    return any("topics" in fields_named(word) for word in words)
 
 
 def _problems_raised_at_visits(
@@ -127,11 +151,8 @@ def _registers_by_word(
             slugs = {"sessions"} if is_congress(word) else registers_named_by(word) & _MIXED
             words_by_slug.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
         unnamed = sum(words.count(word) for word in words_by_slug.pop("", ()))
-        if (
-            len(words_by_slug) > 1
-            and match.kind.slug in words_by_slug
-            and unnamed <= (1 - MIN_NAMED_SHARE) * len(words)
-        ):
+        # The headings of a diary of meetings may fit a register that none of its rows is for.
+        if len(words_by_slug) > 1 and unnamed <= (1 - MIN_NAMED_SHARE) * len(words):
             return heading.column, {BY_SLUG[s].code: frozenset(w) for s, w in words_by_slug.items()}
     return -1, {}
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from daibiao.exchange.execute.pages import PageBuilder
-from daibiao.exchange.layouts.columns.headcounts import ATTENDANCE as ATTENDANCE_BOOK
-from daibiao.exchange.layouts.columns.headcounts import headcount_page, is_absentee_list
+from daibiao.exchange.layouts.columns.headcounts import headcount_page, is_only_attendance
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.splitters.equipment_lists import with_furnishings
 from daibiao.exchange.layouts.splitters.logbook import (
@@ -33,7 +32,6 @@ from daibiao.exchange.plan.model import RelatedPlan
 from daibiao.lib.rows import word_at
 from daibiao.reading.lines import Line, Page
 from daibiao.reading.lookups.events import is_congress
-from daibiao.reading.subjects import registers_named_by
 from daibiao.reading.values import as_text
 from daibiao.reading.yes_or_no import SECRET
 
@@ -47,7 +45,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
     page = builder.page(own)
-    only_roll = registers_named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
+    only_roll = is_only_attendance(name)
     is_mixed = any(feed.rows == "moved" for feed in feeds)
     pages = _attendance_pages(builder, page, own) if only_roll or not is_mixed else []
     if pages and only_roll:

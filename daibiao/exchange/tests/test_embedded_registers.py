@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import datetime as dt
 
+import pytest
+
 from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.values import as_text
@@ -79,3 +81,26 @@ def test_birthday_is_not_read_as_a_group_leaving_date() -> None:
         "name",
         "member",
     }
+
+
+@pytest.mark.parametrize("heading", ["说了些啥，定了些啥", "议了什么", "主要内容"])
+@pytest.mark.parametrize("sessions", [0, 2])
+def test_a_diary_gives_each_kind_of_meeting_its_topics(heading: str, sessions: int) -> None:
+    session_rows = [
+        ["3月12日", "乡十六届人大四次会议", "应到34人，实到32人", "听了报告。通过决议：1.预算"],
+        ["9月19日", "乡十六届人大五次会议", "应到34人，实到31人", "通过决议：1.决算的决议"],
+    ]
+    by_register = read_sheet(
+        ["2025年开会记事"],
+        ["日期", "什么会", "到会", heading],
+        ["1月16日", "主席团会", "应到7人，实到7人", "1.定会期；2.看建议答复"],
+        ["1月23日", "党委会", "", "专题研究人大工作，定人代会的经费"],
+        ["6月25日", "党委会", "", "听取人大上半年工作汇报"],
+        ["7月23日", "主席团会", "应到7人，实到6人", "1.催办建议"],
+        ["8月13日", "党委会", "", "人大主席高玉梅列席，说防汛"],
+        ["8月23日", "主席团会", "应到7人，实到7人", "研究视察方案"],
+        *session_rows[:sessions],
+    )
+    assert [*map(len, field_values(by_register["G09"], "topics"))] == [2, 1, 1]
+    assert field_values(by_register["G34"], "kind") == ["special", "hearing", "committee"]
+    assert sum(map(len, by_register.values())) == 6 + sessions

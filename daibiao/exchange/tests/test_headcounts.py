@@ -77,3 +77,22 @@ def test_absentees_and_reasons_are_read_from_one_cell() -> None:
     assert [lines[0].values[name] for name in WHAT] == [61, 56, 3, 2]
     named = [line.values["presence"] for line in lines[1:]]
     assert named == [Presence.LEAVE] * 3 + [Presence.ABSENT] * 2
+
+
+@pytest.mark.parametrize("heading", ["会议或活动", "事项"])
+def test_each_row_of_headcounts_is_counted_or_refused(heading: str, tmp_path: Path) -> None:
+    rows = (
+        ("日期", heading, "应到", "实到", "事假", "病假", "无故缺席"),
+        ("2025-01-14", "五次人代会", "53", "49", "2", "1", "1"),
+        ("2025-03-20", "代表法培训", "53", "49", "3", "1", "0"),
+        ("", "年中视察", "52", "47", "2", "2", "1"),
+        ("2025-08-07", "年终评议会", "", "", "", "", ""),
+        ("2025-09-07", "调研", "53", "50", "1", "1", "1"),
+    )
+    here = Township.objects.create(code="new", name="青山镇")
+    verdict = desk.imported(here, desk.write_workbook(tmp_path / "a.xlsx", "代表出勤统计", *rows))
+    assert figures(here) == [159, 148, 9, 2]
+    (sheet,) = verdict.files[0].sheets
+    reasons = [asked.problem.message.partition("，")[0] for asked in sheet.problems]
+    assert reasons == ["这一行没有读到“日期”", "这一行人数不全或对不上"]
+    assert sheet.counts["wrong"] == 2

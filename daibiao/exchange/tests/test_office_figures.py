@@ -30,15 +30,6 @@ MISREAD = {
         "reception days are a matrix of homes and months that needs two reshaping steps": (
             "reception.days reception.visitors reception.items"
         ),
-        "the sheet of attendance has only each event's totals, and gives no deputy's mark": (
-            "attendance.due attendance.present attendance.leave attendance.absent attendance.rate "
-            "attendance.session_absentees"
-        ),
-    },
-    "duanliang": {
-        "one diary of all meetings tells topics and the Party's business only in its prose": (
-            "presidium.topics party.special_meetings party.hearings party.attended_committee"
-        ),
     },
     "jinyuan": {
         "the handler of one opinion is misread until its cell is replaced": (

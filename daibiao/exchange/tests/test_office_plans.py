@@ -105,13 +105,8 @@ CHANGES: dict[str, list[tuple[str, str | None, list[Any]]]] = {
     ],
 }
 STILL_OFF = {
-    # Two undated days at one home in April are one record. The sheet of attendance has only each
-    # event's totals, and no deputy's mark.
-    "ruoxiban": {
-        "reception.days",
-        *("attendance.due", "attendance.present", "attendance.leave", "attendance.absent"),
-        *("attendance.rate", "attendance.session_absentees"),
-    },
+    # Two undated days at one home in April are one record.
+    "ruoxiban": {"reception.days"},
     # A tick says that incomes were asked, not what they are.
     "nongtong": {"households.surveyed"},
 }

@@ -250,11 +250,13 @@ def _match_by_title(
 
 
 def _is_headcount_table(
-    roll: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
+    best: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> bool:
-    """Whether an attendance table has a row of numbers per event, and none per deputy."""
-    is_roll = BY_CODE[roll.kind.code].is_roll and not roll.matrix
-    lacks = is_roll and "presence" not in roll.columns and not counts_groups(headings, rows)
+    """Whether rows give each event's numbers, and `best` finds no marks or no events' names."""
+    register = BY_CODE[best.kind.code]
+    needed = "presence" if register.is_roll else "event__title" if register.event_kind else ""
+    lacks = needed and needed not in best.columns and not best.matrix
+    lacks = lacks and not counts_groups(headings, rows)
     held = match_as(schemas_by_code()[ACTIVITIES_CODE], headings, rows).columns if lacks else {}
     return "due" in held and "present" in held
 

@@ -6,7 +6,7 @@ import itertools
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
@@ -57,20 +57,24 @@ _EVENT_FIELDS = ("event__title", "event__held_on")
 
 @dataclass(frozen=True)
 class HeadcountTable:
-    """Yields each event's headcounts, and a line for each named absentee."""
+    """Yields each event's headcounts, and a line for each named absentee.
+
+    With `is_only_reader` no other register gets the rows, so an unusable one is refused here.
+    """
 
     lines: Iterable[Line]
     rows: Sequence[Sequence[Any]]
     columns: dict[str, list[int]]
+    is_only_reader: bool = field(default=False, kw_only=True)
 
     def __iter__(self) -> Iterator[Line]:
         for line in self.lines:
-            event = line.values.only(_EVENT_FIELDS)
-            if line.standing is not Standing.CONFIRMED or len(event) < len(_EVENT_FIELDS):
+            if line.standing is not Standing.CONFIRMED:
                 continue
-            cells = self._cells(self.rows[line.row - 1])
-            numbers = _derive_headcounts(cells)
-            if DUE not in numbers:
+            event = line.values.only(_EVENT_FIELDS)
+            numbers = _derive_headcounts(self._cells(self.rows[line.row - 1]))
+            if len(event) < len(_EVENT_FIELDS) or DUE not in numbers:
+                yield from self._refusal(line)
                 continue
             yield Line(
                 ATTENDANCE.code,
@@ -80,6 +84,16 @@ class HeadcountTable:
                 kind=RowKind.NUMBERS,
             )
             yield from self._person_lines(line, event)
+
+    def _refusal(self, line: Line) -> Iterator[Line]:
+        if not self.is_only_reader:
+            return
+        missing = [ATTENDANCE.column(n).heading for n in _EVENT_FIELDS if n not in line.values]
+        why = f"没有读到“{'”和“'.join(missing)}”" if missing else "人数不全或对不上"
+        event = line.values.only(_EVENT_FIELDS)
+        refused = Line(ATTENDANCE.code, line.row, event, line.columns, kind=RowKind.NUMBERS)
+        refused.refuse("unusable_headcount", f"这一行{why}，没有计入考勤。请核对后重新导入。")
+        yield refused
 
     def _person_lines(
         self, line: Line, event: LineValues, presences: Mapping[str, Presence] = _PRESENCE
@@ -107,8 +121,12 @@ class GroupCounts(HeadcountTable):
     counts: dict[str, list[int]]
 
     def __iter__(self) -> Iterator[Line]:
-        held = (line for line in self.lines if line.standing is Standing.CONFIRMED)
-        lines = [line for line in held if all(name in line.values for name in _EVENT_FIELDS)]
+        lines = []
+        for line in (line for line in self.lines if line.standing is Standing.CONFIRMED):
+            if all(name in line.values for name in _EVENT_FIELDS):
+                lines.append(line)
+            else:
+                yield from self._refusal(line)
         for _, event_lines in itertools.groupby(
             lines, lambda line: [line.values[n] for n in _EVENT_FIELDS]
         ):
@@ -180,6 +198,11 @@ def is_absentee_list(title: str) -> bool:
     return bool(_WHO_STAYED_AWAY.search(remove_spaces(title)))
 
 
+def is_only_attendance(title: str) -> bool:
+    """Whether the title is of attendance alone, so that the events have their own registers."""
+    return registers_named_by(title) == {ATTENDANCE.slug} or is_absentee_list(title)
+
+
 def headcount_page(
     page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str
 ) -> Page | None:
@@ -198,9 +221,10 @@ def headcount_page(
     has_due = columns[DUE] or (columns[PRESENT] and columns[ABSENT])  # their sum is the number due
     if not has_due or len(columns[DUE]) > 1 or not lists or len(columns[PRESENT]) > 1:
         return None
-    source = HeadcountTable(page.source, rows, columns)
+    is_only_reader = is_only_attendance(title)
+    source = HeadcountTable(page.source, rows, columns, is_only_reader=is_only_reader)
     if _has_row_per_group([*page.lines], rows):
-        source = GroupCounts(page.source, rows, columns, columns)
+        source = GroupCounts(page.source, rows, columns, columns, is_only_reader=is_only_reader)
     why = f"按表名认定为“{ATTENDANCE.name}”"
     return replace(page, register=ATTENDANCE.code, source=source, unread=[], kinds={}, why=why)
 
