@@ -60,6 +60,7 @@ def recorded_town(module_transaction: None) -> Township:
 
 @pytest.fixture
 def town(recorded_town: Township) -> Iterator[Township]:
+    """Undo a test's writes. A module may define its own `recorded_town`."""
     with transaction.atomic():
         yield recorded_town
         transaction.set_rollback(True)

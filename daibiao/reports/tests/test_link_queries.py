@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date
 
 import pytest
-from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -19,6 +17,7 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sheet.incoming import UnusableAnswer
 from daibiao.reports.tests.cited_town import a_cited_report
 from daibiao.reports.tests.drafting import text_of
+from daibiao.reports.tests.small_town import town
 from daibiao.reports.tests.test_links import (
     ROAD,
     TOUR,
@@ -32,6 +31,7 @@ from daibiao.reports.tests.test_links import (
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of
 
+__all__ = ["town"]
 pytestmark = pytest.mark.django_db
 BOOK = "学习培训登记簿"
 IN_MAY = "培训时间=2025-05-01~2025-05-31"
@@ -45,13 +45,6 @@ def recorded_town(module_transaction: None) -> Township:
     for day in (6, 20):
         a_training(town, date(2025, 5, day), "肉牛养殖")
     return town
-
-
-@pytest.fixture
-def town(recorded_town: Township) -> Iterator[Township]:
-    with transaction.atomic():
-        yield recorded_town
-        transaction.set_rollback(True)
 
 
 @pytest.mark.slow

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date
 
 import pytest
-from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.actions import VersionedSpan, bind_place, refresh
 from daibiao.reports.check_results import CheckedValue, Verdict
@@ -28,13 +25,14 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sheet.incoming import UnusableAnswer
 from daibiao.reports.tests.cited_town import a_cited_report, checked, link_request_of, read_again
 from daibiao.reports.tests.drafting import retype, text_of
+from daibiao.reports.tests.small_town import YEAR, town
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of
 
+__all__ = ["town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AGREES, DIFFERS, NOT_COMPARED = Verdict
 CLERK, MODEL, PROGRAM = Linker
-YEAR = Period.year(2025)
 TITLE = "工作总结\n"
 VISITORS, TOUR, ROAD = "<代表接待群众298>", "<农村饮水工程>", "<“村道硬化”>"
 LEARNERS = "<代表参加培训10>,<群众参加培训20>"
@@ -45,13 +43,6 @@ def recorded_town(module_transaction: None) -> Township:
     town = a_township()
     a_cited_report(town)
     return town
-
-
-@pytest.fixture
-def town(recorded_town: Township) -> Iterator[Township]:
-    with transaction.atomic():
-        yield recorded_town
-        transaction.set_rollback(True)
 
 
 def paper_of(town: Township, words: str) -> VerifiedPaper:

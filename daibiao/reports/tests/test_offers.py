@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date
 
 import pytest
-from django.db import transaction
 
 from daibiao.congress.models import Session
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute, Suggestion
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
@@ -31,12 +28,12 @@ from daibiao.reports.models import Report, StatedFact
 from daibiao.reports.renewing.disputes import ask_whose_disputes
 from daibiao.reports.renewing.phrases import ChoiceSource
 from daibiao.reports.tests.drafting import text_of
+from daibiao.reports.tests.small_town import TITLE, YEAR, town
 from daibiao.reports.values import FigureValue
 from tests.support.builders import OPERATOR, a_township
 
+__all__ = ["town"]
 pytestmark = pytest.mark.django_db
-YEAR = Period.year(2025)
-TITLE = "青山镇2025年人大工作总结\n"
 SESSIONS = {"七": (date(2025, 3, 3), "roads roads water"), "八": (date(2025, 9, 9), "roads water")}
 
 
@@ -57,13 +54,6 @@ def recorded_town(module_transaction: None) -> Township:
             own = {"session": event, "in_session": True, "topic": topic, "title": "建议"}
             Suggestion.objects.create(township=town, received_on=day, **own)
     return town
-
-
-@pytest.fixture
-def town(recorded_town: Township) -> Iterator[Township]:
-    with transaction.atomic():
-        yield recorded_town
-        transaction.set_rollback(True)
 
 
 def blanks_of(town: Township, words: str, meant: dict[str, dict[str, ChoiceSource]]) -> OpenBlanks:

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 from io import BytesIO
 
 import pytest
-from django.db import transaction
 from openpyxl import Workbook
 
-from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Group, GroupRole, Mandate, Person
 from daibiao.places.models import Township
-from daibiao.reports.creation import Start, start_report
 from daibiao.reports.drafts.template_places import load_places
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -33,10 +29,12 @@ from daibiao.reports.links import load_links
 from daibiao.reports.models import CountyTable, Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import text_of
+from daibiao.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
 from tests.support.builders import OPERATOR, a_township, a_village
 
+__all__ = ["town"]
 pytestmark = pytest.mark.django_db
-YEAR, DAY = Period.year(2025), date(2025, 3, 5)
+DAY = date(2025, 3, 5)
 # Each deputy's sex, village, group and number of suggestions.
 DEPUTIES = {
     "周林": ("male", "柳湾村", "第一代表小组", 2),
@@ -65,25 +63,8 @@ def recorded_town(module_transaction: None) -> Township:
     return town
 
 
-@pytest.fixture
-def town(recorded_town: Township) -> Iterator[Township]:
-    with transaction.atomic():
-        yield recorded_town
-        transaction.set_rollback(True)
-
-
-def tabbed(text: str) -> str:
-    return text.replace("|", "\t").replace("/", "\n")
-
-
-def scope_of(town: Township, name: str) -> Scope:
-    return Scope(town, YEAR, "deputies", Person.objects.get(township=town, name=name).pk)
-
-
 def started(scope: Scope, text: str) -> Report:
-    own = {"book": scope.register_slug, "row": scope.row, "only_fills": True}
-    start = Start(township=scope.town, year=2025, period=YEAR, words=tabbed(text), **own)
-    return start_report(start=start, by=OPERATOR)
+    return template(scope, tabbed(text))
 
 
 def answer(report: Report, typed: dict[int, str], linked: dict[int, str]) -> None:
@@ -163,7 +144,7 @@ def test_a_column_is_linked_for_each_row_and_summed(town: Township) -> None:
 
 
 def test_each_card_has_its_own_values_and_those_typed_for_all(town: Township) -> None:
-    scope = scope_of(town, "周林")
+    scope = of_deputy(town, "周林")
     report = started(scope, CARD)
     answer(report, {2: "木工", 3: "十八届"}, {})
     answer(report, {}, {3: "all"})
@@ -180,11 +161,11 @@ def test_each_card_has_its_own_values_and_those_typed_for_all(town: Township) ->
 
 
 def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township) -> None:
-    report = started(scope_of(town, "周林"), CARD)
+    report = started(of_deputy(town, "周林"), CARD)
     answer(report, {2: "木工", 3: "十八届"}, {})
     answer(report, {}, {3: "all"})
     for name in ("吴梅", "郑兰"):
-        scope = scope_of(town, name)
+        scope = of_deputy(town, name)
         rescope_report(report=report, version=report.version, scope=scope, by=OPERATOR)
         assert text_of(report) == tabbed(
             f"代表登记卡/姓名|{name}|性别|女/特长|木工【待核】|届别|十八届/本人提出建议1件。"
