@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 
 from daibiao.figures.subjects import Subject
 from daibiao.lib.refusal import Refused
-from daibiao.reports.drafts.draft import Chip, Piece
+from daibiao.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.reports.drafts.template_places import TemplatePlace
 from daibiao.reports.facts.scope import SUBJECT_MODELS
-from daibiao.reports.figure_matching.tables.form_cells import CellKind
+from daibiao.reports.figure_matching.tables.form_cells import CellKind, missing_percent_sign
 from daibiao.reports.filling.row_owners import Owner, code_for, figures_countable_for
 from daibiao.reports.filling.subject_columns import SubjectColumns
 from daibiao.reports.filling.template_blanks import (
@@ -96,6 +96,11 @@ class BlankLinker:
             if context and blank in codes:
                 per = "万" if cell and "万元" in cell.name else ""
                 value = counted_chip(codes[blank], per, context)
+                if cell and value:
+                    unit = context.values[value.code].unit
+                    sign = missing_percent_sign(self.template.draft.text, cell.start, unit)
+                    yield blank, merge_text([value, sign])
+                    continue
             elif isinstance(owner, Subject) and link in dict(self.column_choices(owner)):
                 value = self.columns.chip(owner, link.removeprefix(COLUMN))
             elif link not in {FOR_ONE, FOR_ALL}:

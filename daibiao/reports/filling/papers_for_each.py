@@ -237,7 +237,7 @@ class SettledPaper:
             return ()
         codes = (self._moved(code, one) for code in (binding.code, binding.second_reading))
         moved = replace(binding, figure=next(codes) or None, second_reading=next(codes))
-        edit = number_edit(moved, context)
+        edit = number_edit(moved, context, self.template.draft.text)
         if not edit.figure or edit.is_open:
             return ()
         number, *unit = chip_and_unit(edit.figure, edit.text)

@@ -19,6 +19,7 @@ from daibiao.reports.drafts.sentences import sentences_of
 from daibiao.reports.drafts.table_totals import with_column_sums
 from daibiao.reports.drafts.template_places import BLANK, TemplatePlace, blank_for
 from daibiao.reports.figure_matching.narrowing.one_session import OTHER_SUGGESTIONS
+from daibiao.reports.figure_matching.tables.form_cells import missing_percent_sign
 from daibiao.reports.links import UNREAD_QUERY, Link, Linker, Links, merge_links
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.values import MULTIPLES
@@ -217,6 +218,7 @@ def _fillings(
             words = ""
         if linked and words and not doubt:
             end += len(UNCHECKED) if is_marked else 0
+            words += missing_percent_sign(draft.text, start, linked.value.mention.family)
             yield Filling(start, end, _pieces(words, place, linked), linked, place.key)
         elif placed and is_guess and (linked or _withdraws(link, placed, reader)):
             why = UNREAD_QUERY if link.is_unread else doubt

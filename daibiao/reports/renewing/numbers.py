@@ -17,7 +17,7 @@ from daibiao.reports.figure_matching.binding.completion import NOT_VERIFIABLE
 from daibiao.reports.figure_matching.matching.figure_words import unit_score
 from daibiao.reports.figure_matching.matching.reasons import Evidence, Reason
 from daibiao.reports.figure_matching.matching.result import Binding
-from daibiao.reports.figure_matching.tables.form_cells import is_note_of_form
+from daibiao.reports.figure_matching.tables.form_cells import is_note_of_form, missing_percent_sign
 from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.renewing.prior_bindings import PriorBindings, apply_prior_bindings
@@ -125,8 +125,11 @@ def _incomplete_sums(bindings: Sequence[Binding], context: ReportContext) -> dic
     return {b.slot.start: why for b in sums if empty & {*(b.figure or "").split("+")}}
 
 
-def number_edit(binding: Binding, context: ReportContext) -> Edit:
-    """The number as it is counted now, or the old one marked, with the reason."""
+def number_edit(binding: Binding, context: ReportContext, template: str = "") -> Edit:
+    """The number as it is counted now, or the old one marked, with the reason.
+
+    With the `template`, a rate in a cell gets the % that its form lacks.
+    """
     slot = binding.slot
     if last_years_text := past_report_value(binding, context.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
@@ -136,6 +139,7 @@ def number_edit(binding: Binding, context: ReportContext) -> Edit:
     )
     words = format_for_slot(slot, counted, binding.per) if counted and not problem else None
     if counted and words is not None:
+        words += missing_percent_sign(template, slot.start, counted.unit)
         return Edit(
             start=slot.start, end=slot.end, text=words, figure=counted.code, per=binding.per
         )

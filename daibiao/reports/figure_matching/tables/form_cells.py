@@ -8,11 +8,12 @@ from enum import StrEnum
 from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.prose.cells import Cell, cells_of, is_blank_cell, is_number
+from daibiao.prose.cells import Cell, cells_of, is_blank_cell, is_number, lines_above_table
 
 _BRACKETED = lazy_re(r"[（(][^（()）]*[）)]|[：:]$")
 _COUNTS = lazy_re(r"[（(][万亿]?(?:[人户场]次|[人名个次件条起户场期份项票元%％])[）)]|[数率票额]$")
 _DATE = lazy_re(r"(?:时间|日期|年月日?|期限)$")
+_PERCENT = lazy_re("[%％]|百分[比点之数]")
 _SERIAL = lazy_re("[序编]号")
 _TEXT = lazy_re(
     r"(?:[姓户村]名|名称|性别|民族|职[务业称]|学历|文化程度|政治面貌|籍贯|[住地]址|地点|位置|电话"
@@ -144,6 +145,23 @@ def cells_without_count(text: str) -> frozenset[int]:
     """Return the offsets of the cells for a name, a date or other words, and of spare rows."""
     cells = (cell for table in form_cells(text) for cell in table)
     return frozenset(one.start for one in cells if one.kind is not CellKind.NUMBER or one.is_spare)
+
+
+def missing_percent_sign(text: str, start: int, unit: str) -> str:
+    """Return the % for a value of this unit in the cell at `start`, or "".
+
+    The form may state it already: in the cell, its headings, a unit's cell, or 单位：% above it.
+    """
+    cells = (one for table in (form_cells(text) if unit == "%" else ()) for one in table)
+    cell = next((one for one in cells if one.start == start), None)
+    if cell is None:
+        return ""
+    table = next(dict(rows) for rows in _tables(text) if rows[-1][0] >= cell.line)
+    after = [one.text for one in table[cell.line][cell.column + 1 :]]
+    above = lines_above_table(text, [*table.values()]).split("\n")
+    units = (line.partition("单位")[2] for line in above if "\t" not in line)
+    words = "".join((cell.text, cell.name, *units))
+    return "" if _PERCENT.search(words) or any(map(_PERCENT.fullmatch, after)) else "%"
 
 
 def _tables(text: str) -> Iterator[list[tuple[int, list[Cell]]]]:

@@ -50,6 +50,7 @@ _TRAILING_UNIT = lazy_re(rf"(?<=..)({'|'.join(MEASURES)}|[人期](?=数))数?$")
 HOMES_LABEL = re.compile("(?:人大)?代表(?:之家|联络站)")
 _EXISTING = "现有"
 _ALL_DEPUTIES = lazy_re("^(?:代表情况)?(?:人大)?代表总人?数?$")
+_SHARE = lazy_re("(?:率|占比|比[例重]|百分比)$")
 _MONEY = lazy_re("[金费款额资]|补[贴助]|收入|支出|投入|结[余转]")
 
 
@@ -85,6 +86,8 @@ def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]
     headings = [_BRACKETS.sub("", label) for label in headings]
     headings = ["接待日" if (label, units) == ("接待", ["次"]) else label for label in headings]
     headings = [label for label in headings if label and is_informative(label)]
+    if not units and any(map(_SHARE.search, headings)):
+        units = ["%"]  # 女代表占比 is no number of women
     if not units and headings and (ending := _TRAILING_UNIT.search(headings[-1])):
         units, headings[-1] = [ending[1]], headings[-1][: ending.start()]
     words = "".join(sorted(headings, key=lambda label: label not in names))
