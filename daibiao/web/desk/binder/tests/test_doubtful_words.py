@@ -24,6 +24,7 @@ from daibiao.web.desk.pasting.tests.test_pasting import paste, town
 from tests.support.direct_writes import clear_caches
 from tests.support.forms import form_having, open_form
 
+# In a shared data folder, the lock of a form that an earlier test sent may make this one stale.
 __all__ = ["data_folder", "town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]
 LEADERS = (
