@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import zipfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from decimal import Decimal
 from io import BytesIO
 
@@ -24,6 +24,10 @@ _CHAIN = "xl/calcChain.xml"
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
 
 
+class Percentage(Decimal):
+    """A rate in per cent. A cell that is displayed in per cent gets it as a fraction."""
+
+
 def fill_cells(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
     """Return the workbook with these cells set, by sheet name. Raises UnreadableFile."""
     try:
@@ -34,13 +38,15 @@ def fill_cells(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
 
 
 def _rewrite_archive(archive: zipfile.ZipFile, sheets: Mapping[str, Cells]) -> bytes:
-    names = {part: name for name, part in Package(archive).sheet_parts()}
+    package = Package(archive)
+    names = {part: name for name, part in package.sheet_parts()}
     buffer = BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as output:
         for entry in archive.infolist():
             content = archive.read(entry)
             if entry.filename in names:
-                content = _rewrite_sheet(content, sheets.get(names[entry.filename], {}))
+                cells = sheets.get(names[entry.filename], {})
+                content = _rewrite_sheet(content, cells, package.display_styles.percentages)
             elif entry.filename == "xl/workbook.xml":
                 content = _force_recalculation(content)
             elif entry.filename in {"[Content_Types].xml", "xl/_rels/workbook.xml.rels"}:
@@ -58,7 +64,7 @@ def _serialize(root: etree._Element) -> bytes:
     return etree.tostring(root, encoding="UTF-8", standalone=True)
 
 
-def _rewrite_sheet(content: bytes, cells: Cells) -> bytes:
+def _rewrite_sheet(content: bytes, cells: Cells, percent_styles: Collection[int]) -> bytes:
     """Return the sheet's XML with `cells` set, and without the stale results of its formulas."""
     root = _parse(content)
     for formula in root.iter("{*}f"):
@@ -70,11 +76,13 @@ def _rewrite_sheet(content: bytes, cells: Cells) -> bytes:
     if data is None:
         raise ValueError("a sheet without cells")
     for place, new in cells.items():
-        _set_cell(data, place, new)
+        _set_cell(data, place, new, percent_styles)
     return _serialize(root)
 
 
-def _set_cell(data: etree._Element, place: str, value: Number | str | None) -> None:
+def _set_cell(
+    data: etree._Element, place: str, value: Number | str | None, percent_styles: Collection[int]
+) -> None:
     match = _PLACE.fullmatch(place)
     if match is None:
         raise ValueError(place)
@@ -87,6 +95,8 @@ def _set_cell(data: etree._Element, place: str, value: Number | str | None) -> N
     cell.attrib.pop("t", "")
     for old in list(cell):
         cell.remove(old)
+    if isinstance(value, Percentage) and int(cell.get("s") or 0) in percent_styles:
+        value = value.scaleb(-2)
     if isinstance(value, str):
         cell.set("t", "inlineStr")
         etree.SubElement(etree.SubElement(cell, _tag(data, "is")), _tag(data, "t")).text = value

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from datetime import date
+from io import BytesIO
 
 import pytest
+from openpyxl import Workbook, load_workbook
 
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.reports.check_results import Verdict
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
+from daibiao.reports.filling.county_tables import workbooks
 from daibiao.reports.filling.renewal import renew_for
 from daibiao.reports.filling.stored_table import table_of
 from daibiao.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
@@ -72,3 +75,15 @@ def test_a_renewed_rate_has_its_sign(town: Township) -> None:
     last_year = tabbed("2024年统计表/项目|数量/人代会出席率|90/代表之家村级覆盖率|40%")
     renewed, _ = renew_for(Scope(town, YEAR), 2025, last_year)
     assert renewed.text.endswith(tabbed("人代会出席率|100%/代表之家村级覆盖率|50%"))
+
+
+@pytest.mark.parametrize(("style", "stored"), [("0.0%", 0.5), ('0"%"', 50), ("General", 50)])
+def test_an_excel_cell_shows_the_rate(town: Township, style: str, stored: float) -> None:
+    book, file = Workbook(), BytesIO()
+    book.active.append(["项目", "数量"])
+    book.active.append(["代表之家村级覆盖率"])
+    book.active["B2"].number_format = style
+    book.save(file)
+    table = workbooks.create_table(township=town, name="表", data=file.getvalue(), by=OPERATOR)
+    filled = load_workbook(BytesIO(workbooks.fill_workbook(table, YEAR, OPERATOR)))
+    assert filled.active["B2"].value == stored

@@ -18,7 +18,7 @@ from daibiao.files.queries import content_of, files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
-from daibiao.lib.sheets.cell_writer import fill_cells
+from daibiao.lib.sheets.cell_writer import Percentage, fill_cells
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
@@ -128,7 +128,10 @@ def fill_workbook(table: CountyTable, period: Period, by: Author) -> bytes:
             place, text = period_cell(sheet, period)
             sheets[sheet.name][place] = text
     for (name, place), cell in counted.items():
-        sheets.setdefault(name, {})[place] = as_cell(cell.number, cell.basis)
+        number, figure = cell.number, figure_of(cell.code)
+        if number is not None and figure and figure.unit == "%":
+            number = Percentage(number)
+        sheets.setdefault(name, {})[place] = as_cell(number, cell.basis)
     content = fill_cells(original, sheets)
     change = {"name": table.name, "first": str(period.first), "last": str(period.last)}
     note = Note(
