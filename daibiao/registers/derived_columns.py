@@ -19,6 +19,7 @@ FILLED = "filled"
 INCOMPLETE = "incomplete"  # marks notes that were begun in a row which had none
 _ASIDE = "aside:"  # prefixes the note of a value that another column has displaced
 _ASKED = "asked:"  # prefixes the note of a value that was asked for on account of another
+_UNSTATED = "unstated:"  # prefixes the note of the triggers beside which a column came empty
 
 
 class NotesFilled(models.Model):
@@ -64,8 +65,12 @@ class Derived:
 
     def value_for(self, row: Any) -> Any:
         """Return the rule's value as the column stores it."""
-        value = self.rule(row)
+        is_unstated = (row.filled or {}).get(_UNSTATED + self.name) == self.trigger_values(row)
+        value = None if is_unstated else self.rule(row)
         return "" if value is None and not row._meta.get_field(self.name).null else value
+
+    def trigger_values(self, row: Any) -> str:
+        return "|".join(str(getattr(row, name)) for name in self.triggers)
 
 
 @dataclass(frozen=True)
@@ -129,13 +134,16 @@ def was_asked(row: Any, name: str) -> bool:
 def recognise_filled(stored: Any, columns: Sequence[Derived]) -> dict[str, str]:
     """Return the notes for a row that has none: what equals its rule's value is the program's.
 
-    A column with `triggers` is also noted if it was left empty against its rule.
+    A column with `triggers` is also noted if it was left empty against its rule. It is empty
+    again whenever they have the same values again.
     """
     notes = {}
     for column in (column for column in columns if column.is_recognised):
         value = getattr(stored, column.name)
         if is_blank(value):
             is_noted = bool(column.triggers) and not is_blank(column.rule(stored))
+            if is_noted:
+                notes[_UNSTATED + column.name] = column.trigger_values(stored)
         else:
             is_noted = value == column.rule(stored)
         if is_noted:
@@ -178,4 +186,4 @@ def _still_holds(row: Any, note: str) -> bool:
         return is_blank(getattr(row, note.removeprefix(_ASIDE)))
     if note.startswith(_ASKED):
         return was_asked(row, note.removeprefix(_ASKED))
-    return note == INCOMPLETE or is_filled(row, note)
+    return note == INCOMPLETE or note.startswith(_UNSTATED) or is_filled(row, note)

@@ -59,7 +59,7 @@ def test_a_rule_without_a_value_empties_its_column() -> None:
         ("手", "新的", {}, {}),
         ("新", "新的", {"is_recognised": False}, {}),
         ("", "新的", {}, {}),
-        ("", "新的", {"triggers": ("speaker",)}, {"remark": ""}),
+        ("", "新的", {"triggers": ("speaker",)}, {"remark": "", "unstated:remark": ""}),
         ("", "", {"triggers": ("speaker",)}, {}),
     ],
 )
