@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from datetime import date
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
@@ -140,6 +141,8 @@ def _listing_day(household: Any) -> date | None:
 def _write_others(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
     """End the pairings no longer listed; start new ones on `since`, or on the day of the change."""
     active, wanted = _load_active(household), as_list(values["other_deputies"])
+    if wanted and not active:  # one of them would be shown as the lead, and outlast this cell
+        raise ValidationError({"other_deputies": "请先填“联系代表”"})
     for pairing in active[1:]:
         if pairing.deputy in wanted:
             continue
