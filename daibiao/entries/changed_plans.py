@@ -8,14 +8,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from django.db.models import QuerySet
 from django.utils import timezone
 
 from daibiao.entries.attendance_counts import sync_counts
+from daibiao.entries.lapsed_replies import bring_back_replies, leaves_of, let_replies_lapse
 from daibiao.entries.roll import expected_of, in_office_at, presences, tally, tally_of
 from daibiao.entries.session_links import follow_session
 from daibiao.entries.upcoming_events import TOWN_WIDE_KINDS
-from daibiao.events.actions import call_roll
 from daibiao.events.models import ON_LEAVE, Attendance, Event
 from daibiao.events.queries import CALLED
 from daibiao.lib.date_text import format_day, format_month_day
@@ -24,7 +23,7 @@ from daibiao.messages.deputy_notices import describe_calls, tell_deputies
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of_deputies
 from daibiao.people.kinds.mandates import EndReason, Level, Mandate
-from daibiao.registers.actions import delete, values_of
+from daibiao.registers.actions import values_of
 from daibiao.registers.author import Author
 from daibiao.registers.rules import Question
 from daibiao.registers.standing import Standing
@@ -76,7 +75,7 @@ def ask_about_leaves(event: object) -> list[Question]:
         return []
     if not is_rescheduled(event, values_of(Event.objects.get(pk=event.pk))):
         return []
-    names = "、".join(_leaves(event).values_list("person__name", flat=True))
+    names = "、".join(leaves_of(event).values_list("person__name", flat=True))
     if not names:
         count = event.sign_ups.count()
         message = f"已有{count}人按原定日期报名。改期后报名撤销，需重新接龙"
@@ -101,18 +100,13 @@ def ask_about_year(event: object) -> list[Question]:
 def follow_event(row: Event, before: Mapping[str, Any], by: Author) -> None:
     """Tell the deputies of a changed plan. Invitations and replies were for the former day."""
     follow_session(row, before, by)
-    if not before or not _is_ahead(row):
+    if not before:
         return
     tell_of_changed_plan(row, before)
-    if not is_rescheduled(row, before):
-        return
-    delete(rows=row.invitations.all(), township=row.township_id, by=by, verb="untell")
-    delete(rows=row.sign_ups.all(), township=row.township_id, by=by, verb="drop")
-    delete(rows=row.unclear_replies.all(), township=row.township_id, by=by, verb="drop")
-    if excused := list(_leaves(row).values_list("person", flat=True)):
-        former = tally_of(row)
-        call_roll(event=row, marks=dict.fromkeys(excused), by=by)
-        sync_counts(event=row, before=former, after=tally_of(row), by=by)
+    if is_rescheduled(row, before):
+        let_replies_lapse(row, by)
+    if before["held_on"] != row.held_on:
+        bring_back_replies(row, by)
 
 
 def tell_of_changed_plan(event: Event, before: Mapping[str, Any]) -> None:
@@ -121,11 +115,14 @@ def tell_of_changed_plan(event: Event, before: Mapping[str, Any]) -> None:
 
 
 def follow_leave(row: Attendance, before: Mapping[str, Any], by: Author) -> None:
-    """Tell a deputy that somebody else approved or withdrew their leave from a coming event."""
-    was_leave = before.get("presence") in ON_LEAVE and before["standing"] == Standing.CONFIRMED
-    if not was_leave or row.person_id is None or not _is_ahead(row.event):
+    """Tell a deputy that somebody else approved, withdrew or restored their leave from an event."""
+    if before.get("presence") not in ON_LEAVE or row.person_id is None or not _is_ahead(row.event):
         return
-    if row.standing == Standing.VOID:
+    if before["standing"] != Standing.CONFIRMED:
+        if row.standing != Standing.CONFIRMED or row.presence not in ON_LEAVE:
+            return
+        words = f"您的请假重新有效：{row.event.dated_title}。"
+    elif row.standing == Standing.VOID:
         words = f"您的请假已撤销，请参加{row.event.dated_title}。仍不能参加的，请重新请假。"
     elif row.approver and not before["approver"]:
         words = f"您的请假已批准：{row.event.dated_title}。"
@@ -162,10 +159,6 @@ def follow_mandate(row: Mandate, before: Mapping[str, Any], by: Author) -> None:
 
 def _is_ahead(event: Event) -> bool:
     return event.held_on is not None and event.held_on >= timezone.localdate()
-
-
-def _leaves(event: Event) -> QuerySet[Attendance]:
-    return Attendance.objects.counted().filter(event=event, presence__in=ON_LEAVE)
 
 
 def _describe_change(event: Event, before: Mapping[str, Any]) -> str:

@@ -31,9 +31,12 @@ from daibiao.entries.row_moves import (
     RegisterRowRef,
     ask_before_leaving,
     describe_fields,
+    describe_leaving,
+    describe_links,
     describe_parts,
     move_references,
     remove_row,
+    resume_former_row,
 )
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance, Event, EventKind, Presence
@@ -95,6 +98,7 @@ def move_event(*, entry: RegisterRow, kind: str, title: str = "", by: Author) ->
 
     row = target.model(event=event, **numbers, **({"kind": kind} if target is ACTIVITIES else {}))
     inherit_count_notes(row, target, leaving)
+    parts = resume_former_row(row, target)
     _move_hours_and_home(row, leaving.get(RECEPTIONS.slug), target)
     if not (entry.register.default_title or event.title in event.remark):
         notes.append(f"原主题：{event.title}。")
@@ -103,8 +107,8 @@ def move_event(*, entry: RegisterRow, kind: str, title: str = "", by: Author) ->
     event.remark = " ".join(filter(None, (event.remark, *notes)))
     for old in leaving.values():
         remove_row(old, township, by)
-    save(row=event, township=township, by=by)
-    save(row=row, township=township, by=by)
+    for new in (event, row, *parts):
+        save(row=new, township=township, by=by)
     _move_roll(row, present, by)
 
     place = (target.slug, row.pk)
@@ -152,10 +156,10 @@ def _divide_values(
             texts[count] += "余"
         lost = [text for name, text in texts.items() if getattr(row, name) != derived.get(name)]
         lost += describe_parts(row)
-        if isinstance(row, Reception) and (rota := "、".join(map(str, row.on_duty.all()))):
-            lost.append(f"轮值代表：{rota}")
+        if isinstance(row, Reception) and (rota := [*row.on_duty.all()]):
+            lost.append(describe_links(row._meta.get_field("on_duty"), rota))
         if lost:
-            notes.append(f"{register.name}原有{'；'.join(lost)}。")
+            notes.append(describe_leaving(register, lost))
     return numbers, notes
 
 

@@ -23,9 +23,11 @@ from daibiao.entries.row_moves import (
     RegisterRowRef,
     ask_before_leaving,
     describe_fields,
+    describe_leaving,
     describe_parts,
     move_references,
     remove_row,
+    resume_former_row,
 )
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Home
@@ -36,6 +38,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.derived_columns import Derived
 from daibiao.registers.register import GeneralRegister, Register
 from daibiao.registers.registry import register_of
+from daibiao.registers.removed_rows import MOVE_AWAY
 from daibiao.registers.standing import Standing
 
 # The registers that the general one repeats, by the 活动类型 under which it lists them.
@@ -73,7 +76,7 @@ def follow(row: Any, before: Mapping[str, Any], by: Author, *, verb: str, as_sta
         if not as_stated:
             _copy_changed_numbers(row, before, by)
         if isinstance(row, Activity) and before["kind"] != row.kind:
-            _move(row, by, keeps_values=as_stated, verb=verb)
+            _move(row, by, keeps_values=as_stated, as_stated=as_stated, verb=verb)
     elif as_stated:
         return
     elif not isinstance(row, Activity):
@@ -204,11 +207,14 @@ def _copy_changed_numbers(row: Any, before: Mapping[str, Any], by: Author) -> No
 # Moving an event. Its roll and photographs belong to the event itself, and need no move.
 
 
-def _move(activity: Activity, by: Author, *, keeps_values: bool, verb: str = "") -> None:
+def _move(
+    activity: Activity, by: Author, *, keeps_values: bool, as_stated: bool = False, verb: str = ""
+) -> None:
     """Make the event stand in the register of its kind, and in no other specific one.
 
-    With `keeps_values` nothing moves if a register would have to give up a value. The event is
-    logged under `verb`, so that a move which is undone does not count as a later edit.
+    With `keeps_values` nothing moves if a register would have to give up a value. Unless the move
+    is `as_stated`, a register gets back what it gave up before. The event is logged under `verb`,
+    so that a move which is undone does not count as a later edit.
     """
     event, township = activity.event, activity.event.township_id
     rows = event_register_rows(event)
@@ -224,20 +230,23 @@ def _move(activity: Activity, by: Author, *, keeps_values: bool, verb: str = "")
     ask_before_leaving(notes, by)
     for row in leaving:
         _take_over_numbers(activity, row, by)
-    if _fill_event(event, activity.kind, notes):
-        save(row=event, township=township, by=by, verb=verb)
+    remark, arriving = event.remark, []
     if activity.kind in SPECIFIC:
         register, general = SPECIFIC[activity.kind]
         if register.slug not in rows:
             numbers = {here: getattr(activity, there) for here, there in general.numbers}
             new = register.model(event=event, **numbers, **_proposals(register, event))
             inherit_count_notes(new, register, rows)
-            save(row=new, township=township, by=by, as_stated=True)
+            arriving = [new, *([] if as_stated else resume_former_row(new, register))]
             rows[register.slug] = new
+    if _fill_event(event, activity.kind, notes) or event.remark != remark:
+        save(row=event, township=township, by=by, verb=verb)
+    for row in arriving:
+        save(row=row, township=township, by=by, as_stated=True)
     for place in {origin, *((_register_of(row).slug, row.pk) for row in leaving)}:
         move_references(place, main_place(rows), township, by)
     for row in leaving:
-        remove_row(row, township, by)
+        remove_row(row, township, by, "undo" if as_stated else MOVE_AWAY)
 
 
 def main_place(rows: Mapping[str, Any]) -> RegisterRowRef:
@@ -267,8 +276,7 @@ def _own_values(row: Any, activity: Activity) -> list[str]:
 
 
 def _describe_own_values(row: Any, activity: Activity) -> str:
-    values = _own_values(row, activity)
-    return f"{_register_of(row).name}原有{'；'.join(values)}。" if values else ""
+    return describe_leaving(_register_of(row), _own_values(row, activity))
 
 
 def _take_over_numbers(activity: Activity, leaving: Any, by: Author) -> None:

@@ -59,6 +59,8 @@ VERBS = {
     "slip": "给了本人一张回执",
     "part": "从同一件事里分出来",
     "drop": "删除",
+    "lapse": "因改期撤销",
+    "move-away": "因更改类型移出",
     "roll": "点名",
     "follow-up": "办理交办事项",
     "promise": "登记承诺事项",

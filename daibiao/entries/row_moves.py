@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
+from operator import attrgetter
 from typing import Any
 
 from django.apps import apps
@@ -10,7 +12,8 @@ from django.apps import apps
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.derived_columns import FILLED
-from daibiao.registers.related_rows import relink
+from daibiao.registers.register import Register
+from daibiao.registers.removed_rows import MOVE_AWAY, find_removed
 from daibiao.registers.rules import Question, require_confirmation
 
 MOVED = "更改活动类型"
@@ -35,12 +38,27 @@ def describe_fields(row: Any) -> dict[str, str]:
 
 def describe_parts(row: Any) -> list[str]:
     """Return one text for each child row."""
-    return [" ".join(describe_fields(part).values()) for parts in _parts_of(row) for part in parts]
+    return [_describe_part(part) for parts in _parts_of(row) for part in parts]
+
+
+def _describe_part(part: Any) -> str:
+    return " ".join(describe_fields(part).values())
+
+
+def describe_links(field: Any, linked: Iterable[Any]) -> str:
+    """Return 轮值代表：李明、王芳 for the rows of a many-to-many field, or "" for none."""
+    names = "、".join(map(str, sorted(linked, key=attrgetter("pk"))))
+    return f"{field.verbose_name}：{names}" if names else ""
+
+
+def describe_leaving(register: Register, texts: list[str]) -> str:
+    """Return the note that keeps a leaving row's values in the remark, or "" for none."""
+    return f"{register.name}原有{'；'.join(texts)}。" if texts else ""
 
 
 def ask_before_leaving(notes: list[str], by: Author) -> None:
     """Raise ConfirmationNeeded unless the author knows that these values go into the remark."""
-    message = f"{''.join(notes)}更改类型后，这些内容转入备注，不再计入统计"
+    message = f"{''.join(notes)}更改类型后，这些内容转入备注，不再计入统计；改回来时恢复"
     if notes:
         require_confirmation([Question("leaves_register", message, "kind")], by)
 
@@ -68,13 +86,53 @@ def move_references(old: RegisterRowRef, new: RegisterRowRef, township: int, by:
             save(row=row, township=township, by=by, why=MOVED)
 
 
-def remove_row(row: Any, township: int, by: Author) -> None:
+def remove_row(row: Any, township: int, by: Author, verb: str = MOVE_AWAY) -> None:
     """Delete the row with its child rows and its links to deputies."""
     for parts in _parts_of(row):
-        delete(rows=parts, township=township, by=by)
+        delete(rows=parts, township=township, by=by, verb=verb)
     for field in row._meta.many_to_many:
-        relink(row, field.name, (), township, by)
-    delete(rows=[row], township=township, by=by)
+        links = field.remote_field.through.objects.filter(**{field.m2m_field_name(): row})
+        delete(rows=links, township=township, by=by, verb=verb)
+    delete(rows=[row], township=township, by=by, verb=verb)
+
+
+def resume_former_row(row: Any, register: Register) -> list[Any]:
+    """Let an unsaved row go on as the one that its event had in this register before, if any.
+
+    It takes that row's key, so that links to it open again. While the event's remark holds the note
+    of that row's values unedited, the values return and the note goes. Nothing is saved; returns
+    the child rows to save after the row.
+    """
+    event = row.event
+    removed = find_removed(type(row), event.township_id, MOVE_AWAY, event_id=event.pk)
+    if not removed:
+        return []
+    former = removed[-1].row
+    row.pk = former.pk
+    fields, parts = describe_fields(former), [*_removed_parts(former, event.township_id)]
+    listed = "|".join(map(re.escape, {*fields.values(), *(text for text, _ in parts)}))
+    note = re.search(f" ?{register.name}原有(?:(?:{listed})余?；)*(?:{listed})余?。", event.remark)
+    if note is None:
+        return []
+    event.remark = (event.remark[: note.start()] + event.remark[note.end() :]).strip()
+    vars(row).update({name: vars(former)[name] for name, text in fields.items() if text in note[0]})
+    return [part for text, part in parts if text in note[0]]
+
+
+def _removed_parts(former: Any, township: int) -> Iterator[tuple[str, Any]]:
+    """Yield the child rows and links that went with a row, each with its text in the note."""
+
+    def find(table: Any, link: str) -> list[Any]:
+        return [one.row for one in find_removed(table, township, MOVE_AWAY, **{link: former.pk})]
+
+    for relation in former._meta.related_objects:
+        parts = find(relation.related_model, relation.field.attname)
+        yield from ((_describe_part(part), part) for part in parts)
+    for field in former._meta.many_to_many:
+        links = find(field.remote_field.through, field.m2m_column_name())
+        linked = (getattr(link, field.m2m_reverse_field_name()) for link in links)
+        text = describe_links(field, linked)
+        yield from ((text, link) for link in links)
 
 
 def _parts_of(row: Any) -> Iterator[list[Any]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from difflib import SequenceMatcher
 from typing import Any
 
@@ -28,11 +28,14 @@ def details_of(part: Model) -> dict[str, Any]:
     return {name: vars(part)[name] for name in noted if vars(part)[name] is not None}
 
 
-def pair_parts(stored: Sequence[Model], wanted: Sequence[Model]) -> list[Model | None]:
+def pair_parts(
+    stored: Sequence[Model], wanted: Sequence[Model], settled: Container[int] = ()
+) -> list[Model | None]:
     """Return for each wanted line the stored one that it is or corrects, or None for a new line.
 
     A line with the same words is the same wherever it stands. Changed lines correct stored ones
-    only if as many take their place; A、B changed to B、C has lost A and gained C.
+    only if as many take their place; A、B changed to B、C has lost A and gained C. The wanted
+    lines at the `settled` places correct none.
     """
     old, new = [str(part) for part in stored], [str(part) for part in wanted]
     free = list(range(len(old)))
@@ -44,6 +47,6 @@ def pair_parts(stored: Sequence[Model], wanted: Sequence[Model]) -> list[Model |
     for tag, start, end, new_start, new_end in SequenceMatcher(None, old, new).get_opcodes():
         if tag == "replace" and end - start == new_end - new_start:
             for at, place in zip(range(start, end), range(new_start, new_end), strict=True):
-                if at in free:
+                if at in free and place not in settled:
                     sources.setdefault(place, at)
     return [stored[sources[place]] if place in sources else None for place in range(len(new))]
