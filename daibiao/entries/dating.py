@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from django.utils.dateparse import parse_date
+
 from daibiao.entries.form_fields import get_form_field
 from daibiao.entries.joined_fields import joined_values
 from daibiao.entries.register_row import RegisterRow
@@ -23,6 +25,7 @@ from daibiao.registers.dated_changes import (
     insert_change,
     move_change,
 )
+from daibiao.registers.derived_columns import set_aside, text_set_aside
 from daibiao.registers.former_values import former_values_of, parse_former
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Question
@@ -171,6 +174,20 @@ def _follow_closing(home: Home, state: str, on: date, by: Author) -> None:
             township=home.township_id,
             by=by,
         )
+
+
+def correct_closing(row: object, values: Mapping[str, Any]) -> None:
+    """A corrected state closes a home on no day, but for the one that a correction took from it."""
+    if not isinstance(row, Home) or "state" not in values:
+        return
+    row.is_state_corrected = True
+    if values["state"] == HomeState.CLOSED and row.state != HomeState.CLOSED:
+        row.closed_on = parse_date(text_set_aside(row, "closed_on"))
+        row.state_before = text_set_aside(row, "state_before")
+    elif values["state"] != HomeState.CLOSED and row.state == HomeState.CLOSED:
+        set_aside(row, "closed_on", row.closed_on.isoformat() if row.closed_on else "")
+        set_aside(row, "state_before", row.state_before)
+        row.closed_on, row.state_before = None, ""
 
 
 @dataclass(frozen=True)

@@ -92,6 +92,16 @@ def link_next_record(
         raise_to_suggestion(opinion=source, suggestion=record, by=by)
 
 
+@transaction.atomic
+def enter_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> RegisterRow:
+    """Do `register_row` as a clerk's 登记 does: a converted bill gets its suggestion."""
+    entry = register_row(form=form, known=known, by=by)
+    if isinstance(entry.row, Bill) and next_register_of(entry.row):
+        with _as_invalid_form(form):
+            _supply_suggestion(entry, known, by, is_new=True)
+    return entry
+
+
 @undoable()
 def correct_row(
     *, entry: RegisterRow, form: SubmittedForm, known: TownLookups, by: Author
@@ -129,7 +139,7 @@ def following_decision(
         if not copied and isinstance(entry.row, Opinion):
             return
         source = load(entry.slug, entry.row.pk, known)
-        try:
+        with _as_invalid_form(form):
             for slug, before in copied.items():
                 notes += [
                     _correct(load(slug, record.pk, known), source, before, known, by)
@@ -138,9 +148,15 @@ def following_decision(
                 ]
             if isinstance(source.row, Bill) and next_register_of(source.row):
                 _supply_suggestion(source, known, by, is_new=not was_converted)
-        except ValidationError as error:
-            wrong = FieldError(f"转成的记录不能保存：{'；'.join(error.messages)}")
-            raise InvalidForm(ParsedForm(dict(form.texts), wrong={NON_FIELD: wrong})) from error
+
+
+@contextmanager
+def _as_invalid_form(form: SubmittedForm) -> Iterator[None]:
+    try:
+        yield
+    except ValidationError as error:
+        wrong = FieldError(f"转成的记录不能保存：{'；'.join(error.messages)}")
+        raise InvalidForm(ParsedForm(dict(form.texts), wrong={NON_FIELD: wrong})) from error
 
 
 def _supply_suggestion(bill: RegisterRow, known: TownLookups, by: Author, *, is_new: bool) -> None:

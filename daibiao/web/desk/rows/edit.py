@@ -21,7 +21,6 @@ from daibiao.entries.actions import (
     EditConflict,
     InvalidForm,
     SubmittedForm,
-    register_row,
     restore_row,
     void_row,
 )
@@ -33,7 +32,7 @@ from daibiao.entries.form_fields import get_form_fields
 from daibiao.entries.form_hints import build_similarity_query, find_similar_row, warning_of_form
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.next_records import correct_row, link_next_record
+from daibiao.entries.next_records import correct_row, enter_row, link_next_record
 from daibiao.entries.prefill import build_prefill
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
@@ -236,7 +235,7 @@ def save_new_row(
     try:
         copied = _with_copied_numbers(desk, form, posted.source)
         copied = _with_household(desk, posted, copied, known)
-        entry = register_row(form=copied, known=known, by=by)
+        entry = enter_row(form=copied, known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(shown.sheet, error, form)
         return render_form(
@@ -244,7 +243,7 @@ def save_new_row(
         )
     _link_to_source(desk, entry, posted.source)
     notes = describe_missing_credit(entry) + _typed_name(entry, form) + _describe_taken_day(entry)
-    messages.success(request, _success_message(entry) + notes)
+    messages.success(request, _success_message(entry) + notes + _describe_next_record(entry))
     warn_of_second_groups(request, entry)
     response = _redirect_after_new(request, entry, pressed)
     if household and entry.row.household_id == household.pk and not pressed["again"]:
@@ -290,6 +289,11 @@ def _describe_taken_day(entry: RegisterRow) -> str:
     heading = entry.register.column(completion.day).heading
     day = format_day(getattr(entry.row, completion.day))
     return f"“{heading}”没有填，记为{day}；不是这一天的，请更正。"
+
+
+def _describe_next_record(entry: RegisterRow) -> str:
+    paper = entry.row.next_suggestion if isinstance(entry.row, Bill) else None
+    return f"对应的代表建议是{paper.number}号“{paper}”，不必再登记一次。" if paper else ""
 
 
 def _success_message(entry: RegisterRow) -> str:
