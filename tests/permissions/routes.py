@@ -38,6 +38,7 @@ from tests.support.url_examples import (
     a_plan_item,
     a_promise,
     a_reception,
+    a_second_seat,
     a_standard,
     a_suggestion,
     a_token,
@@ -273,6 +274,9 @@ WHO: dict[str, Who] = {
     "registers/<slug:slug>/<int:pk>/undo/": replace(WRITTEN_BY_POST, examples=ROW),
     "registers/<slug:slug>/<int:pk>/kind/": replace(
         WRITTEN, examples={"<slug:slug>": "trainings", "<int:pk>": of_town(a_training)}
+    ),
+    "registers/deputies/<int:pk>/namesake/": replace(
+        WRITTEN, examples={"<int:pk>": of_town(a_second_seat)}
     ),
     "registers/receptions/<int:pk>/came/": replace(
         WRITTEN_BY_POST, examples={"<int:pk>": of_town(a_reception)}

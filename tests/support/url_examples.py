@@ -26,6 +26,7 @@ from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
 from daibiao.matters.replies import Promise, add_commitment
 from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
+from daibiao.people.kinds.mandates import Level, Mandate
 from daibiao.people.models import Group, HandlingUnit, Person, Term
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
 from daibiao.plans.models import PlanItem
@@ -258,6 +259,12 @@ def a_reception(town: Township) -> Reception:
     known = Reception.objects.filter(event__township=town).first()
     event = Event(township=town, kind=EventKind.RECEPTION, title="接待日", held_on=date(2025, 4, 1))
     return known or record(row=Reception(event=event), by=OPERATOR)
+
+
+def a_second_seat(town: Township) -> Mandate:
+    """The township seat of a deputy of the county."""
+    seat = Mandate(person=a_deputy(town, "兼任代表", Level.COUNTY), level=Level.TOWNSHIP)
+    return record(row=seat, by=OPERATOR)
 
 
 def a_group(town: Township) -> Group:

@@ -86,6 +86,7 @@ from daibiao.web.desk.rows import (
 from daibiao.web.desk.rows.cleared_news import edit_cleared_news
 from daibiao.web.desk.rows.doubts import confirm_doubts
 from daibiao.web.desk.rows.event_kind import edit_kind
+from daibiao.web.desk.rows.namesake import separate_namesakes
 from daibiao.web.desk.rows.next_record import add_next_record
 from daibiao.web.desk.rows.undo import show_last_act, undo_last_act
 from daibiao.web.desk.supervision import (
@@ -197,6 +198,7 @@ urlpatterns = [
     path("registers/<slug:slug>/<int:pk>/edit/", edit.edit_row, name="row-edit"),
     path("registers/<slug:slug>/<int:pk>/next/", add_next_record, name="row-next"),
     path("registers/<slug:slug>/<int:pk>/kind/", edit_kind, name="row-kind"),
+    path("registers/deputies/<int:pk>/namesake/", separate_namesakes, name="row-namesake"),
     path("registers/<slug:slug>/<int:pk>/public/", publicity.edit_consent, name="row-public"),
     path("registers/<slug:slug>/<int:pk>/void/", edit.void_or_restore_row, name="row-void"),
     path("registers/<slug:slug>/<int:pk>/last/", show_last_act, name="row-undo"),

@@ -25,6 +25,7 @@ from daibiao.entries.form_hints import warning_of_row
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.history import history_of
 from daibiao.entries.lookups import TownLookups
+from daibiao.entries.namesakes import find_first_seat
 from daibiao.entries.prefill import follow_up_registers
 from daibiao.entries.queries import describe_row, standing_of
 from daibiao.entries.register_row import RegisterRow
@@ -107,6 +108,7 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
         "filled": [cell for cell in cells if cell.words],
         "added": additions_for(entry.row, current_reader()) if slug == "opinions" else [],
         "is_movable": slug in MOVABLE,
+        "is_joined": slug == "deputies" and desk.may_write and bool(find_first_seat(entry.row)),
         "may_be_public": has_public_side(entry) and desk.may_unmask(entry.register),
         "masked": is_hidden and desk.may_unmask(entry.register),
         "opened": opened,
