@@ -69,7 +69,24 @@ def test_what_the_program_filled_follows_a_correction(slug: str) -> None:
 def test_an_imported_row_is_the_same_after_a_change_is_put_back(slug: str, tmp_path: Path) -> None:
     outcomes = trials_in_a_new_town(slug).imported(LEDGERS[slug], tmp_path)
     assert outcomes
-    assert wrong_among(f"imported.{slug}", outcomes) == []
+    assert wrong_among(slug, outcomes) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("slug", "cells"),
+    [
+        ("opinions", {"result": "closed", "satisfaction": "satisfied"}),
+        ("opinions", {"result": "cannot", "handed_over_on": "2025-03-06"}),
+        ("suggestions", {"satisfaction": ""}),
+        ("suggestions", {"result_class": "B", "replied_on": "2025-05-06"}),
+    ],
+)
+def test_the_days_that_an_import_left_empty_are_empty_again(
+    slug: str, cells: dict[str, str], tmp_path: Path
+) -> None:
+    outcomes = trials_in_a_new_town(slug).imported(LEDGERS[slug] | cells, tmp_path)
+    assert wrong_among(slug, outcomes) == []
 
 
 @pytest.mark.parametrize(

@@ -8,13 +8,14 @@ from datetime import date, timedelta
 from functools import cache
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import InvalidForm, SubmittedForm, load, register_row
+from daibiao.entries.actions import InvalidForm, SubmittedForm, load
 from daibiao.entries.attendance_counts import ROLL_FIELD
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.next_records import correct_row
+from daibiao.entries.namesakes import find_first_seat, list_changed_details, separate_seat
+from daibiao.entries.next_records import correct_row, enter_row
 from daibiao.entries.register_row import RegisterRow
 from daibiao.exports.rows import rows_of
 from daibiao.lib.date_text import format_day
@@ -53,7 +54,7 @@ class Clerk:
         if BY_SLUG[slug].attendance_fields:  # the form always sends its list of names
             texts = {ROLL_FIELD: ""} | texts
         form = SubmittedForm(slug=slug, texts=texts, today=self.today)
-        return int(register_row(form=form, known=self.known(), by=OPERATOR).row.pk)
+        return int(enter_row(form=form, known=self.known(), by=OPERATOR).row.pk)
 
     def edit(self, slug: str, texts: Texts, key: int) -> int:
         known = self.known()
@@ -64,6 +65,17 @@ class Clerk:
         )
         correct_row(entry=entry, form=form, known=known, by=OPERATOR)
         return key
+
+    def put_right(self, slug: str, name: str, texts: Texts, key: int) -> int:
+        """Correct the column `name` to its text among the right `texts`.
+
+        A seat that joined a namesake is separated, as the form advises, and then filled in.
+        """
+        seat = self.load(slug, key).row
+        if name != "person__name" or not find_first_seat(seat):
+            return self.edit(slug, {name: texts[name]}, key)
+        separate_seat(seat=seat, name=texts[name], details=list_changed_details(seat), by=OPERATOR)
+        return self.edit(slug, {n: text for n, text in texts.items() if text}, key)
 
     def enter_in_stages(self, slug: str, texts: Texts) -> int:
         """Register what is required, and add the rest under 修改."""

@@ -90,7 +90,7 @@ class Trials:
             right, wrong = (partial(way, self.slug, texts | {name: text}) for text in (x, y))
             if (state := expected(name, x) if x != texts[name] else expected("", "")) is None:
                 return None
-            mend = partial(self.clerk.edit, self.slug, {name: x})
+            mend = partial(self.clerk.put_right, self.slug, name, texts | {name: x})
             return self._compare(Outcome(trial, name, x, y), right, state, wrong, mend)
 
         for one in (one for one in self.fields if texts[one.name]):
@@ -207,7 +207,7 @@ class Trials:
                 return None
             if not (cells := differences(expected, self.observer.state())):
                 return case  # equal tables give equal figures
-            if (kind := tuple(sorted(cells))) in self.counted:
+            if (kind := (case.column, *sorted(cells))) in self.counted:
                 return replace(case, cells=cells)
             self.counted.add(kind)
             found = self.observer.figures()
