@@ -38,7 +38,7 @@ BUDGET_PER_HOME = 3_000
 
 ACTIVITY_TITLES = {
     ActivityKind.VISIT: "走访慰问困难户",
-    ActivityKind.FORUM: "选民代表座谈",
+    ActivityKind.FORUM: "选民座谈",
     ActivityKind.SERVICE: "人居环境整治志愿服务",
     ActivityKind.POLICY_TALK: "惠农政策进村宣讲",
     ActivityKind.MEDIATION: "矛盾纠纷集中排查",

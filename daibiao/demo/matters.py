@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from itertools import islice
@@ -29,7 +30,7 @@ from daibiao.matters.kinds.disputes import (
     Performed,
     Source,
 )
-from daibiao.matters.kinds.opinion_choices import Channel, Result, Route, Topic
+from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
 from daibiao.matters.kinds.outcomes import MatterOutcome
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import Fate, ResultClass
@@ -84,7 +85,8 @@ def generate_opinions(builder: DemoBuilder, year: int, scale: Scale) -> list[Opi
     routes += [Route.PETITION] * scale.to_petition
     builder.random.shuffle(routes)
     days = reception_days(year, scale)
-    opinions = [_build_opinion(builder, n, route, days) for n, route in enumerate(routes)]
+    heard: Counter[str] = Counter()
+    opinions = [_build_opinion(builder, n, route, days, heard) for n, route in enumerate(routes)]
     record_all(rows=opinions, township=builder.town.pk, by=builder.by)
     return opinions
 
@@ -96,8 +98,9 @@ def reception_days(year: int, scale: Scale) -> list[date]:
 
 
 def _build_opinion(
-    builder: DemoBuilder, number: int, route: Route, days: Sequence[date]
+    builder: DemoBuilder, number: int, route: Route, days: Sequence[date], heard: Counter[str]
 ) -> Opinion:
+    """Return an opinion with the least `heard` wish of its topic and season, and count that."""
     channel = CHANNELS[number % len(CHANNELS)]
     day = builder.pick(days)
     village, topics = builder.pick(builder.villages), list(vocabulary.OPINIONS)
@@ -116,9 +119,12 @@ def _build_opinion(
     )
     if route == Route.ON_SPOT and channel != Channel.RECEPTION and number % 3:
         _move_outside_receptions(builder, opinion, days, number)
-    wishes = vocabulary.OPINIONS[Topic(topic)]
+    wishes, more = vocabulary.OPINIONS[topic], vocabulary.MORE_OPINIONS[topic]
     month = (opinion.received_on or day).month
-    wish, *_ = vocabulary.in_season((builder.pick(wishes), *wishes), month)
+    wish = min(
+        vocabulary.in_season((builder.pick(wishes), *wishes, *more), month), key=heard.__getitem__
+    )
+    heard[wish] += 1
     opinion.content = f"{village.name}{wish}"
     _set_opinion_outcome(builder, opinion, number)
     return opinion

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.plan_matching import match_register
 from daibiao.demo import vocabulary
@@ -23,26 +25,29 @@ NEXT_YEAR = (
     (10, "组织代表向选民述职"),
 )
 SHARE_DONE = 28 / 36
+DAYS_OF_ANY_MONTH = 28
 GROUP_TASKS = ("走访联系户", "排查矛盾纠纷")
 
 
 def generate_plan(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Groups have plans of their own; what was done is matched to the row that did it."""
     done = round(scale.plan_items * SHARE_DONE)
+    months = [
+        min(month_of(year, 1 + number * 12 // scale.plan_items), f"{shifted_year(year)}-12")
+        for number in range(scale.plan_items)
+    ]
     items = [
         PlanItem(
             township=builder.town,
             year=shifted_year(year),
-            due=min(
-                month_of(year, 1 + number * 12 // scale.plan_items), f"{shifted_year(year)}-12"
-            ),
+            due=months[number],
             content=vocabulary.PLAN[number % len(vocabulary.PLAN)],
             participants="全体代表" if number % 3 else "各代表小组",
             group=_group(builder, number),
             place="各代表之家",
             person_in_charge="人大干事",
             state=PlanState.DONE if number < done else PlanState.OPEN,
-            done_on=day if number < done else None,
+            done_on=_moved_into(months[number], day) if number < done else None,
         )
         for number, day in enumerate(builder.days(year, scale.plan_items))
     ]
@@ -72,6 +77,10 @@ def plan_next_year(builder: DemoBuilder, year: int) -> None:
         for month, content in NEXT_YEAR
     ]
     plan_year(items=items, township=builder.town.pk, by=builder.by)
+
+
+def _moved_into(month: str, day: date) -> date:
+    return date.fromisoformat(f"{month}-{min(day.day, DAYS_OF_ANY_MONTH):02}")
 
 
 def _group(builder: DemoBuilder, number: int) -> Group | None:

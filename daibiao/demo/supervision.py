@@ -24,6 +24,8 @@ from daibiao.supervision.models import (
 )
 from daibiao.supervision.steps import Verb
 
+MOST_CHOSEN_PROJECTS = 5
+
 
 def generate_supervision(builder: DemoBuilder, year: int, scale: Scale) -> None:
     add_special_reports(builder, year, scale)
@@ -108,11 +110,12 @@ def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
     candidates = max(chosen, round(scale.projects * 0.45))
     finished = max(1, round(chosen * 0.6))
     days = [demo_date(year, 1, 8) + timedelta(days=number // 3) for number in range(scale.projects)]
+    first = (REFERENCE_DATE.year - year) * MOST_CHOSEN_PROJECTS  # each year votes on other works
     rows = [
         LivelihoodProject(
             township=builder.town,
             name=f"{builder.pick(builder.villages).name}"
-            f"{vocabulary.PROJECTS[number % len(vocabulary.PROJECTS)]}",
+            f"{vocabulary.PROJECTS[(first + number) % len(vocabulary.PROJECTS)]}",
             collected_on=day,
             candidate=number < candidates,
             votes=(56 - 3 * number if number < chosen else max(12 - number, 1))

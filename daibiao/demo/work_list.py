@@ -13,7 +13,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.homes.models import Reception
 from daibiao.lib.months import months_after
 from daibiao.matters.kinds.disputes import Performed
-from daibiao.matters.kinds.suggestions import Fate
+from daibiao.matters.kinds.suggestions import Fate, ResultClass
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means
@@ -86,7 +86,7 @@ def generate_pending_work(builder: DemoBuilder, year: int) -> None:
     ):
         paper.handed_over_on = paper.handed_over_on or first + timedelta(days=20)
         paper.due_on = paper.due_on or months_after(paper.handed_over_on, 3)
-        paper.replied_on = first + timedelta(days=60)
+        paper.replied_on, paper.result_class = first + timedelta(days=60), ResultClass.A
         _save_change(builder, paper)
     for report in SpecialReport.objects.filter(
         township=builder.town, followed_up_on=None, heard_on__lt=first
