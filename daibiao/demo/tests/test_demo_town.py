@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from datetime import date
 from decimal import Decimal
 
@@ -22,14 +23,17 @@ from daibiao.matters.models import Letter, Opinion
 from daibiao.people.models import Person, User
 from daibiao.places.models import Home, Township
 from daibiao.places.queries import period_of
+from daibiao.plans.models import PlanItem
 from daibiao.registers.register import Register
 from daibiao.reports.filling import sample_template
+from daibiao.reports.forms.composer import table_start
 from daibiao.reports.models import Report
 from daibiao.reports.paper.word_files import word_file_of
 from daibiao.reports.queries import draft_of_report
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.reviews import check_listed_bills
 from daibiao.session_papers.versions import paper_states
+from daibiao.supervision.models import LivelihoodProject
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
 
@@ -163,13 +167,45 @@ def test_work_follows_the_seasons() -> None:
     assert set() < months("青贮") <= {8, 9, 10}
 
 
-def test_the_speech_repeats_no_opening_and_no_result() -> None:
-    speech = Report.objects.get(township__code="qingshan", form="presidium", year=2025)
-    text = draft_of_report(speech).text
+def test_no_opinion_fills_the_list_and_no_project_is_voted_twice() -> None:
+    latest = Opinion.objects.filter(township__code="qingshan").order_by("-received_on", "pk")[:50]
+    wishes = Counter(row.content.removeprefix(str(row.village)) for row in latest)
+    assert max(wishes.values()) <= 4
+    voted = LivelihoodProject.objects.filter(township__code="qingshan", chosen=True)
+    works = [row.name.removeprefix(str(row.village)) for row in voted]
+    assert len(works) == len(set(works)) > 5
+
+
+def test_a_plan_item_without_a_record_was_done_in_its_month() -> None:
+    done = PlanItem.objects.filter(row=None).exclude(done_on=None)
+    assert {f"{item.done_on:%Y-%m}" == item.due for item in done} == {True}
+
+
+def recurring(text: str, length: int) -> dict[str, int]:
+    """Return the runs of that length, within a sentence, that are said more than twice."""
+    runs = Counter(
+        sentence[start : start + length]
+        for sentence in re.split("[。！\n]", text)
+        for start in range(len(sentence) - length + 1)
+    )
+    return {run: times for run, times in runs.items() if times > 2}
+
+
+@pytest.mark.parametrize("year", [2024, 2025])
+def test_the_speech_repeats_no_phrase(year: int) -> None:
+    speech = Report.objects.get(township__code="qingshan", form="presidium", year=year)
+    draft = draft_of_report(speech)
+    spoken = draft.paragraphs[: table_start(draft)]
+    text = "\n".join(paragraph.text for paragraph in spoken)
     items = re.findall("[一二三四]是([^。]+)。", text)
     assert len(items) == len(set(items)) > 3
-    assert text.count("问题已经解决") <= 2
-    assert text.count("代表们发现") <= 1
+    # With one sign for each name or number, a frame shows that recurs around other names.
+    frames = "\n".join(
+        "".join(piece if isinstance(piece, str) else "□" for piece in paragraph.pieces)
+        for paragraph in spoken
+    )
+    assert recurring(re.sub("□[□、]*", "□", frames), 6) == {}
+    assert recurring(text, 12) == {}
 
 
 def test_the_sample_template_is_a_word_file_with_two_open_blanks() -> None:

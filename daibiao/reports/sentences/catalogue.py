@@ -37,7 +37,7 @@ class SentencePattern(BaseModel):
     them. Such a pattern takes those whose 自定类别 it has `named`, or else those that none names.
 
     Like cases get one sentence, worded as `together`. Each may then add a `brief` one of its own.
-    Matters of which no brief one can be written are named in one `joined` sentence.
+    Cases of which no brief one can be written are named in one `joined` sentence.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")

@@ -182,12 +182,23 @@ class _Planner:
     ) -> Iterator[Sentence]:
         subject = slot.partition(".")[0]
         self._mark_told(record)
-        pieces = self.render(pattern, record, _turn_of(record, turn))
+        pieces = self.render(pattern, record, self._turn_of(pattern, record, turn))
         yield Sentence(slot, pieces, record)
         if self._has_room_for_story(record) and not _quotes_story(pieces):
             yield from self._story(subject, record.address, turn=turn)
         if not self.facts.scope.register_slug and self.facts.has_follow_ups(record):
-            yield from self._follow_ups(subject, record)
+            yield from self._follow_ups(subject, record, pieces)
+
+    def _turn_of(self, pattern: SentencePattern, record: Record, position: int) -> int:
+        """A matter that the clerk chose keeps its wording, so it is read as she saw it.
+
+        The other matters of a speech go on where those of the field before them left off.
+        """
+        if KINDS[record.kind].register_slug not in MATTERS:
+            return position
+        if self.is_spoken and not self.facts.is_starred(record):
+            return self.first_turn * pattern.cases_at(self.recipe.length) + position
+        return _own_turn(record)
 
     def _mark_told(self, record: Record) -> None:
         self.cited.add(record.address)
@@ -220,7 +231,7 @@ class _Planner:
         With `is_bare`, those of which only the name is known, so that they share one sentence.
         A case that the clerk chose keeps the sentence that she saw.
         """
-        if not (self.is_spoken and pattern.together):
+        if not (self.is_spoken and (pattern.joined if is_bare else pattern.together)):
             return []
         free = (r for r in chosen if not (self.facts.is_starred(r) or self.facts.story(r)[WHOLE]))
         alike = [record for record in free if bool(self._brief(pattern, record)) != is_bare]
@@ -267,10 +278,10 @@ class _Planner:
             if pieces and (not self.topic or _touches(pieces, self.topic)):
                 yield Sentence(f"{key}.story{CASE_SEPARATOR}{facts.key(story)}", pieces, story)
 
-    def _follow_ups(self, subject: str, source: Record) -> Iterator[Sentence]:
-        """What was handed over after a case, and what came of it."""
+    def _follow_ups(self, subject: str, source: Record, case: Pieces) -> Iterator[Sentence]:
+        """What was handed over and what came of it, unless the `case` itself has said so."""
         for pattern in subjects()[FOLLOW_UPS].sentences.values():
-            if pieces := self.render(pattern, source):
+            if (pieces := self.render(pattern, source)) and chips_of(pieces)[0] not in case:
                 yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", pieces)
 
     def _has_room_for_story(self, record: Record) -> bool:
@@ -384,11 +395,11 @@ class _Planner:
 
 
 def case_sentence(slot: str, record: Record, recipe: Recipe, facts: Facts) -> Pieces:
-    """Return a record's sentence as the pattern `subject.pattern` gives it under that recipe."""
+    """Return a chosen matter's sentence as `subject.pattern` gives it under that recipe."""
     key, _, name = slot.partition(".")
     planner = _Planner(recipe, facts, [])
     planner.is_spoken = recipe.reader is Reader.HALL
-    return planner.render(subjects()[key].sentences[name], record, _turn_of(record, 0))
+    return planner.render(subjects()[key].sentences[name], record, _own_turn(record))
 
 
 def _single_slots(slots: Iterable[str]) -> Iterator[str]:
@@ -398,11 +409,9 @@ def _single_slots(slots: Iterable[str]) -> Iterator[str]:
         yield from (name + separator + key for key in keys.split(KEY_SEPARATOR))
 
 
-def _turn_of(record: Record, position: int) -> int:
-    """A matter keeps its wording wherever it stands, so it is read as the clerk saw it."""
-    if KINDS[record.kind].register_slug not in MATTERS:
-        return position
-    day = record.row.received_on
+def _own_turn(matter: Record) -> int:
+    """Return a turn among the wordings that does not depend on where the matter stands."""
+    day = matter.row.received_on
     return day.month + day.day if day else 0
 
 

@@ -15,7 +15,6 @@ from functools import cache
 from typing import Any, ClassVar
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.figures.basis import Basis
 from daibiao.figures.codes import filter_columns, filtered_code, require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, MORE
 from daibiao.figures.contributions import share_code
@@ -25,7 +24,6 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.office_wording import TOWN
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.rounding import spoken
 from daibiao.reports.drafts.sentences import Pieces, plain_text
 from daibiao.reports.facts.citations import COUNT, Citation
 from daibiao.reports.facts.details import MYRIAD
@@ -173,7 +171,11 @@ class Renderer:
     def _operand(self, name: str) -> Any:
         if name.endswith(f":{COUNT}"):
             return self.facts.total(name.partition(":")[0])
-        return int(name) if name.isdecimal() else self.facts.number(require_figure(name).code)
+        if name == "told_follow_ups":  # the most that one earlier case has
+            return max(map(len, map(self.facts.scope.handed_over, self.cited)), default=0)
+        if "." in name:
+            return self.facts.number(require_figure(name).code)
+        return int(name if name.isdecimal() else plain_text(self._detail(name) or ()) or 0)
 
     def _condition(self, sign: str, name: str) -> Filled:
         return [] if (self.placeholder(name) is None) == (sign == "!") else None
@@ -187,15 +189,6 @@ class Renderer:
         if not last:
             return None
         return ["、".join(first) + "和" + last] if first else [last]
-
-    def _rounded(self, code: str) -> Filled:
-        filled = self._figure(code)
-        is_counted = filled and self.facts.assessed(code).basis is Basis.COUNTED
-        return (
-            [spoken(p) if isinstance(p, Chip) else p for p in filled or ()]
-            if is_counted
-            else filled
-        )
 
     def _increase(self, code: str) -> Filled:
         """Only a clear rise over a whole last year is worth a clause."""
@@ -361,7 +354,6 @@ class Renderer:
         (lazy_re("new_term"), _new_term),
         (lazy_re(re.escape(TOWN_FIGURE)), _town),
         (lazy_re(_FIGURE), _figure),
-        (lazy_re(f"about {_FIGURE}"), _rounded),
         (lazy_re(f"more {_FIGURE}"), _increase),
         (lazy_re(r"answer (\w+)"), _deputys_answer),
         (lazy_re(f"cell {_FIGURE}"), _cell),

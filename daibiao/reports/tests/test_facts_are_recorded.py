@@ -156,12 +156,7 @@ def assert_all_is_backed(draft: Any, scope: Scope) -> None:
     counts = count(scope.towns, scope.period, [require_figure(chip.code) for chip in numbers])
     for chip in numbers:
         exact = Decimal(counts[chip.code].value) / (10_000 if chip.per else 1)
-        if chip.is_number:
-            assert abs(Decimal(chip.text) - exact) <= Decimal("0.005")
-        else:  # 近300, 290余
-            said = Decimal(chip.text.strip("近余多"))
-            assert (said > exact) == chip.text.startswith("近")
-            assert 0 < abs(said - exact) < exact / 10
+        assert abs(Decimal(chip.text) - exact) <= Decimal("0.005")
     for chip in chips:
         if chip.cites_record:
             assert_is_backed(chip, scope)

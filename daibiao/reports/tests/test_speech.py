@@ -236,7 +236,7 @@ def test_an_empty_register_fills_no_blank_with_zero(town: Township) -> None:
 def test_like_cases_without_a_story_share_one_sentence_that_stays_hers(town: Township) -> None:
     a_suggestion(town, "关于加固北沟水渠的建议")
     report = drafted(town)
-    joined = "周林代表提出的清淤南沟灌渠、加固北沟水渠的建议，都已得到落实。"
+    joined = "周林代表关于清淤南沟灌渠、加固北沟水渠的建议，都已得到落实。"
     assert joined in line_with(report, WATER)
     retype(report, "都已得到落实", "都办成了")
     a_suggestion(town, "关于维修东沟蓄水池的建议")

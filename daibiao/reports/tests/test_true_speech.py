@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from typing import Any
 
@@ -77,8 +78,12 @@ def test_no_paper_says_who_found_a_fault(town: Township, form: str) -> None:
 def test_no_unit_or_deputy_is_credited_with_what_a_reply_reports(town: Township) -> None:
     a_starred_opinion(town, "水泵坏了", "村委会已自行修好", deputy=a_deputy(town, "宋兰芳"))
     report = drafted(town)
-    for text in (text_of(report), steer(report, "wording", "水泵")):
-        assert "向宋兰芳代表反映“水泵坏了”，村委会已自行修好。" in text
+    texts = [text_of(report), *(steer(report, "wording", "水泵") for _ in range(5))]
+    told = {sentence for text in texts for sentence in text.split("。") if "水泵" in sentence}
+    assert len(told) == len(texts)
+    for sentence in told:
+        assert sentence.endswith(("，村委会已自行修好", "；村委会已自行修好"))
+        assert re.search("[向对过经]宋兰芳代表|宋兰芳代表.*的一条意见是", sentence)
 
 
 def test_records_with_the_same_words_are_told_once(town: Township) -> None:

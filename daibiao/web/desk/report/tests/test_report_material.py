@@ -255,7 +255,7 @@ def test_a_deleted_direction_stays_deleted_when_she_answers(clerk: Client, town:
     ticked = clerk.get(page).context["questions"]["year.directions"].value()
     clerk.post(page, {"questions": "on", "year.directions": ticked, "year.pride": "暖气修好了！"})
     assert "把监督做得更实" not in text_of(report)
-    assert all(words in text_of(report) for words in ("把代表建议办得更好", "暖气修好了。"))
+    assert all(words in text_of(report) for words in ("把代表建议办得更好", "暖气修好了，这是"))
 
 
 def test_a_models_text_gains_no_paragraph_and_her_answers_stay(

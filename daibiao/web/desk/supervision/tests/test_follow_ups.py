@@ -154,11 +154,12 @@ def test_an_inspections_problems_are_handed_over_checked_and_told(roles: Roles) 
 
     for text in (drafted(roles), fact_of(roles, "inspection")):
         told = next(line for line in text.splitlines() if "办理结果是“塌方处已修复”" in line)
-        for part in ("高标准农田", f"3月交{UNIT}", "4月销号", "回头看", "尚未销号1项"):
+        for part in ("高标准农田", f"3月交{UNIT}", "4月销号", "回头看", f"“{ROAD}”"):
             assert part in told
         assert "查摆" not in text
     review = review_of(drafting.drafted(roles.town, "presidium"))
-    assert "塌方处已修复" in "".join(paragraph.text for paragraph in review.draft.paragraphs)
+    speech = review.draft.text
+    assert ("塌方处已修复" in speech, speech.count("销号")) == (True, 1)
     assert [remark for remark in review.remarks if re.search("销号|交办|渠埂", repr(remark))] == []
     volume = assemble_volume(VolumeScope(roles.town, 2025, date(2025, 11, 20)), [], lambda *_: None)
     assert "塌方处已修复；2025年4月9日销号；2025年6月1日回头看：已到位" in repr(volume.leaves[0])
@@ -393,6 +394,8 @@ def test_every_kind_of_source_tells_its_items(roles: Roles) -> None:
         submit(roles.clerk, address, texts=text, unit=UNIT, on=MARCH)
     report = drafted(roles)
     assert [text for text in texts if f"“{text}”一项截至11月20日仍在" not in report] == []
+    assert f"3月评议{UNIT}后，交办了1个事项。“审批太慢”" in report
+    assert "全部监督工作共交办事项4项" in report
     appraisal = Appraisal.objects.get()
     appraisal.held_on = date(2025, 3, 8)
     save(row=appraisal, township=town.pk, by=OPERATOR)
