@@ -77,6 +77,10 @@ def test_filters_wait_until_a_list_is_longer_than_a_page(desk: Desk) -> None:
     desk.open("/registers/opinions/")
     desk.log_in("maxiaoyun")
     expect(desk.page.get_by_text("更多条件")).to_be_visible()
+    window(desk.page, 1366, 768)
+    controls = (desk.page.locator(part).locator(CONTROLS) for part in ("main", "main tbody"))
+    everywhere, in_rows = (found.evaluate_all(IN_SIGHT) for found in controls)
+    assert everywhere - in_rows <= 30
     desk.open("/registers/trainings/")
     expect(desk.page.get_by_text("更多条件")).to_have_count(0)
 

@@ -10,7 +10,7 @@ from daibiao.web.desk.registers.facets import Facet, Option
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import ListedRows
 
-MAX_DIRECT_MENUS = 3  # facets beside the search; the others are folded
+MAX_DIRECT_MENUS = 1  # facets beside the search; the others are folded
 
 
 @dataclass(frozen=True)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 from urllib.parse import urlencode
 
+from django.db.models import TextField
 from django.http import QueryDict
 
 from daibiao.registers.columns import Column, Kind
@@ -113,11 +114,12 @@ def _picks(register: Register, query: QueryDict) -> tuple[tuple[str, str], ...]:
 
 
 def sortable_columns(register: Register) -> list[Column]:
-    """Return the single-valued, unrestricted columns."""
+    """Return the single-valued, unrestricted columns, except those of running text."""
     columns = []
     for column in register.columns:
         path = field_path(register.model, column.field)
         is_plain = bool(path) and path[-1].concrete and not path[-1].many_to_many
+        is_plain = is_plain and not isinstance(path[-1], TextField)
         if is_plain and not column.restricted and column.kind not in UNSORTED:
             columns.append(column)
     return columns
