@@ -210,7 +210,7 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
         "parts": (
             ("今天", "calendar", week.today),
             ("不满意", "alert", week.complaints),
-            ("本周", "list", week.pressing),
+            ("优先办理", "list", week.pressing),
         ),
         "decisions": decisions,
         "main": None if decisions or records.session else next(iter(week.lines), None),
