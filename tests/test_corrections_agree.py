@@ -14,8 +14,11 @@ import pytest
 from daibiao.catalogue import REGISTERS
 from daibiao.congress.models import Tenure
 from daibiao.entries.actions import InvalidForm
+from daibiao.entries.decisions import bills_without_record
+from daibiao.entries.next_records import make_next_record
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
+from tests.support.builders import OPERATOR
 from tests.support.corrections.allowed import wrong_among
 from tests.support.corrections.examples import Clerk
 from tests.support.corrections.observer import Observer, rolled_back
@@ -29,7 +32,11 @@ TODAY = date(2025, 11, 20)
 def office(story: None) -> Iterator[tuple[Clerk, Observer]]:
     town = Township.objects.get(code="qingshan")
     with rolled_back():
-        yield Clerk(town, TODAY), Observer(town, TODAY.year)
+        clerk = Clerk(town, TODAY)
+        for bill in bills_without_record(town.pk):  # as the desk asks her to
+            source = clerk.load("bills", bill.pk)
+            make_next_record(source=source, typed={}, known=clerk.known(), by=OPERATOR)
+        yield clerk, Observer(town, TODAY.year)
 
 
 @pytest.mark.slow

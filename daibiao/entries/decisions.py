@@ -12,7 +12,7 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from daibiao.audit.queries import history_of
+from daibiao.audit.queries import history_of, newest_about
 from daibiao.matters.kinds.bills import BillDecision
 from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.models import Bill, Opinion, Suggestion
@@ -32,6 +32,9 @@ RECORD_NAMES = {SUGGESTIONS: "代表建议", PROJECTS: "民生实事项目"}
 POINTERS = {SUGGESTIONS: "next_suggestion", PROJECTS: "next_project"}
 TABLES: dict[str, Any] = {SUGGESTIONS: Suggestion, PROJECTS: LivelihoodProject}
 ONE_REQUEST = timedelta(minutes=1)
+RESTORING = StandingChange(Standing.CONFIRMED, "restore", "原来的决定已恢复")
+# The logged columns of a bill that its suggestion does not copy.
+OF_THE_DECISION = frozenset({"decision", "decided_on", "result", "next_suggestion_id", "remark"})
 Record = Suggestion | LivelihoodProject
 
 
@@ -220,5 +223,17 @@ def follow_decision(row: Bill | Opinion, before: Mapping[str, Any], by: Author) 
 def _restore_record(row: Bill | Opinion, by: Author) -> None:
     record = _record_of_decision(row)
     if record and record.standing == Standing.VOID and was_made_from(record, row):
-        restoring = StandingChange(Standing.CONFIRMED, "restore", "原来的决定已恢复")
-        set_standing(row=record, move=restoring, township=row.township_id, by=by)
+        set_standing(row=record, move=RESTORING, township=row.township_id, by=by)
+
+
+def restore_former_suggestion(bill: Bill, by: Author) -> Suggestion | None:
+    """Restore and return the void suggestion that the bill made, unless the bill was reworded."""
+    former = Suggestion.objects.filter(bill=bill, standing=Standing.VOID).order_by("pk").last()
+    if former is None or not was_made_from(former, bill):
+        return None
+    voided = newest_about([(former._meta.label, former.pk)])
+    later = (one for one in history_of([(bill._meta.label, bill.pk)]) if one.pk > voided)
+    if not all(OF_THE_DECISION.issuperset(one.change) for one in later):
+        return None
+    set_standing(row=former, move=RESTORING, township=bill.township_id, by=by)
+    return former

@@ -29,6 +29,7 @@ from daibiao.entries.decisions import (
     link_name,
     next_register_of,
     records_of,
+    restore_former_suggestion,
     was_made_from,
 )
 from daibiao.entries.edit_conflicts import digest_fields, is_same_text
@@ -82,7 +83,7 @@ def link_next_record(
     """Point a bill or an opinion to its record; one that `is_made` from it also names it."""
     by, town = by.asked_already(), source.township_id
     slug = SUGGESTIONS if isinstance(record, Suggestion) else PROJECTS
-    if not records_of(source, slug).exists():
+    if not records_of(source, slug).exclude(pk=record.pk).exists():
         setattr(source, POINTERS[slug], record)
         save(row=source, township=town, by=by, verb="link")
     if is_made:
@@ -160,10 +161,13 @@ def _as_invalid_form(form: SubmittedForm) -> Iterator[None]:
 
 
 def _supply_suggestion(bill: RegisterRow, known: TownLookups, by: Author, *, is_new: bool) -> None:
-    if records_of(bill.row, SUGGESTIONS).exists():
-        return
-    if twin := find_unlinked_twin(bill.row):
+    if own := records_of(bill.row, SUGGESTIONS).first():
+        if is_new:  # it was under way, and so outlived the former decision
+            link_next_record(source=bill.row, record=own, by=by)
+    elif twin := find_unlinked_twin(bill.row):
         link_next_record(source=bill.row, record=twin, by=by)
+    elif is_new and (former := restore_former_suggestion(bill.row, by)):
+        link_next_record(source=bill.row, record=former, by=by)
     elif is_new and bill.row.received_on:
         make_next_record(source=bill, typed={}, known=known, by=by)
 

@@ -46,7 +46,7 @@ class Mark:
 def call_roll(*, event: Event, marks: Mapping[int, Mark | None], by: Author) -> None:
     """Store each person's mark; others are unchanged. Raises NotAllowed.
 
-    None voids a mark, or brings back the leave that the person had before being marked present.
+    None voids a mark, or brings back the leave or absence that a mark of present had replaced.
     """
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)

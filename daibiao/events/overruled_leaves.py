@@ -1,4 +1,4 @@
-"""The leave that a deputy had before being marked present, read from the audit log."""
+"""The leave or absence that a deputy had before being marked present, read from the audit log."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.registers.standing import Standing
 
 
 def find_overruled_leaves(rows: Iterable[Attendance]) -> dict[int, Attendance]:
-    """Return, by person, the leave that each present row replaced. Never save the results."""
+    """Return, by person, the leave or absence that each present row replaced. Never save them."""
     present = {
         row.pk: row.who
         for row in rows
@@ -29,9 +29,9 @@ def find_overruled_leaves(rows: Iterable[Attendance]) -> dict[int, Attendance]:
             continue
         values, person = logged[entry.row], present[entry.row]
         values |= entry.change
-        if values.get("standing") == Standing.VOID or values.get("presence") == Presence.ABSENT:
+        if values.get("standing") == Standing.VOID:
             leaves.pop(person, None)
-        elif values.get("presence") in ON_LEAVE:
+        elif values.get("presence") in {*ON_LEAVE, Presence.ABSENT}:
             leaves[person] = Attendance(
                 presence=values["presence"],
                 reason=values.get("reason", ""),

@@ -228,6 +228,39 @@ def test_a_bill_that_is_entered_as_converted_has_one_suggestion(
 
 
 @pytest.mark.parametrize(
+    ("between", "titles"),
+    [
+        ({"decided_on": "1月17日"}, ["关于修桥的建议"]),
+        ({"title": "关于修路的议案"}, ["关于修桥的建议", "关于修路的建议"]),
+    ],
+)
+def test_a_bill_that_is_converted_again_has_its_suggestion_back_unless_reworded(
+    clerk: Clerk, between: dict[str, str], titles: list[str]
+) -> None:
+    texts = {"received_on": "1月16日", "title": "关于修桥的议案", "lead": str(a_deputy(clerk.town))}
+    key = clerk.enter("bills", texts | {"decision": "converted"})
+    for change in ({"decision": "listed"}, between, {"decision": "converted"}):
+        clerk.edit("bills", change, key)
+    assert [*Suggestion.objects.order_by("pk").values_list("title", flat=True)] == titles
+    assert Bill.objects.get().next_suggestion == Suggestion.objects.counted().get(title=titles[-1])
+
+
+def test_an_absent_deputy_who_is_named_by_mistake_is_absent_again(clerk: Clerk) -> None:
+    absent, _ = (a_deputy(clerk.town, name) for name in ("王建国", "李明"))
+    key = clerk.enter("trainings", TRAINING | {"attendances": "李明"})
+    call_roll(event=Event.objects.get(), marks={absent.pk: Mark(presence="absent")}, by=OPERATOR)
+    for names in ("李明、王建国", "李明"):
+        clerk.edit("trainings", {"attendances": names}, key)
+    assert absent.attendances.counted().get().presence == "absent"
+
+
+def test_an_opinion_without_a_result_is_not_entered_with_an_outcome(clerk: Clerk) -> None:
+    texts = {"received_on": "11月5日", "content": "路灯不亮", "outcome": "explained"}
+    assert questions(clerk, "opinions", texts | {"result": "open"}) == ["outcome"]
+    assert questions(clerk, "opinions", texts | {"result": "answered"}) == []
+
+
+@pytest.mark.parametrize(
     ("edits", "day"),
     [
         ([{"result": "closed"}], date(2025, 1, 1)),
