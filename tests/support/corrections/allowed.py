@@ -25,6 +25,7 @@ ALLOWED = (
     # Nothing counts these.
     Allowed("households.industry", "*survey.industry", "a survey keeps the trade of its day"),
     Allowed("*.event__held_on", "events_event.standing", "a plan without a day is still a plan"),
+    Allowed("livelihood-projects.*", "*.handler_id", "unlinked, it is its unit's by name"),
     Allowed("bills.decision", "*_cosponsors.*", "a void suggestion keeps its signers"),
     Allowed("*.phone", "*.phone", "typed again, it is stored without hyphens"),
     Allowed("suggestions.number", "*.number", "typed again, it is stored without its year"),

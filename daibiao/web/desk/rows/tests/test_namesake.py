@@ -65,6 +65,12 @@ def test_each_gets_their_own_details(
     assert details_by_level() == {"county": ("高永强", *county), "township": ("高永祥", *township)}
 
 
+def test_a_group_that_was_only_added_goes_with_the_seat(clerk: Clerk) -> None:
+    seat = Mandate.objects.get(pk=clerk.enter("deputies", SECOND | {"group": "一组、二组"}))
+    separate_seat(seat=seat, name="高永祥", details=list_changed_details(seat), by=OPERATOR)
+    assert [row[4:] for row in details_by_level().values()] == [("一组",), ("二组",)]
+
+
 def test_an_erased_telephone_does_not_return(clerk: Clerk) -> None:
     seat = Mandate.objects.get(pk=clerk.enter("deputies", SECOND))
     seat.person.phone = ""
