@@ -114,12 +114,20 @@ def _picks(register: Register, query: QueryDict) -> tuple[tuple[str, str], ...]:
 
 
 def sortable_columns(register: Register) -> list[Column]:
-    """Return the single-valued, unrestricted columns, except those of running text."""
+    """Return the single-valued, unrestricted columns."""
     columns = []
     for column in register.columns:
         path = field_path(register.model, column.field)
         is_plain = bool(path) and path[-1].concrete and not path[-1].many_to_many
-        is_plain = is_plain and not isinstance(path[-1], TextField)
         if is_plain and not column.restricted and column.kind not in UNSORTED:
             columns.append(column)
     return columns
+
+
+def offered_sort_columns(register: Register) -> list[Column]:
+    """Return the columns whose headings sort. Running text is sorted only by the address."""
+    return [
+        column
+        for column in sortable_columns(register)
+        if not isinstance(field_path(register.model, column.field)[-1], TextField)
+    ]

@@ -36,8 +36,7 @@ from daibiao.web.desk.registers.forms import (
     TopicsForm,
 )
 from daibiao.web.desk.registers.household_names import are_names_shown, as_drawn, may_show_names
-from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery
-from daibiao.web.desk.registers.list_query import sortable_columns as sortable
+from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery, offered_sort_columns
 from daibiao.web.desk.registers.listing import ListedRows, query_page, shown_past_day, year_path
 from daibiao.web.desk.registers.pasted_blocks import just_pasted
 from daibiao.web.desk.registers.search import MANY, search_hint
@@ -93,7 +92,7 @@ class ColumnHead:
 def build_headings(
     register: Register, wanted: ListQuery, columns: Sequence[Column], *, sorts: bool
 ) -> list[ColumnHead]:
-    sortable_columns = sortable(register) if sorts else []
+    sortable_columns = offered_sort_columns(register) if sorts else []
     hidden_in_large_print = spared(register, tuple(columns))
     return [
         ColumnHead(

@@ -96,14 +96,17 @@ def test_an_empty_cell_can_be_asked_for(clerk: Client, town: Township) -> None:
 
 @pytest.mark.slow
 def test_a_heading_sorts_and_says_so(clerk: Client, town: Township) -> None:
-    opinion(town, "乙乙乙乙", topic="water", received_on=date(2025, 5, 1))
-    opinion(town, "甲甲甲甲", topic="roads", received_on=date(2025, 4, 1))
+    opinion(town, "乙乙乙乙", answer="B", topic="water", received_on=date(2025, 5, 1))
+    opinion(town, "甲甲甲甲", answer="A", topic="roads", received_on=date(2025, 4, 1))
     assert page(clerk).index("乙乙乙乙") < page(clerk).index("甲甲甲甲")
     shown = page(clerk, sort="topic")
     assert shown.index("甲甲甲甲") < shown.index("乙乙乙乙")
     assert 'aria-sort="ascending"' in page(clerk, sort="village")
     shown = page(clerk, sort="-topic")
     assert shown.index("乙乙乙乙") < shown.index("甲甲甲甲")
+    assert "sort=answer" not in shown
+    rising, falling = (page(clerk, sort=sort) for sort in ("answer", "-answer"))
+    assert len({one.index("乙乙乙乙") < one.index("甲甲甲甲") for one in (rising, falling)}) == 2
 
 
 def test_chosen_columns_are_kept_on_this_device(clerk: Client, town: Township) -> None:
