@@ -254,10 +254,12 @@ def test_an_absent_deputy_who_is_named_by_mistake_is_absent_again(clerk: Clerk) 
     assert absent.attendances.counted().get().presence == "absent"
 
 
-def test_an_opinion_without_a_result_is_not_entered_with_an_outcome(clerk: Clerk) -> None:
+def test_an_opinion_without_a_result_takes_no_outcome(clerk: Clerk) -> None:
     texts = {"received_on": "11月5日", "content": "路灯不亮", "outcome": "explained"}
     assert questions(clerk, "opinions", texts | {"result": "open"}) == ["outcome"]
     assert questions(clerk, "opinions", texts | {"result": "answered"}) == []
+    key = clerk.enter("opinions", texts | {"outcome": ""})
+    assert questions(clerk, "opinions", {"outcome": "explained"}, key) == ["outcome"]
 
 
 @pytest.mark.parametrize(
