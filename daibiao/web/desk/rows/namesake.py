@@ -12,11 +12,13 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.entries.namesakes import (
+    GROUP,
     CannotSeparate,
     find_first_seat,
     list_changed_details,
     separate_seat,
 )
+from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
@@ -38,7 +40,9 @@ class SeparationForm(forms.Form):
 
     def __init__(self, data: Any, seat: Mandate) -> None:
         details = list_changed_details(seat)
-        super().__init__(data, initial={"name": seat.person.name, "details": [*details]})
+        # The groups are the township's, so they more likely belong to its own deputy.
+        ticked = [name for name in details if name != GROUP or seat.level == Level.TOWNSHIP]
+        super().__init__(data, initial={"name": seat.person.name, "details": ticked})
         self.fields["details"].choices = [*details.items()]  # type: ignore[attr-defined]
 
 
