@@ -96,7 +96,8 @@ def awaiting_feedback(scope: Scope) -> Rows:
 def missed_plan_items(scope: Scope) -> Rows:
     was_open = Q(state=PlanState.OPEN) | Q(done_on__gt=scope.cut_off)
     items = counted("plan.items", scope).filter(was_open, group=None, home=None)
-    past = items.filter(due__regex=r"^\d{4}-\d\d$", due__lt=f"{scope.cut_off:%Y-%m}")
+    running_month = f"{scope.cut_off + timedelta(days=1):%Y-%m}"
+    past = items.filter(due__regex=r"^\d{4}-\d\d$", due__lt=running_month)
     if not counted("plan.done", scope).exists():
         return past.none()
     return past.exclude(pk__in=[item.pk for item in past if _may_have_been_held(item)])

@@ -117,6 +117,16 @@ def test_a_plan_item_that_its_register_shows_held_is_not_called_missed(town: Tow
     assert "不足：组织代表视察的安排没有按期完成" in text_of(drafted(town))
 
 
+@pytest.mark.parametrize(("due", "is_missed"), [("2025-12", True), ("2026-01", False)])
+def test_an_item_of_december_is_missed_when_the_year_is_over(
+    town: Township, due: str, *, is_missed: bool
+) -> None:
+    done = {"content": "制定计划", "state": "done", "done_on": date(2025, 2, 1)}
+    for values in (done, {"content": "旁听庭审"}):
+        record(row=PlanItem(township=town, year=2025, due=due, **values), by=OPERATOR)
+    assert ("旁听庭审的安排没有按期完成" in text_of(drafted(town))) == is_missed
+
+
 def test_what_is_caught_up_in_january_was_open_at_the_years_end(town: Township) -> None:
     january = date(2026, 1, 2)
     a_finding(town, "意见反馈不够及时", state="done", closed_on=january)
