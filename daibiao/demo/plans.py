@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from datetime import date
+from itertools import cycle
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.plan_matching import match_register
 from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder
-from daibiao.demo.dates import demo_date, month_of, shifted_year
+from daibiao.demo.dates import REFERENCE_DATE, demo_date, month_of, shift_date, shifted_year
 from daibiao.demo.town_profiles import Scale
 from daibiao.people.models import Group
 from daibiao.plans.actions import fulfil, plan_year
@@ -25,13 +26,17 @@ NEXT_YEAR = (
     (10, "组织代表向选民述职"),
 )
 SHARE_DONE = 28 / 36
+LEFT_UNDONE = "旁听法庭庭审"  # no register shows it, so the speech contradicts nothing
 DAYS_OF_ANY_MONTH = 28
 GROUP_TASKS = ("走访联系户", "排查矛盾纠纷")
 
 
 def generate_plan(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Groups have plans of their own; what was done is matched to the row that did it."""
-    done = round(scale.plan_items * SHARE_DONE)
+    done = set(range(round(scale.plan_items * SHARE_DONE)))
+    if shift_date(REFERENCE_DATE).year > shifted_year(year):  # nothing of it is still to come
+        contents = zip(range(scale.plan_items), cycle(vocabulary.PLAN))
+        done |= {number for number, content in contents if content != LEFT_UNDONE}
     months = [
         min(month_of(year, 1 + number * 12 // scale.plan_items), f"{shifted_year(year)}-12")
         for number in range(scale.plan_items)
@@ -46,8 +51,8 @@ def generate_plan(builder: DemoBuilder, year: int, scale: Scale) -> None:
             group=_group(builder, number),
             place="各代表之家",
             person_in_charge="人大干事",
-            state=PlanState.DONE if number < done else PlanState.OPEN,
-            done_on=_moved_into(months[number], day) if number < done else None,
+            state=PlanState.DONE if number in done else PlanState.OPEN,
+            done_on=_moved_into(months[number], day) if number in done else None,
         )
         for number, day in enumerate(builder.days(year, scale.plan_items))
     ]

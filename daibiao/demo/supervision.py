@@ -26,6 +26,15 @@ from daibiao.supervision.steps import Verb
 
 MOST_CHOSEN_PROJECTS = 5
 
+# For each year in turn, what the appraised unit is told and what it answers.
+APPRAISAL_OPINIONS = (
+    {"集市占道经营没有人管": "已划定摊位并安排专人值守", "危房排查不够细致": "已逐户复查"},
+    {
+        "建房审批的流程和时限没有公开": "已在便民服务大厅和各村张贴流程图",
+        "村道养护没有落实到人": "各村已明确养护员并划定路段",
+    },
+)
+
 
 def generate_supervision(builder: DemoBuilder, year: int, scale: Scale) -> None:
     add_special_reports(builder, year, scale)
@@ -79,13 +88,9 @@ def add_appraisals(builder: DemoBuilder, year: int, scale: Scale) -> None:
 def add_follow_ups(builder: DemoBuilder, appraisal: Appraisal, year: int) -> None:
     """One opinion is met within the year, and one in the next. Draws no random numbers."""
     entry = (builder.town, "appraisals", appraisal.pk)
-    answers = {
-        "建房审批的流程和时限没有公开": (
-            demo_date(year, 11, 5),
-            "已在便民服务大厅和各村张贴流程图",
-        ),
-        "村道养护没有落实到人": (demo_date(year + 1, 2, 20), "各村已明确养护员并划定路段"),
-    }
+    days = (demo_date(year, 11, 5), demo_date(year + 1, 2, 20))
+    opinions = APPRAISAL_OPINIONS[year % len(APPRAISAL_OPINIONS)]
+    answers = {text: (day, opinions[text]) for text, day in zip(opinions, days, strict=True)}
     list_follow_ups(entry=entry, texts=answers, by=builder.by)
     for item in follow_ups(entry):
         day, answer = answers[item.text]
