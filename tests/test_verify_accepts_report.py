@@ -95,6 +95,7 @@ def values_in(text: str, scope: Scope) -> list[CheckedValue]:
     return [value for sentence in paper.sentences for value in sentence.values]
 
 
+@pytest.mark.slow
 @pytest.mark.sweep(4)
 @pytest.mark.parametrize(("subject", "period"), [*product(SUBJECTS, PERIODS)])
 def test_verify_accepts_what_report_writes(town: Township, subject: str, period: str) -> None:

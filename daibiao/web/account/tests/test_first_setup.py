@@ -112,6 +112,7 @@ def test_a_forgotten_password_is_replaced_once_and_within_the_hour(data: Path) -
     assert client.get(late).status_code == 404
 
 
+@pytest.mark.slow
 def test_setup_values_can_be_corrected_in_settings() -> None:
     client = Client()
     client.post(issue_url(OneTimePage.BEGIN), FORM_DATA)

@@ -126,6 +126,7 @@ def test_the_deputy_ends_the_other_phone(deputy: User) -> None:
     assert new.get("/m/").status_code == 200
 
 
+@pytest.mark.slow
 def test_code_login_ends_when_the_deputy_becomes_a_clerk(deputy: User) -> None:
     phone, town = phone_of(deputy), deputy.identities.get().township
     grant(identity=Identity(user=deputy, role=Role.CLERK, township=town), by=OPERATOR)

@@ -46,6 +46,7 @@ def test_a_telephone_reads_the_calendar_without_a_login(town: Township, clerk: U
     assert "果树修剪" in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_no_villager_and_no_telephone_is_in_the_feed(town: Township, clerk: User) -> None:
     today = timezone.localdate()
     event = Event(township=town, kind=EventKind.ACTIVITY, title="慰问赵金锁家", held_on=today)

@@ -88,6 +88,7 @@ def test_a_menu_entry_is_named_as_the_page_that_it_opens(clerk: Client, town: To
         assert title.startswith(labels([link])[0])
 
 
+@pytest.mark.slow
 def test_a_register_appears_with_its_first_record_of_any_year(
     clerk: Client, town: Township
 ) -> None:

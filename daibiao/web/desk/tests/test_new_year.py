@@ -247,6 +247,7 @@ def test_the_api_follows_the_same_rule(town: Township) -> None:
     assert stored == (date(2027, 1, 12), date(2027, 1, 13), "planned")
 
 
+@pytest.mark.slow
 def test_a_stored_record_is_not_counted_before_its_date(town: Township) -> None:
     some_opinions(town, 1, date(2027, 6, 2))
 

@@ -49,6 +49,7 @@ def search_page(client: Client, query: str) -> str:
     return answer.content.decode()
 
 
+@pytest.mark.slow
 def test_people_are_found_by_their_initials(clerk: Client, town: Township) -> None:
     person = a_deputy(town, "曾庆红")
     mandate = Mandate.objects.get(person=person)

@@ -85,6 +85,7 @@ def test_other_deputies_and_past_duties_are_not_listed(deputy: User, phone: Clie
     assert "近期没有安排您的活动" in page(phone)
 
 
+@pytest.mark.slow
 def test_one_tap_asks_for_leave_and_twice_is_once(deputy: User, phone: Client) -> None:
     event = a_duty(person_of(deputy), in_days(1))
     for _ in range(2):
@@ -127,6 +128,7 @@ def test_leave_is_refused_for_past_or_other_towns_events(deputy: User, phone: Cl
     assert not Attendance.objects.exists()
 
 
+@pytest.mark.slow
 def test_deputy_objection_is_shown_beside_its_record(deputy: User, phone: Client) -> None:
     person = person_of(deputy)
     event = a_training(person.township, in_days(0)).event

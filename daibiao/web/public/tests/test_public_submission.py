@@ -175,6 +175,7 @@ def test_dissatisfied_villager_rating_starts_a_rework(villager: Client) -> None:
     assert villager.post(here, {"rating": "satisfied"}).status_code == 422
 
 
+@pytest.mark.slow
 def test_an_answer_on_the_spot_is_rated_and_counted_as_the_others(villager: Client) -> None:
     slip = submit_opinion(villager)
     write(slip, route=Route.ON_SPOT, result=Result.ANSWERED, answer="明天就换")

@@ -102,6 +102,7 @@ def test_one_press_gives_the_sheet_its_leaders_and_no_resident(clerk: Client) ->
     assert not MaskAnswer.objects.get(word="骆建华").is_masked
 
 
+@pytest.mark.slow
 def test_an_old_list_answers_nothing(clerk: Client) -> None:
     note = record(clerk, LEADERS)
     form = open_form(clerk, step(note, "docx"), "asked")
@@ -110,6 +111,7 @@ def test_an_old_list_answers_nothing(clerk: Client) -> None:
     assert not MaskAnswer.objects.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_kept", [False, True])
 def test_a_struck_sentence_is_shown_first(clerk: Client, *, is_kept: bool) -> None:
     note = record(clerk, f"{PLAIN}她的丈夫患癌。")
@@ -119,6 +121,7 @@ def test_a_struck_sentence_is_shown_first(clerk: Client, *, is_kept: bool) -> No
     assert clerk.get(step(note, "docx")).status_code == 302
 
 
+@pytest.mark.slow
 def test_the_account_is_the_news_piece(clerk: Client) -> None:
     note = record(clerk, PLAIN)
     assert "note-situation" not in clerk.get(reverse("row", args=[note.book, note.row])).text
@@ -133,6 +136,7 @@ def test_the_masks_of_a_news_piece_are_no_unfilled_blanks(clerk: Client) -> None
     assert "韩某某" not in [one.finding.quote for one in review_of(Report.objects.get()).remarks]
 
 
+@pytest.mark.slow
 def test_a_news_piece_asks_first_and_keeps_the_by_line(clerk: Client) -> None:
     note = record(clerk, LEADERS)
     assert write_piece(clerk, note)["Location"] == step(note, "bulletin")
@@ -141,6 +145,7 @@ def test_a_news_piece_asks_first_and_keeps_the_by_line(clerk: Client) -> None:
     assert CLEARED in piece()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_released", [False, True])
 def test_a_piece_that_was_written_unasked_follows_her_answers(
     clerk: Client, *, is_released: bool
@@ -156,6 +161,7 @@ def test_a_piece_that_was_written_unasked_follows_her_answers(
     assert step(note, "bulletin") not in clerk.get(editor).text
 
 
+@pytest.mark.slow
 def test_a_corrected_account_corrects_its_piece(clerk: Client) -> None:
     note = record(clerk, PLAIN)
     write_piece(clerk, note)
@@ -165,12 +171,14 @@ def test_a_corrected_account_corrects_its_piece(clerk: Client) -> None:
     assert "12块" not in piece()
 
 
+@pytest.mark.slow
 def test_an_inspections_report_still_asks_for_its_story(clerk: Client) -> None:
     write_piece(clerk, record(clerk, LEADERS), paper="inspection")
     page = clerk.get(reverse("report-material", query={"report": Report.objects.get().pk}))
     assert "note-problems" in page.text
 
 
+@pytest.mark.slow
 def test_another_day_in_the_account_is_pointed_out(clerk: Client) -> None:
     note = record(clerk, PLAIN)
     page = reverse("row", args=[note.book, note.row])
@@ -198,6 +206,7 @@ def test_without_the_tagger_only_what_leaves_is_stopped(
     assert record(clerk, PLAIN).material == PLAIN
 
 
+@pytest.mark.slow
 def test_the_binders_page_takes_the_waiting_texts_and_their_words(clerk: Client) -> None:
     record(clerk, LEADERS)
     record(clerk, PLAIN)

@@ -109,6 +109,7 @@ def test_a_row_of_another_town_is_not_found(town: Township) -> None:
     assert client_of(Role.CLERK, town).post("/due/urged/", press).status_code == 404
 
 
+@pytest.mark.slow
 def test_the_day_is_printed_on_one_sheet(town: Township) -> None:
     a_paper(town, "修桥", "派出所")
     answer = client_of(Role.CLERK, town).get("/due/digest/")

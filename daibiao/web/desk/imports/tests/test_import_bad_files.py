@@ -98,6 +98,7 @@ def test_every_bad_file_in_one_upload_is_named(clerk: Client, good: bytes) -> No
     assert "写入 1 行" in page
 
 
+@pytest.mark.slow
 def test_job_with_only_bad_files_cannot_be_written(clerk: Client, good: bytes) -> None:
     page = send(clerk, bad("encrypted", good)[:2])
     assert "密码" in page

@@ -67,6 +67,7 @@ def payees(day: MeetingDay) -> list[int]:
     return [line.payee.person.pk for line in page.context["lines"]]
 
 
+@pytest.mark.slow
 def test_invalid_paid_days_are_refused_and_never_replaced(
     day: MeetingDay, payees: list[int]
 ) -> None:

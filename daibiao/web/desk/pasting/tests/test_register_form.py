@@ -50,6 +50,7 @@ def test_every_kind_shows_all_fields_of_its_register_and_saves_nothing_yet(clerk
     assert not Event.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_column_is_judged_and_saved_as_in_the_registers_form(clerk: Client) -> None:
     form = paste(clerk, f"{TRAINING}1. 王建国\n2. 马占林")
     refused = form.send(clerk, trainer="李明", residents="很多", attendances="马占森")
@@ -62,6 +63,7 @@ def test_a_column_is_judged_and_saved_as_in_the_registers_form(clerk: Client) ->
     assert (Training.objects.get().trainer, Training.objects.get().residents) == ("李明", 30)
 
 
+@pytest.mark.slow
 def test_what_was_typed_follows_a_change_of_kind(clerk: Client) -> None:
     form = choose(clerk, paste(clerk, TOUR), **{"e0-type": "tour"})
     form = choose(clerk, form, deputies="11", event__remark="有雨", **{"e0-type": "follow_up"})
@@ -74,6 +76,7 @@ def test_what_was_typed_follows_a_change_of_kind(clerk: Client) -> None:
     assert (row.event.remark, roll()) == ("有雨", {"王建国": "present"})
 
 
+@pytest.mark.slow
 def test_what_was_typed_and_ticked_comes_back_after_forms_that_lack_it(clerk: Client) -> None:
     clerk.post("/registers/trainings/new/", {"event__held_on": "11月17日", "event__title": "修剪"})
     form = choose(clerk, paste(clerk, f"{TOUR}\n请假：李秀英"), **{"e0-type": "report"})
@@ -89,6 +92,7 @@ def test_what_was_typed_and_ticked_comes_back_after_forms_that_lack_it(clerk: Cl
     assert form.value("e0-reporters") == str(key_of("王建国"))
 
 
+@pytest.mark.slow
 def test_a_listed_roll_is_read_although_the_text_names_no_kind(clerk: Client) -> None:
     form = paste(clerk, "11月2日，镇人大主席团召开会议。\n参加：王建国、马占林\n请假：李秀英")
     form.send(clerk, **{"e0-type": "presidium"})
@@ -96,6 +100,7 @@ def test_a_listed_roll_is_read_although_the_text_names_no_kind(clerk: Client) ->
     assert roll() == {"王建国": "present", "马占林": "present", "李秀英": "leave"}
 
 
+@pytest.mark.slow
 def test_a_text_is_known_again_after_its_events_day_was_corrected(clerk: Client) -> None:
     page = paste(clerk, TOUR).send(clerk)["Location"]
     open_form(clerk, f"{page}edit/", "seen").send(clerk, event__held_on="2025-8-18")
@@ -106,6 +111,7 @@ def test_a_text_is_known_again_after_its_events_day_was_corrected(clerk: Client)
     assert Event.objects.get().held_on == date(2025, 8, 18)
 
 
+@pytest.mark.slow
 def test_pasting_again_keeps_the_answer_to_an_unclear_line(clerk: Client) -> None:
     text = f"{TRAINING}1. 王建国 请假 住院\n2. 马占林\n3. 王建国 出院了，参加"
     paste(clerk, text).send(clerk, **{"e0-who-0": key_of("王建国")})
@@ -114,6 +120,7 @@ def test_pasting_again_keeps_the_answer_to_an_unclear_line(clerk: Client) -> Non
     assert roll()["王建国"] == "present"
 
 
+@pytest.mark.slow
 def test_the_deputies_reports_move_with_their_meeting(clerk: Client) -> None:
     form = paste(clerk, "11月18日，柳湾选区召开代表述职会。李秀英代表报告了履职情况。")
     page = form.send(clerk, **{"e0-reporters": [key_of("李秀英")]})["Location"]
@@ -125,18 +132,21 @@ def test_the_deputies_reports_move_with_their_meeting(clerk: Client) -> None:
     assert days == {"王建国": date(2025, 11, 17), "李秀英": date(2025, 11, 19)}
 
 
+@pytest.mark.slow
 def test_a_month_stays_a_month_in_the_rows_of_a_figure(clerk: Client) -> None:
     paste(clerk, TOUR).send(clerk, event__held_on="7月")
     page = clerk.get("/figures/inspections.attendances/").text
     assert ("2025年7月" in page, "7月1日" in page) == (True, False)
 
 
+@pytest.mark.slow
 def test_a_value_that_the_other_register_cannot_take_is_named(clerk: Client) -> None:
     form = choose(clerk, paste(clerk, TOUR), **{"e0-type": "tour"})
     answer = form.send(clerk, leader="张镇长", **{"e0-type": "forum"})
     assert "没有“带队人”一栏" in clerk.get(answer["Location"]).text
 
 
+@pytest.mark.slow
 def test_a_recorded_event_shows_its_own_form_and_is_corrected_there(clerk: Client) -> None:
     paste(clerk, f"{TRAINING}1. 王建国\n2. 马占林").send(clerk, trainer="李明")
     form = paste(clerk, f"{TRAINING}1. 李秀英\n2. 马占林 请假")
@@ -147,6 +157,7 @@ def test_a_recorded_event_shows_its_own_form_and_is_corrected_there(clerk: Clien
     assert roll() == {"李秀英": "present", "马占林": "leave"}
 
 
+@pytest.mark.slow
 def test_another_event_takes_nothing_from_the_one_that_was_chosen_by_mistake(clerk: Client) -> None:
     paste(clerk, "11月12日在石沟村举办代表法培训，请接龙\n1. 马学文").send(clerk, trainer="李明")
     recorded = f"trainings:{Training.objects.get().pk}"
@@ -157,6 +168,7 @@ def test_another_event_takes_nothing_from_the_one_that_was_chosen_by_mistake(cle
     assert form.values["attendances__ticked"] == ["王建国"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("theirs", "mine"),
     [({"trainer": "赵强"}, {"trainer": "李敏"}), ({"attendances": "马学文"}, {})],
@@ -184,6 +196,7 @@ def test_names_beside_prose_give_a_count_only_if_they_are_all(
     assert (Inspection.objects.get().deputies, len(roll())) == (count, 2)
 
 
+@pytest.mark.slow
 def test_a_whole_group_leaves_out_who_asked_leave_and_an_unknown_name_is_reported(
     clerk: Client,
 ) -> None:
@@ -192,6 +205,7 @@ def test_a_whole_group_leaves_out_who_asked_leave_and_an_unknown_name_is_reporte
     assert "有1处称呼没有选是哪位代表" in clerk.get(form.send(clerk)["Location"]).text
 
 
+@pytest.mark.slow
 def test_a_typed_day_and_title_that_are_recorded_already_are_asked_about(clerk: Client) -> None:
     typed = {"event__held_on": "11月3日", "event__title": "苹果产业"}
     clerk.post("/registers/inspections/new/", typed | {"deputies": "8"})
@@ -200,6 +214,7 @@ def test_a_typed_day_and_title_that_are_recorded_already_are_asked_about(clerk: 
     assert "请选是不是同一件" in form.send(clerk, **typed).text
 
 
+@pytest.mark.slow
 def test_a_deputy_who_was_not_yet_in_office_is_judged_as_in_the_registers_form(
     clerk: Client,
 ) -> None:
@@ -210,6 +225,7 @@ def test_a_deputy_who_was_not_yet_in_office_is_judged_as_in_the_registers_form(
     assert pasted.status_code == by_form.status_code
 
 
+@pytest.mark.slow
 def test_a_reception_outside_a_home_keeps_its_place_and_can_be_corrected(clerk: Client) -> None:
     form = paste(clerk, "昨天接待日，王建国值班，来了5个人。")
     page = form.send(clerk, event__place="集市")["Location"]
@@ -218,6 +234,7 @@ def test_a_reception_outside_a_home_keeps_its_place_and_can_be_corrected(clerk: 
     assert Reception.objects.get().event.place == "村口"
 
 
+@pytest.mark.slow
 def test_a_notice_for_later_today_is_a_plan_until_its_hour_has_passed(clerk: Client) -> None:
     notice = "通知：今天下午3点在柳湾村举办果树修剪培训，请接龙\n1. 王建国"
     morning = datetime(2025, 11, 20, 9, tzinfo=timezone.get_current_timezone())
@@ -232,6 +249,7 @@ def test_a_notice_for_later_today_is_a_plan_until_its_hour_has_passed(clerk: Cli
     assert (Event.objects.get().standing, roll()["王建国"]) == ("confirmed", "present")
 
 
+@pytest.mark.slow
 def test_a_text_and_a_file_are_shown_one_after_the_other(clerk: Client) -> None:
     file = SimpleUploadedFile("简报.docx", word_file(TOUR.replace("18", "17"), photos=[a_photo()]))
     answer = paste(clerk, f"{TRAINING}1. 王建国", file).send(clerk)
@@ -245,6 +263,7 @@ def released_post(prefix: str, **values: Any) -> dict[str, Any]:
     return {f"{prefix}-{name}": value for name, value in {"is_wanted": "on", **values}.items()}
 
 
+@pytest.mark.slow
 def test_the_fields_of_earlier_releases_record_several_events(
     clerk: Client, town: Township
 ) -> None:
@@ -269,6 +288,7 @@ def test_the_fields_of_earlier_releases_record_several_events(
     assert (received.event.home, received.visitors) == (home, 4)
 
 
+@pytest.mark.slow
 def test_the_fields_of_earlier_releases_only_add_to_a_recorded_event(clerk: Client) -> None:
     paste(clerk, TOUR).send(clerk)
     same = f"inspections:{Inspection.objects.get().pk}"

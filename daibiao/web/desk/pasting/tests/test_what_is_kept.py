@@ -37,6 +37,7 @@ ACCOUNT = (
 )
 
 
+@pytest.mark.slow
 def test_the_notice_keeps_its_subject_and_addressees(clerk: Client, town: Township) -> None:
     Group.objects.create(township=town, name="第二代表小组")
     page = clerk.get(paste(clerk, NOTICE).send(clerk)["Location"])
@@ -48,12 +49,14 @@ def test_the_notice_keeps_its_subject_and_addressees(clerk: Client, town: Townsh
     assert Event.objects.get().sign_ups.count() == 2
 
 
+@pytest.mark.slow
 def test_a_shared_name_in_the_list_is_asked_about_once(clerk: Client, town: Township) -> None:
     a_deputy(town, "王建国")
     form = paste(clerk, ACCOUNT.replace("代表们", "王建国代表"))
     assert "有1处称呼" in clerk.get(form.send(clerk)["Location"]).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "may_read"), [(Role.CLERK, True), (Role.PRESIDIUM, False)])
 def test_the_sheet_has_the_account_for_whoever_may_read_it(
     clerk: Client, town: Township, role: Role, *, may_read: bool
@@ -78,6 +81,7 @@ def a_group_of(town: Township, *names: str) -> None:
 INSPECTION = "定于11月25日上午9点组织第一代表小组视察柳湾村灌溉水渠修复工程，请在镇政府门口集合。"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "title"),
     [
@@ -100,6 +104,7 @@ def test_a_notice_goes_to_its_group_in_her_words(
     assert [due.title for due in dues] == [title]
 
 
+@pytest.mark.slow
 def test_a_moved_plan_announces_its_new_day_first(clerk: Client) -> None:
     address = paste(clerk, INSPECTION).send(clerk)["Location"]
     open_form(clerk, f"{address}edit/", "seen").send(clerk, event__held_on="2025-11-27")
@@ -108,6 +113,7 @@ def test_a_moved_plan_announces_its_new_day_first(clerk: Client) -> None:
     assert INSPECTION in old
 
 
+@pytest.mark.slow
 def test_unclear_replies_under_a_pasted_notice_wait_in_the_box(clerk: Client) -> None:
     text = f"#接龙\n{INSPECTION}\n1. 王建国 不用请假，准时到\n2. 李秀英"
     page = clerk.get(paste(clerk, text).send(clerk)["Location"])
@@ -115,12 +121,14 @@ def test_unclear_replies_under_a_pasted_notice_wait_in_the_box(clerk: Client) ->
     assert roll() == {}
 
 
+@pytest.mark.slow
 def test_an_account_gives_no_leave_that_it_denies(clerk: Client) -> None:
     text = "11月18日，镇人大在柳湾村召开座谈会。王建国带病参加不肯请假，马学文代表请假。"
     paste(clerk, text).send(clerk)
     assert roll() == {"马学文": "leave"}
 
 
+@pytest.mark.slow
 def test_the_sheet_has_no_gaps_and_names_nobody_twice(clerk: Client) -> None:
     paste(clerk, ACCOUNT.replace("去年浇地等了半个月", "老伴瘫痪在床")).send(clerk)
     file = clerk.get(reverse("row-sheet", args=["activities", Activity.objects.get().pk, "docx"]))
@@ -132,6 +140,7 @@ def test_the_sheet_has_no_gaps_and_names_nobody_twice(clerk: Client) -> None:
     assert text.count("李秀英") == 1
 
 
+@pytest.mark.slow
 def test_the_figures_expect_the_whole_group_as_the_sheet_does(
     clerk: Client, town: Township
 ) -> None:

@@ -165,6 +165,7 @@ def test_a_near_head_is_offered_and_that_is_logged(clerk: Paster) -> None:
     assert Visit.objects.get().household
 
 
+@pytest.mark.slow
 def test_a_column_pasted_onto_stored_rows_corrects_them(clerk: Paster) -> None:
     clerk.paste("opinions", *OPINIONS[:3])
     keys, seals = zip(
@@ -205,6 +206,7 @@ def test_an_empty_or_large_block_is_refused(clerk: Paster, lines: list[str], wor
     assert words in clerk.paste("opinions", *lines)
 
 
+@pytest.mark.slow
 def test_replies_find_their_suggestions_by_number(clerk: Paster) -> None:
     clerk.paste("suggestions", "建议号 收到时间 建议标题", "1 3.1 修桥", "2 3.1 修渠")
     clerk.press("write")
@@ -222,6 +224,7 @@ def test_a_visit_without_a_deputy_says_so(clerk: Paster) -> None:
     assert "没有写走访代表" in clerk.paste("visits", "王建国 6.1 梁玉花", "_ 6.2 梁玉花")
 
 
+@pytest.mark.slow
 def test_an_unknown_column_adds_to_the_remark_of_a_stored_suggestion(clerk: Paster) -> None:
     clerk.paste("suggestions", "建议号 收到时间 建议标题 备注", "1 3.1 修桥 急")
     clerk.press("write")

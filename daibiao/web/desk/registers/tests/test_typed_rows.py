@@ -303,6 +303,7 @@ CLOSED = {"resulted_on": "1118", "answer": "换了灯", "satisfaction": "满意"
 COMPARED = ("route", "unit__name", "handed_over_on", "result", "resulted_on", "answer", "told_on")
 
 
+@pytest.mark.slow
 def test_an_opinions_line_goes_from_receipt_to_feedback(table: Table) -> None:
     row = table.send("opinions", **HEARD)
     assert "交办单" not in row
@@ -346,6 +347,7 @@ def test_the_units_cell_may_name_a_route(
     assert [*Opinion.objects.values_list("route", "result", "unit")] == [(route, result, None)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "mend"),
     [
@@ -404,6 +406,7 @@ def test_a_unit_near_a_known_one_is_offered_or_confirmed_in_its_row(table: Table
     assert Opinion.objects.get().unit.name == "水力站"
 
 
+@pytest.mark.slow
 @pytest.mark.today("2026-01-04")
 def test_a_day_without_a_column_is_asked_for_and_taken(table: Table) -> None:
     row = table.send("opinions", **HEARD | HANDED)

@@ -75,6 +75,7 @@ def started(clerk: Client, **values: str) -> tuple[Report, str]:
     return report, page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("who", "recorded"),
     [("县人大常委会主任到我镇", 0), ("镇人大组织县人大代表对我镇", 1)],
@@ -93,6 +94,7 @@ def test_a_check_from_above_is_not_taken_for_the_towns_own(
     assert Event.objects.count() - before == recorded
 
 
+@pytest.mark.slow
 def test_a_request_has_todays_date_the_items_and_no_sum_of_them(clerk: Client) -> None:
     request = clerk.get(started(clerk, by_model="")[1]).context["outgoing"]
     assert "今天是2026年1月8日" in request
@@ -118,6 +120,7 @@ def test_the_date_in_a_files_name(name: str, day: str) -> None:
     assert date_in_name(name) == day
 
 
+@pytest.mark.slow
 def test_every_paper_has_a_line_to_edit_and_a_free_box(clerk: Client) -> None:
     report, page = started(clerk, by_model="")
     form = open_form(clerk, page, "about")
@@ -134,6 +137,7 @@ def test_every_paper_has_a_line_to_edit_and_a_free_box(clerk: Client) -> None:
     assert "报给上级" in clerk.get(page).context["outgoing"]
 
 
+@pytest.mark.slow
 def test_a_deputys_sheet_offers_the_towns_plans(clerk: Client, town: Township) -> None:
     del clerk
     plan = PlanItem(township=town, year=2026, due="2026-03", content="视察春耕备耕")
@@ -142,6 +146,7 @@ def test_a_deputys_sheet_offers_the_towns_plans(clerk: Client, town: Township) -
     assert any("视察春耕备耕" in case.text for case in sheet.proposed_cases(sheet.offers()))
 
 
+@pytest.mark.slow
 def test_a_first_answer_is_adopted_whole_and_laid_out(clerk: Client) -> None:
     report, page = started(clerk, described="", about="交流发言，1200字")
 
@@ -155,6 +160,7 @@ def test_a_first_answer_is_adopted_whole_and_laid_out(clerk: Client) -> None:
     assert "没有写入：" in editor.text
 
 
+@pytest.mark.slow
 def test_a_doubtful_ending_is_a_remark(clerk: Client) -> None:
     report, page = started(clerk, described="", about="交流发言，1200字")
     answer = {"do": "answer", "answer": "发言\n镇人大视察了饮水工程。［2］代表们还到", "review": ""}

@@ -52,6 +52,7 @@ def controls(clerk: Client, report: Report) -> dict[str, Any]:
     return {one.get("aria-label"): one for one in of_grid}
 
 
+@pytest.mark.slow
 def test_a_list_has_a_box_for_each_cell_and_a_select_for_its_column(
     clerk: Client, town: Township
 ) -> None:
@@ -74,6 +75,7 @@ def test_a_list_has_a_box_for_each_cell_and_a_select_for_its_column(
     assert text_of(report) == tabbed(form.format(3, 8, 1))
 
 
+@pytest.mark.slow
 def test_a_cards_blank_is_linked_to_a_column_and_each_deputy_gets_a_file(
     clerk: Client, town: Township
 ) -> None:
@@ -98,6 +100,7 @@ def test_the_towns_paper_is_not_copied_for_each(clerk: Client, town: Township, p
     assert [str(one)[:7] for one in get_messages(answer.wsgi_request)] == ["请先在“写谁”"]
 
 
+@pytest.mark.slow
 def test_a_grid_shows_each_cells_state_and_source_and_keeps_refused_input(town: Township) -> None:
     form = "登记卡/姓名|__|特长|__/我家住XXX。"
     table = table_of(report := template(of_deputy(town, "周林"), tabbed(form)))

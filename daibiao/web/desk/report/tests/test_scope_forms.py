@@ -25,6 +25,7 @@ pytestmark = pytest.mark.django_db
 OWN_REPORT = "{}代表述职报告\n我领衔提出建议{}件。"
 
 
+@pytest.mark.slow
 def test_another_subject_than_the_text_names_is_warned_of(clerk: Client, town: Township) -> None:
     report = template(of_deputy(town, "周林"), OWN_REPORT.format("周林", "XX"))
     other = f"deputies:{of_deputy(town, '郑兰').row}"
@@ -37,6 +38,7 @@ def test_another_subject_than_the_text_names_is_warned_of(clerk: Client, town: T
     assert (context["chosen_subject"], context["chosen_span"]) == (other, "h2")
 
 
+@pytest.mark.slow
 def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
     clerk: Client, town: Township
 ) -> None:
@@ -60,6 +62,7 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
     assert (stated.is_complete, stated[box.name].value()) == (True, "10")
 
 
+@pytest.mark.slow
 def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
     text = "总结/收到代表建议XX件。召开人代会XX次。/上半年收到代表建议XX件。/村|甲项/柳湾村|__"
     table = table_of(template(Scope(town, YEAR), tabbed(text)))

@@ -96,6 +96,7 @@ def test_invalid_date_is_reported_beside_the_name(clerk: Client, training: Train
     assert not Attendance.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_chain_ticks_whom_it_names_and_asks_for_the_others(
     clerk: Client, training: Training
 ) -> None:
@@ -172,6 +173,7 @@ def test_non_event_row_has_no_roll_call(clerk: Client, town: Township) -> None:
     assert clerk.get(f"/registers/opinions/{opinion.pk}/roll/").status_code == 404
 
 
+@pytest.mark.slow
 def test_the_sheet_is_a_pdf(clerk: Client, training: Training) -> None:
     answer = clerk.get(f"{roll_of(training)}sheet/")
     assert answer.headers["Content-Type"] == "application/pdf"

@@ -44,6 +44,7 @@ def signed_up() -> set[str]:
     return set(SignUp.objects.values_list("person__name", flat=True))
 
 
+@pytest.mark.slow
 def test_a_growing_chain_leaves_the_names_not_heard_from(clerk: Client) -> None:
     assert "还没有回话的代表：吴海燕、王玉梅。" in reply(clerk, chain=CHAIN)
     page = reply(clerk, chain=f"{CHAIN}4. 吴海燕\n5. 平安是福\n")
@@ -53,6 +54,7 @@ def test_a_growing_chain_leaves_the_names_not_heard_from(clerk: Client) -> None:
     assert Training.objects.get().event.standing == "planned"
 
 
+@pytest.mark.slow
 def test_a_later_reply_or_a_tick_replaces_an_earlier_one(clerk: Client) -> None:
     reply(clerk, chain=CHAIN)
     reply(clerk, chain="1. 孙建平 请假\n2. 周永强 参加")
@@ -63,6 +65,7 @@ def test_a_later_reply_or_a_tick_replaces_an_earlier_one(clerk: Client) -> None:
     assert signed_up() == {"周永强", "王玉梅"}
 
 
+@pytest.mark.slow
 def test_the_roll_is_preselected_only_on_the_day(clerk: Client) -> None:
     def ticked() -> int:
         page = clerk.get(f"{address()}roll/").text
@@ -76,6 +79,7 @@ def test_the_roll_is_preselected_only_on_the_day(clerk: Client) -> None:
     assert not Attendance.objects.filter(presence="present").exists()
 
 
+@pytest.mark.slow
 def test_another_day_needs_new_replies(clerk: Client) -> None:
     reply(clerk, chain=f"{CHAIN}4. 吴海燕 待定")
     confirm_questions(clerk, open_form(clerk, f"{address()}edit/", "seen"), event__held_on="1127")
@@ -101,6 +105,7 @@ def open_lines(page: str) -> list[str]:
     return re.findall(r'<q id="line-\d+">(.*?)</q>', page)
 
 
+@pytest.mark.slow
 def test_an_unclear_line_stays_in_the_box_and_counts_as_answered(clerk: Client) -> None:
     reply(clerk, chain=UNCLEAR)
     page = reply(clerk, chain=UNCLEAR)
@@ -113,6 +118,7 @@ def test_an_unclear_line_stays_in_the_box_and_counts_as_answered(clerk: Client) 
     assert ticked == [str(Person.objects.get(name="孙建平").pk)]
 
 
+@pytest.mark.slow
 def test_a_settled_line_is_not_asked_about_again(clerk: Client) -> None:
     reply(clerk, chain=UNCLEAR)
     settle(clerk, "李桂芳", "leave")
@@ -124,6 +130,7 @@ def test_a_settled_line_is_not_asked_about_again(clerk: Client) -> None:
     assert Attendance.objects.get(standing="confirmed").person.name == "李桂芳"
 
 
+@pytest.mark.slow
 def test_a_later_clear_line_settles_an_unclear_one(clerk: Client) -> None:
     reply(clerk, chain=UNCLEAR)
     page = reply(clerk, chain=f"{UNCLEAR}\n6. 周永强 参加\n7. 孙建平 请假")
@@ -132,6 +139,7 @@ def test_a_later_clear_line_settles_an_unclear_one(clerk: Client) -> None:
     assert "孙建平" not in signed_up()
 
 
+@pytest.mark.slow
 def test_a_line_without_a_name_is_given_to_a_deputy(clerk: Client) -> None:
     page = reply(clerk, chain="1. 孙建平\n2. 平安是福\n3. 老周")
     assert "还没有回话的代表：李桂芳、吴海燕、王玉梅。" in page
@@ -144,6 +152,7 @@ def test_a_line_without_a_name_is_given_to_a_deputy(clerk: Client) -> None:
 DOUBTFUL = "1. 孙建平 没问题不请假\n2. 李桂芳 帮王玉梅请假\n3. 周永强 病假，要去县医院"
 
 
+@pytest.mark.slow
 def test_several_unclear_lines_are_settled_in_one_form(clerk: Client) -> None:
     assert len(open_lines(reply(clerk, chain=DOUBTFUL))) == 3
     assert not Attendance.objects.exists()

@@ -172,6 +172,7 @@ def test_save_preview_is_available_without_javascript(clerk: Client) -> None:
     assert not Opinion.objects.exists()
 
 
+@pytest.mark.slow
 def test_history_shows_author_and_old_value(clerk: Client) -> None:
     row = recorded(clerk)
     form = edit_of(clerk, row.pk) | {"content": "路灯", "answer": "已经修好"}
@@ -205,6 +206,7 @@ def test_concurrent_edit_shows_the_difference_and_asks(clerk: Client, town: Town
     assert (row.content, row.answer) == ("干事写的", "急")
 
 
+@pytest.mark.slow
 def test_a_row_changed_twice_by_one_press_is_changed_once(clerk: Client) -> None:
     row = recorded(clerk)
     sent = edit_of(clerk, row.pk) | {"content": "路灯"}

@@ -87,6 +87,7 @@ def page(request: pytest.FixtureRequest, roles: Roles) -> Page:
     return build(roles)
 
 
+@pytest.mark.slow
 def test_a_new_unit_is_confirmed_in_place(roles: Roles, page: Page) -> None:
     assert re.search(rf'<input[^>]*name="{page.field}"[^>]*list=', read(roles.chair, page.address))
     values = page.values | {page.field: "镇水管站"}

@@ -28,6 +28,7 @@ def an_opinion(roles: Roles, content: str, **more: Any) -> int:
     return record(row=row, by=OPERATOR).pk
 
 
+@pytest.mark.slow
 def test_the_story_waits_for_a_result(roles: Roles) -> None:
     page = reverse("row", args=["opinions", an_opinion(roles, LAMPS)])
     assert "<h2>事例</h2>" not in read(roles.clerk, page)

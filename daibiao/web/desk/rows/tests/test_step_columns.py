@@ -62,6 +62,7 @@ def edit(client: Client, row: Suggestion | Opinion, **values: str) -> None:
     row.refresh_from_db()
 
 
+@pytest.mark.slow
 def test_corrected_rating_corrects_its_step_and_the_state(clerk: Client, paper: Suggestion) -> None:
     reject(paper)
     edit(clerk, paper, satisfaction="satisfied")
@@ -73,6 +74,7 @@ def test_corrected_rating_corrects_its_step_and_the_state(clerk: Client, paper: 
     assert not Rating.objects.exists()
 
 
+@pytest.mark.slow
 def test_rating_of_a_second_reply_leaves_that_of_the_first(
     clerk: Client, paper: Suggestion
 ) -> None:
@@ -114,6 +116,7 @@ def test_closing_without_a_day_is_not_counted_before_the_reply(
     assert count(Township.objects.all(), period, [figure])[figure.code].value == concluded
 
 
+@pytest.mark.slow
 def test_history_does_not_call_an_unknown_day_1_january(clerk: Client, paper: Suggestion) -> None:
     edit(clerk, paper, replied_on=str(REPLIED), result_class="A", satisfaction="satisfied")
     edit(clerk, paper, satisfaction="dissatisfied")
@@ -122,6 +125,7 @@ def test_history_does_not_call_an_unknown_day_1_january(clerk: Client, paper: Su
     assert {(one.before, one.after) for one in changes} == {("", "2025年"), ("2025年", "")}
 
 
+@pytest.mark.slow
 @pytest.mark.today("2026-01-05")
 def test_day_is_asked_for_when_its_year_is_in_doubt(clerk: Client, paper: Suggestion) -> None:
     assert "请填“答复时间”" in edit_form(clerk, paper).send(clerk, result_class="A").text
@@ -143,6 +147,7 @@ def test_corrected_lead_unit_is_the_only_one(
     assert paper.handlings.count() == handlings
 
 
+@pytest.mark.slow
 def test_import_corrects_the_rating_and_undoing_takes_that_back(
     paper: Suggestion, tmp_path: Path
 ) -> None:
@@ -157,6 +162,7 @@ def test_import_corrects_the_rating_and_undoing_takes_that_back(
     assert Rating.objects.get().result == Suggestion.objects.get().satisfaction == "dissatisfied"
 
 
+@pytest.mark.slow
 def test_stored_disagreement_is_listed_until_she_chooses(clerk: Client, paper: Suggestion) -> None:
     reject(paper)
     Suggestion.objects.update(satisfaction="satisfied")
@@ -180,6 +186,7 @@ def test_satisfied_rating_from_paper_closes_in_the_same_press(
     )
 
 
+@pytest.mark.slow
 def test_a_typed_rating_reopens_nothing_and_its_correction_ends_a_rework(
     clerk: Client, town: Township
 ) -> None:

@@ -102,6 +102,7 @@ def test_step_takes_a_scanned_reply(scene: Scene) -> None:
     assert Attachment.objects.get().name == "答复函.pdf"
 
 
+@pytest.mark.slow
 @pytest.mark.needs("fonts")
 @pytest.mark.today("2026-01-03")
 def test_ledger_of_a_past_year_prints_what_its_page_shows(scene: Scene) -> None:
