@@ -151,8 +151,9 @@ def _registers_by_word(
             slugs = {"sessions"} if is_congress(word) else registers_named_by(word) & _MIXED
             words_by_slug.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
         unnamed = sum(words.count(word) for word in words_by_slug.pop("", ()))
-        # The headings of a diary of meetings may fit a register that none of its rows is for.
-        if len(words_by_slug) > 1 and unnamed <= (1 - MIN_NAMED_SHARE) * len(words):
+        # The headings of a diary of meetings may fit these two, though it lists neither.
+        is_named = match.kind.slug in words_by_slug or match.kind.code in (SESSIONS, ACTIVITIES)
+        if len(words_by_slug) > 1 and is_named and unnamed <= (1 - MIN_NAMED_SHARE) * len(words):
             return heading.column, {BY_SLUG[s].code: frozenset(w) for s, w in words_by_slug.items()}
     return -1, {}
 
