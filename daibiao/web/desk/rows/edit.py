@@ -21,6 +21,7 @@ from daibiao.entries.actions import (
     EditConflict,
     InvalidForm,
     SubmittedForm,
+    register_row,
     restore_row,
     void_row,
 )
@@ -235,7 +236,9 @@ def save_new_row(
     try:
         copied = _with_copied_numbers(desk, form, posted.source)
         copied = _with_household(desk, posted, copied, known)
-        entry = enter_row(form=copied, known=known, by=by)
+        entry = (enter_row if pressed["make_next"] else register_row)(
+            form=copied, known=known, by=by
+        )
     except InvalidForm as error:
         sheet = with_errors(shown.sheet, error, form)
         return render_form(

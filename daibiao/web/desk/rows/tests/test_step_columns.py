@@ -17,7 +17,7 @@ from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.periods import Period
 from daibiao.matters.assignments import Assignment, accept, assign_units
 from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Opinion, Rating, Suggestion
+from daibiao.matters.models import Bill, Opinion, Rating, Suggestion
 from daibiao.matters.replies import Reply, ReplyRating, open_next_round, rate_reply, record_reply
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.people.models import Role
@@ -202,3 +202,16 @@ def test_a_typed_rating_reopens_nothing_and_its_correction_ends_a_rework(
     reopen_opinion(opinion=opinion, why="没修好", on=RECEIVED, by=OPERATOR)
     confirm_questions(clerk, edit_form(clerk, opinion), satisfaction="satisfied")
     assert not opinion.reworks.exists()
+
+
+@pytest.mark.parametrize("is_from_page", [True, False])
+def test_only_todays_form_gives_a_converted_bill_its_suggestion(
+    client: Client, town: Township, *, is_from_page: bool
+) -> None:
+    client.force_login(an_account(Role.PRESIDIUM, town))
+    form = open_form(client, "/registers/bills/new/?at=decision", "decision")
+    if not is_from_page:
+        del form.values["make_next"]
+    cells = {"title": "关于修桥的议案", "received_on": "1月16日", "decision": "converted"}
+    confirm_questions(client, form, lead=a_deputy(town).name, **cells)
+    assert (Bill.objects.count(), Suggestion.objects.count()) == (1, int(is_from_page))
