@@ -770,6 +770,7 @@ class TestWordFilesAndStatedCells:
 
     def test_its_answers_on_names_hold(self, clerk: Client, stored: dict[str, Any]) -> None:
         assert dict(MaskAnswer.objects.values_list("word", "is_masked")) == stored["mask_answers"]
+        clerk.post(stored["request"], {"do": "make"})  # December's missed plans are facts today
         request = str(clerk.get(stored["request"]).context["outgoing"])
         assert ("骆文斌" in request, "孟某某" in request, "孟广" in request) == (True, True, False)
 

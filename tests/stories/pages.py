@@ -12,11 +12,13 @@ from django.urls import URLPattern, URLResolver, get_resolver, resolve
 from daibiao.catalogue import BY_SLUG
 from daibiao.congress.models import Vote
 from daibiao.dossier.models import Objection
+from daibiao.entries.namesakes import find_first_seat
 from daibiao.exchange.models import ImportBatch, ImportJob, JobState
 from daibiao.files.models import Attachment
 from daibiao.homes.models import HomeStandard
 from daibiao.households.models import Household
 from daibiao.matters.models import Opinion, Suggestion
+from daibiao.people.kinds.mandates import Mandate
 from daibiao.people.models import HandlingUnit, Term, User
 from daibiao.places.models import District, Door, ReportYear, Township, Village, VillageGroup
 from daibiao.reports.models import Publication, RecordNote
@@ -128,6 +130,8 @@ class StoryOffice:
             event = f"/registers/{slug}/{held.filter(event__township=self.town)[0].pk}"
             yield f"{event}/roll/"
         yield from (f"{event}/platform/", f"{event}/kind/")
+        joined = Mandate.objects.filter(person__township=self.town).order_by("pk")
+        yield f"/registers/deputies/{next(filter(find_first_seat, joined)).pk}/namesake/"
         yield from self.reports()
         yield from self.dossiers_and_plans()
         yield from (

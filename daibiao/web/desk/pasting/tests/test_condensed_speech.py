@@ -71,7 +71,7 @@ def test_events_of_a_kind_are_told_together_in_order_of_time(clerk: Client, town
         "围绕河道治理、校车安全等，组织代表开展视察。在河道治理方面，清理河道6.9公里。"
         "5月，围绕养老服务，组织代表开展专题调研。"
     ) in speech
-    assert "6月、10月，开展走访慰问活动。11月，召开代表述职会。\n" in speech
+    assert "6月、10月，开展走访慰问活动。\n11月，召开代表述职会。\n" in speech
 
 
 def test_a_late_event_is_told_beside_a_sentence_that_she_reworded(
