@@ -62,7 +62,7 @@ def columns_of(rows: Rows) -> set[str]:
     return {f"{key.split()[0]}.{name}" for key, row in rows.items() for name in row}
 
 
-@pytest.mark.parametrize("release", RELEASES[-2:], ids=lambda release: release.name)
+@pytest.mark.parametrize("release", RELEASES[-3:-1], ids=lambda release: release.name)
 def test_a_released_request_stores_what_it_stored(release: Path, tmp_path: Path) -> None:
     lines = (release / "requests.jsonl").read_text("utf-8").splitlines()
     there, wrong = unpacked(release, tmp_path), {}

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from decimal import Decimal
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -36,6 +37,7 @@ from daibiao.entries.decisions import records_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event
 from daibiao.figures.catalogue import FIGURES
 from daibiao.files.queries import files_of
+from daibiao.lib.sheets import read_bytes
 from daibiao.matters.models import Opinion
 from daibiao.money.models import Subsidy
 from daibiao.ops.cli import main
@@ -72,7 +74,8 @@ SEVENTH = SAMPLES / "releases/970c8ef"
 EIGHTH = SAMPLES / "releases/562965a"
 NINTH = SAMPLES / "releases/60c399b"
 TENTH = SAMPLES / "releases/e40b9b6"
-RELEASES = (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH)
+ELEVENTH = SAMPLES / "releases/54636be"
+RELEASES = (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)
 # Plans and a draft that the third release made on its data: see the README there.
 WORK = THIRD / "work"
 # Stories, papers and a second copy that the fourth release made: see the README there.
@@ -89,10 +92,12 @@ LINKS = EIGHTH / "work"
 QUERIES = NINTH / "work"
 # A filled Word file, stated totals and answers on names of the tenth release: see the README there.
 STATED = TENTH / "work"
+# Papers, a form, a confidential opinion and pay of the eleventh release: see the README there.
+PAPERS = ELEVENTH / "work"
 TOWN_YEAR = ("--town", "qingshan", "--year", "2026")
 DRAFT = 3  # the presidium's report, drafted from the records
 # Later than every sample was made: nothing is counted before its date.
-NOW = datetime(2027, 1, 4, 23, 55, tzinfo=UTC)
+NOW = datetime(2027, 1, 5, 19, 0, tzinfo=UTC)
 # How many identity numbers each release stored, and the SHA-256 of them in the order of their rows.
 ID_NUMBERS = {
     "aa7cecc": (127, "1b6a63435d0522f1bb43372e3b17c84f9ccf02fe3382c4d32bb717669e426ff8"),
@@ -105,6 +110,7 @@ ID_NUMBERS = {
     "562965a": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
     "60c399b": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
     "e40b9b6": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
+    "54636be": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
 }
 Ask = Callable[..., Any]
 
@@ -773,6 +779,72 @@ class TestWordFilesAndStatedCells:
         clerk.post(stored["request"], {"do": "make"})  # December's missed plans are facts today
         request = str(clerk.get(stored["request"]).context["outgoing"])
         assert ("骆文斌" in request, "孟某某" in request, "孟广" in request) == (True, True, False)
+
+
+class TestPapersFormsAndPay:
+    """The eleventh release's second copy: templates, a form, a confidential opinion, and pay."""
+
+    @pytest.fixture(scope="class", autouse=True)
+    @classmethod
+    def restored(cls, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+        with using_second_copy(ELEVENTH, tmp_path_factory.mktemp("papers")):
+            yield
+
+    @pytest.fixture
+    def stored(self) -> dict[str, Any]:
+        return json.loads((PAPERS / "stored.json").read_text(encoding="utf-8"))
+
+    def test_its_word_file_keeps_its_links_scopes_and_answers(
+        self, clerk: Client, stored: dict[str, Any]
+    ) -> None:
+        then = stored["word_report"]
+        report = Report.objects.get(pk=then["report"])
+        assert (report.links, report.paragraph_scopes) == (then["links"], then["paragraph_scopes"])
+        assert draft_of_report(report).text == then["text"]
+        assert review_of(report).borrowed == []
+        exported = clerk.get(f"/report/{report.pk}/export/docx/?anyway=1")
+        assert word_runs(exported.getvalue()) == word_runs((PAPERS / "filled.docx").read_bytes())
+
+    def test_each_deputy_gets_the_same_paper(self, clerk: Client, stored: dict[str, Any]) -> None:
+        then = stored["for_each"]
+        download = clerk.get(f"/report/{then['report']}/each/files/")
+        with ZipFile(BytesIO(download.getvalue())) as files:
+            assert len(files.namelist()) == then["files"]
+            found = {name: word_paragraphs(files.read(name)) for name in then["first"]}
+        assert found == then["first"]
+
+    def test_its_form_is_filled_the_same(self, clerk: Client, stored: dict[str, Any]) -> None:
+        download = clerk.get(f"/report/tables/{stored['form']['table']}/file/")
+        (now,), (then,) = (
+            read_bytes(file).sheets
+            for file in (download.getvalue(), (PAPERS / "form-filled.xlsx").read_bytes())
+        )
+        assert now.rows == then.rows
+
+    def test_its_confidential_opinion_stays_with_its_unit(self, stored: dict[str, Any]) -> None:
+        then = stored["confidential"]
+        opinion = Opinion.objects.get(pk=then["opinion"])
+        assert opinion.content == then["shown_to_unit"]  # that release stored no name in the text
+        assert (str(opinion.unit), str(opinion.due_on)) == (then["unit"], then["due_on"])
+        unit = Client()
+        unit.force_login(User.objects.get(username=then["account"]))
+        worklist = unit.get("/unit/").text
+        assert then["shown_to_unit"] in worklist
+        assert then["speaker"] not in worklist
+
+    def test_its_payments_stay_as_paid(self, clerk: Client, stored: dict[str, Any]) -> None:
+        assert len(stored["payments"]) == 2
+        for then in stored["payments"]:
+            paid = Subsidy.objects.filter(township__code="qingshan", paid_on=then["paid_on"])
+            assert paid.aggregate(
+                count=Count("pk"), amount=Sum("amount"), deputies=Count("deputy", distinct=True)
+            ) == {
+                "count": then["count"],
+                "amount": Decimal(then["amount"]),
+                "deputies": then["deputies"],
+            }
+            page = clerk.get(f"/registers/subsidies/period/?of=2026&months={then['months']}")
+            assert f"{then['deputies']}人" in page.text
 
 
 def word_runs(file: bytes) -> list[tuple[str, bool | None]]:

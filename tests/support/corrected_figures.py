@@ -49,7 +49,8 @@ CORRECTED_VALUES: dict[str, dict[float, float]] = {
     "attendance.rate": {96.6: 95.3, 95.3: 92.0, 95.4: 91.8},
 }
 # The year of each release's sample in which an opinion is under rework; it counts as a complaint.
-YEARS_WITH_REWORK = {FIRST_RELEASE: "2025"}
+# Release 54636be counted it so already.
+YEARS_WITH_REWORK = {FIRST_RELEASE: "2025", "54636be": None}
 USUAL_YEAR_WITH_REWORK = "2026"
 
 
