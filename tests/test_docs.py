@@ -17,6 +17,7 @@ PROJECT = Path(__file__).parent.parent
 MANUAL = PROJECT / "docs/manual"
 PAGES = [
     *(PROJECT / name for name in ("README.md", "README.en.md", "CONTRIBUTING.md")),
+    PROJECT / "CHANGELOG.md",
     *sorted((PROJECT / "docs").rglob("*.md")),
 ]
 LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
