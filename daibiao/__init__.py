@@ -2,12 +2,7 @@
 
 from __future__ import annotations
 
-import sys
 from importlib.metadata import PackageNotFoundError, version
-
-from daibiao.moved_modules import MovedModuleFinder
-
-sys.meta_path.append(MovedModuleFinder())
 
 try:
     __version__ = version("daibiao")

@@ -138,8 +138,7 @@ def test_a_visit_is_corrected_as_it_was_entered_and_its_opinion_follows(roles: R
     assert Visit.objects.values_list("household", "village").get() == (right.pk, right.village_id)
     made = Opinion.objects.values_list("speaker", "village", "standing")
     assert made.get() == ("林宏伟", right.village_id, "confirmed")
-    # as the page of an earlier release sends it
-    roles.deputy.post(page, {"visited_on": "今天", "head": "冯文海", "matter": "水渠漏水"})
+    open_form(roles.deputy, page, "matter").send(roles.deputy, household=str(wrong.pk))
     assert Visit.objects.get().household == wrong
     roles.deputy.post(page, {"withdraw": ""})
     assert made.get() == ("冯文海", wrong.village_id, "void")

@@ -62,7 +62,6 @@ REACHED = {
     ("nobody", "slip/<str:code>/"),
     ("program", "api/v1/registers/<slug>/rows"),
     ("presidium", "api/v1/archive"),
-    ("presidium", "handover/archive/"),
     ("presidium", "handover/pack/file/"),
     ("system", ROW),
     ("county", "search/"),
@@ -139,11 +138,13 @@ def test_a_mark_is_found_inside_each_kind_of_file(planted: PlantedTown) -> None:
         ("/registers/households/export/", "xlsx", b"PK"),
         ("/registers/households/print/", "docx", b"PK"),
         ("/registers/households/print/", "pdf", b"%PDF"),
-        ("/handover/archive/", "zip", b"PK"),
     ):
         content = planted.clerk.post(path, {"as": ending, "private": "yes"}).getvalue()
         assert content.startswith(start), ending
         assert planted.text_of("form: head") in text_of(content), ending
+    planted.clerk.post("/handover/pack/")
+    archive = planted.clerk.get("/handover/pack/file/").getvalue()
+    assert planted.text_of("form: head") in text_of(archive)
 
 
 @pytest.mark.django_db(transaction=True)

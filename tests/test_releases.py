@@ -1,4 +1,4 @@
-"""What each release stored opens today, and what it offered is offered still."""
+"""What each release stored opens today, and what the user docs show still works."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ from tests.support.forms import open_form
 from tests.support.imported_rows import imported_rows
 from tests.support.permission_walk import ADDRESSES
 from tests.support.shared_samples import SAMPLES
-from tests.support.surface import commands, keys_of, offered_to_programs, python_name_exists
+from tests.support.surface import commands, keys_of, offered_to_programs
 from tests.support.upgrade_digest import has_upgrade_code_changed
 
 pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.slow]
@@ -859,22 +859,10 @@ def word_paragraphs(file: bytes) -> list[str]:
     return [paragraph.text for paragraph in docx.Document(BytesIO(file)).paragraphs]
 
 
-def test_a_lost_python_name_or_argument_is_noticed() -> None:
-    assert python_name_exists("daibiao.exchange.tasks.clear(job)")
-    assert not python_name_exists("daibiao.exchange.tasks.clear(gone)")
-    assert not python_name_exists("daibiao.exchange.tasks.gone")
-    assert not python_name_exists("daibiao.gone.tasks.clear")
-
-
 def offered_today(ask: Ask, tmp_path: Path) -> dict[str, set[str]]:
     """List what the program offers on the open database, in the parts of a `surface.json`."""
     workbook = SAMPLES / "registers/forms/09-suggestions-of-one-session.csv"
-    # Figure codes are keys of the report's JSON, so the text must touch on each released subject.
-    seed, subjects = (
-        (SAMPLES / n).read_text("utf-8") for n in ("seed.txt", "releases/subjects.txt")
-    )
-    text = tmp_path / "汇报.txt"
-    text.write_text(seed.replace("五、", f"{subjects}五、"), "utf-8")
+    text = SAMPLES / "seed.txt"
     undated = tmp_path / "代表走访记录.csv"  # its rows count in no figure, which fills `uncounted`
     deputy = Person.objects.filter(township__code="qingshan").earliest("pk").name
     undated.write_text(f"走访代表,户主姓名,走访方式\n{deputy},周大海,入户\n", encoding="utf-8")
@@ -910,20 +898,13 @@ def offered_today(ask: Ask, tmp_path: Path) -> dict[str, set[str]]:
     }
 
 
-def test_released_interfaces_still_exist(ask: Ask, tmp_path: Path) -> None:
-    with using(unpacked(RELEASES[-1], tmp_path)):
+def test_what_the_user_docs_of_the_last_release_show_still_exists(ask: Ask, tmp_path: Path) -> None:
+    with using(unpacked(ELEVENTH, tmp_path)):
         assert main(["init"]) == 0
         today = offered_today(ask, tmp_path)
-    cited = {f"report.sentences[].figures.{code}" for code in today["figures"]}
-    for release in RELEASES:
-        offered = json.loads((release / "surface.json").read_text(encoding="utf-8"))
-        found = today | {"python": set(filter(python_name_exists, offered.get("python", ())))}
-        if release not in (FIRST, SECOND):
-            # Their lists also have figures that this text does not cite: each must still exist.
-            uncited = {key for key in offered["json"] if key.partition("@")[0] in cited}
-            found["json"] = today["json"] | uncited
-        lost = {part: sorted(set(offered[part]) - found[part]) for part in offered}
-        assert lost == {part: [] for part in offered}, release.name
+    shown = json.loads((ELEVENTH / "surface.json").read_text(encoding="utf-8"))
+    lost = {part: sorted(set(shown[part]) - today[part]) for part in shown}
+    assert lost == {part: [] for part in shown}
 
 
 def test_every_release_among_the_samples_is_tested() -> None:

@@ -38,10 +38,9 @@ from daibiao.ops.id_key import add_recovery_code, select_key
 from daibiao.people.models import Role
 from daibiao.people.queries import author_of
 from daibiao.places.models import Door, Township
-from daibiao.registers.actions import save, save_columns, save_new
+from daibiao.registers.actions import save, save_new
 from daibiao.registers.id_keys import get_key_ring, mark_of
 from daibiao.registers.models import SealedNumber
-from daibiao.registers.newrows import NewRows
 from daibiao.registers.number_migration import seal_stored_texts, unseal_stored_texts
 from daibiao.registers.number_reading import unsealed_copy
 from daibiao.registers.number_sealing import delete_orphaned_numbers
@@ -131,13 +130,11 @@ def test_every_text_field_is_protected_or_named_as_an_identifier() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("way", ["save", "save_new", "save_columns", "model"])
+@pytest.mark.parametrize("way", ["save", "save_new", "model"])
 def test_each_way_of_writing_seals(town: Township, way: str) -> None:
     rows = [new_opinion(town, "路灯不亮"), new_opinion(town)]
     if way == "save_new":
         save_new(rows=rows, township=town.pk, by=OPERATOR)
-    elif way == "save_columns":
-        save_columns(new=replace(NewRows.of(rows), right=True), township=town.pk, by=OPERATOR)
     elif way == "save":
         an_opinion(town)
     else:

@@ -105,8 +105,3 @@ def _encode_masked(change: dict[str, Any]) -> EncodedJson:
     """Return the JSON without identity and card numbers, which could never be erased from it."""
     text = encode_json(change)
     return encode_json(mask_id_numbers_in(change)) if may_hold_long_number(text) else text
-
-
-# Names of earlier releases.
-Alike = BulkNote
-note_alike = log_bulk_write

@@ -234,8 +234,3 @@ def edited_rows(table: str, township: int) -> set[int]:
     older = OlderEntry.objects.filter(table=table, last=None).exclude(verb="add")
     moved = older.order_by().annotate(key=F("row") + F("log__moved")).values_list("key")
     return {row for (row,) in own.order_by().values_list("row").union(moved) if row is not None}
-
-
-# Names of earlier releases.
-is_whole = is_chain_intact
-one_by_one = split_bulk_entries

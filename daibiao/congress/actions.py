@@ -454,10 +454,3 @@ def begin_item(*, item: AgendaItem, at: datetime, by: Author) -> None:
     """Mark the item as begun, so that the large screen shows it. Raises NotAllowed."""
     item.begun_at = at
     save(row=item, township=item.event.township_id, by=by, verb="begin")
-
-
-# Names of earlier releases.
-Impossible = InconsistentCount
-Moment = Headcount
-NotYet = WrongMeetingState
-note_said = save_discussion_summary

@@ -11,7 +11,6 @@ from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem, Candidate, Vote
 from daibiao.congress.rules import Turn, elect, passes
 from daibiao.events.models import Event
-from daibiao.lib.compat import with_old_names
 from daibiao.registers.standing import Standing
 
 
@@ -24,7 +23,6 @@ class NextVote:
     candidates: tuple[Candidate, ...]
 
 
-@with_old_names({"beside": "other_candidates"})
 @dataclass(frozen=True)
 class VoteResult:
     """The outcome of an item's votes so far.

@@ -37,9 +37,3 @@ def withdraw_consent(*, row: Model, on: date, by: Author, part: Part | None = No
         consent.withdrawn_on = max(on, consent.given_on)
         save(row=consent, township=consent.township_id, by=by, verb="withdraw")
     return len(consents)
-
-
-# Names of earlier releases.
-has_read = mark_reviewed
-let_show = grant_consent
-take_back = withdraw_consent

@@ -65,7 +65,3 @@ def answer(*, objection: Objection, outcome: str, words: str, on: date, by: Auth
     )
     tell_deputies([objection.deputy_id], objection.township, message, "/m/me/")
     return objection
-
-
-# Names of earlier releases.
-is_themselves = is_own_dossier

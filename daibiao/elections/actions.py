@@ -189,11 +189,3 @@ def reword(*, election: Election, paper: str, texts: Mapping[str, str], by: Auth
             row.after = after
             save(row=row, township=election.township_id, by=by, verb="reword")
     return len(changed)
-
-
-# Names of earlier releases.
-keep_election = save_election
-keep_row = save_election_row
-note_done = record_step_done
-take_back = delete_step_done
-too_late = find_lateness_error

@@ -19,7 +19,6 @@ from daibiao.elections.rules.days import (
     Due,
     ElectionStep,
     calendar,
-    decision_until,
     earliest_election,
     objections_until,
 )
@@ -183,13 +182,6 @@ def _objection_note(book: ElectionRecords, due: Due, done_on: date) -> str:
 
 def _count_undecided(book: ElectionRecords) -> int:
     return sum(objection.decided_on is None for objection in book.objections)
-
-
-def objection_clocks(book: ElectionRecords, today: date) -> list[tuple[date, bool]]:
-    """Return (deadline, is overdue) for each undecided objection."""
-    undecided = [objection for objection in book.objections if objection.decided_on is None]
-    ends = [decision_until(objection.received_on) for objection in undecided]
-    return [(day, day < today) for day in ends]
 
 
 @dataclass(frozen=True)

@@ -278,7 +278,3 @@ def _by_contest(rows: Iterable[Row]) -> dict[int, list[Row]]:
     for row in rows:
         by_contest[row.contest_id].append(row)
     return dict(by_contest)
-
-
-# Names of earlier releases.
-ElectionBook = ElectionRecords

@@ -36,8 +36,8 @@ def find_changed_fields(
 ) -> frozenset[str]:
     """Return the fields whose text does not match the seal; all of them if it is unreadable.
 
-    `slug` and `key` are the register and the row whose form it is. Earlier releases drew their
-    forms with `digest_fields`, so one that stayed open over an upgrade still matches.
+    `slug` and `key` are the register and the row whose form it is. A seal of `digest_fields`
+    matches too.
     """
     digests = _digests_in(sealed)
     changed = set()

@@ -187,8 +187,3 @@ def links_of(slug: str) -> tuple[str, ...]:
             if any(column.name == "village" for column in field.related_model._meta.fields):
                 paths[f"{form_field.name}__village"] = None
     return tuple(paths)
-
-
-# Names of earlier releases.
-Blank = FormField
-How = InputType

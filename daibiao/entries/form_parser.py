@@ -436,8 +436,3 @@ PARSERS: dict[InputType, Callable[[ParseContext, FormField, str], Any]] = {
     InputType.GROUPS: _parse_groups,
     InputType.EVENT: _parse_event,
 }
-
-
-# Names of earlier releases.
-Typed = ParsedForm
-Wrong = FieldError

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal, InvalidOperation
-
-from django.db.models import Model
 
 from daibiao.audit.queries import newest_about
 from daibiao.entries.form_fields import FormField, InputType, get_form_fields
@@ -63,18 +61,6 @@ def standing_of(entry: RegisterRow) -> Standing:
     return Standing(entry.standing_row.standing)
 
 
-def sources_of(entry: RegisterRow) -> Sequence[Model]:
-    """The released name of `exchange.queries.find_source_lines`."""
-    from daibiao.exchange.queries import find_source_lines  # noqa: PLC0415 - forms load no importer
-
-    return find_source_lines(entry.places)
-
-
 def newest_entry_of(entry: RegisterRow) -> int:
     """The number of the newest act on the row in the audit log."""
     return newest_about(entry.places)
-
-
-# Names of earlier releases.
-in_words = describe_row
-spoken = format_field_text

@@ -96,7 +96,3 @@ SHARED_ROW_FACTORIES: dict[str, Callable[[str, Township], Model]] = {
     "event": _new_event,
     "person": _new_person,
 }
-
-
-# Names of earlier releases.
-BookRow = RegisterRow

@@ -216,9 +216,3 @@ def note_correction(
     """Add to the meeting's list of corrections. Raises MissingReason, NotAllowed."""
     row = EventCorrection(event=event, subject=subject, old=old, new=new)
     log_correction(row, reason=reason, township=event.township_id, by=by)
-
-
-# Names of earlier releases.
-note_phones = log_phones_revealed
-take_back_told = delete_invitation
-tell_of = record_invitations

@@ -104,8 +104,3 @@ def _build_due(spec: ReminderSpec, row: int, held_on: date, title: str, today: d
         began=notice_by if spec.notice_days else None,
         ends=held_on,
     )
-
-
-# Names of earlier releases.
-Announced = ReminderSpec
-announced = find_planned_reminders

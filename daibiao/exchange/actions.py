@@ -31,8 +31,7 @@ from daibiao.exchange.write.zip_archives import expand_archives
 from daibiao.lib.gc_tuning import reduced_gc
 from daibiao.registers.author import Author
 
-__all__ = ["ImportRequest", "Wish", "confirm", "preview", "preview_with_figures", "undo"]
-Wish = ImportRequest  # the released name
+__all__ = ["ImportRequest", "confirm", "preview", "preview_with_figures", "undo"]
 MAX_UNLOCKED_ATTEMPTS = 2  # after that the import is evaluated under the write lock
 
 

@@ -327,7 +327,3 @@ def _number(counted: FigureResult) -> Number:
 def sum_values(values: Iterable[Value]) -> Number:
     """Add the values that are numbers; names and missing values are left out."""
     return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))
-
-
-# Names of earlier releases.
-Counted = FigureResult

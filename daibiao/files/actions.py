@@ -240,12 +240,3 @@ def _clean_table(label: str, by: Author) -> None:
         orphans.setdefault(attachment.township_id or 0, []).append(attachment)
     for township, rows in orphans.items():
         delete(rows=rows, township=township, by=by, verb="detach")
-
-
-# Names of earlier releases.
-Brought = IncomingFile
-hand_on = copy_attachments
-hang = link_attachment
-hang_picture = attach_picture
-kept = store_file
-take_off = detach

@@ -34,8 +34,3 @@ def thumbnail_of(attachment: Attachment) -> bytes:
     if not path.is_file():
         put_thumbnail(attachment.digest, make_thumbnail(content_of(attachment)))
     return path.read_bytes()
-
-
-# Names of earlier releases.
-how_many = file_count_annotation
-small_of = thumbnail_of

@@ -202,7 +202,3 @@ def retire_home(
             change_from_day(row=group, column="home", value=into, on=day, township=township, by=by)
             save(row=group, township=township, by=by)
     return home
-
-
-# Names of earlier releases.
-keep_standard = save_standard

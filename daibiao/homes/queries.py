@@ -196,7 +196,3 @@ def duties_of_year(home: Home, today: date) -> Counter[Person]:
         event__held_on__gt=months_after(today, -12),
     )
     return Counter(who for row in rows.prefetch_related("on_duty") for who in row.on_duty.all())
-
-
-# Names of earlier releases.
-furniture_of = required_equipment

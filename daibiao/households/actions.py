@@ -148,7 +148,3 @@ def log_names_shown(*, township: int, by: Author, what: str = "列表里各户�
 def _is_after_its_year(plan: AssistancePlan, day: date) -> bool:
     """What is done so late is not among the measures that were reported for the plan's year."""
     return plan.approved_on is not None and day.year > plan.approved_on.year
-
-
-# Names of earlier releases.
-pass_on = reassign_household

@@ -196,7 +196,3 @@ def due(township: Township, today: date) -> list[Due]:
         words="待改派",
     )
     return [reassignment]
-
-
-# Names of earlier releases.
-kept_of = load_history

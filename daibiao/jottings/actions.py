@@ -149,8 +149,3 @@ def _store_activity(noted: JottingInput, activity: Activity, by: Author) -> Even
         for person in participants
     ]
     return record(row=activity, attendances=lines, by=by).event
-
-
-# Names of earlier releases.
-Noted = JottingInput
-take_down = save_jotting

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
@@ -16,7 +15,7 @@ from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.models import Township
-from daibiao.registers.due import MAX_ITEMS_PER_KIND, RECORDED_DEADLINE, Due, Limits, shorten
+from daibiao.registers.due import RECORDED_DEADLINE, Due, Limits, shorten
 
 HANDLED_HERE = (Route.VILLAGE, Route.TOWNSHIP)
 ANSWER_DAYS: dict[str, str] = {
@@ -45,38 +44,9 @@ def _opinions(township: Township, today: date, **filters: Any) -> QuerySet[Opini
     return Opinion.objects.counted().filter(township=township, received_on__lte=today, **filters)
 
 
-def _main_opinions(township: Township, today: date, **filters: Any) -> QuerySet[Opinion]:
-    """Return the matching opinions that are not merged into another."""
-    return _opinions(township, today, merged_into=None, **filters)
-
-
 def _build_due(opinion: Opinion, **fields: Any) -> Due:
     return Due(
         register=opinions.REGISTER.slug, row=opinion.pk, title=shorten(opinion.content), **fields
-    )
-
-
-def find_hand_overs_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    code = deadlines.HAND_OVER_DAYS
-    if code not in limits:
-        return
-    open_ones = _main_opinions(township, today, route=Route.TOWNSHIP, result=Result.OPEN)
-    rows = open_ones.filter(not_yet("handed_over_on", today)).order_by("received_on", "pk")
-    for opinion in rows.select_related("unit")[:MAX_ITEMS_PER_KIND]:
-        yield _missing_date_due(opinion) if opinion.unit else _hand_over_due(opinion, limits)
-
-
-def _missing_date_due(opinion: Opinion) -> Due:
-    """Return an undated reminder to enter the hand-over date; the unit is already at work."""
-    return _build_due(
-        opinion,
-        kind="opinion.hand_over",
-        detail=f"群众意见 · {opinion.unit}在办，没有写哪天交办",
-        authority="台账“交办时间”一栏空着",
-        verb="补上日期",
-        blank="handed_over_on",
-        step="to-unit",
-        words="缺日期",
     )
 
 
@@ -93,18 +63,6 @@ def _hand_over_due(opinion: Opinion, limits: Limits) -> Due:
         began=opinion.received_on,
         ends=deadlines.days_after(opinion.received_on, code, limits),
     )
-
-
-def find_results_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Yield the deadlines for results that the record or a local limit sets."""
-    routes = [route for route, code in ANSWER_DAYS.items() if code in limits]
-    has_deadline = Q(due_on__isnull=False) | Q(route__in=routes)
-    handed = _main_opinions(township, today, handed_over_on__lte=today, result=Result.OPEN)
-    rows = handed.filter(has_deadline & not_yet("resulted_on", today))
-    for opinion in rows.select_related("unit").order_by("handed_over_on", "pk")[
-        :MAX_ITEMS_PER_KIND
-    ]:
-        yield _answer_due(opinion, limits)
 
 
 def result_due(opinion: Opinion, limits: Limits) -> tuple[date | None, str]:
@@ -133,14 +91,6 @@ def _answer_due(opinion: Opinion, limits: Limits) -> Due:
         began=opinion.handed_over_on,
         ends=ends,
     )
-
-
-def find_feedback_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Yield an item for each result that has not been reported to the speaker."""
-    resulted = _opinions(township, today, result__in=ANSWERED, resulted_on__lte=today)
-    rows = resulted.filter(not_yet("told_on", today), route__in=HANDLED_HERE)
-    for opinion in rows.order_by("resulted_on", "pk")[:MAX_ITEMS_PER_KIND]:
-        yield _feedback_due(opinion, opinion.resulted_on or today, limits)
 
 
 def _feedback_due(opinion: Opinion, since: date, limits: Limits) -> Due:

@@ -46,18 +46,6 @@ def mark_informed(*, opinions: Iterable[Opinion], method: str, on: date, by: Aut
         save(row=row, township=row.township_id, by=by, verb="tell")
 
 
-def find_reworks_due(township: Township, today: date) -> Iterator[Due]:
-    """Yield a work item for each rework that awaits its result or feedback; one query."""
-    rows = Rework.objects.filter(
-        opinion__township=township,
-        opinion__standing=Standing.CONFIRMED,
-        asked_on__lte=today,
-        told_on=None,
-    )
-    for row in rows.select_related("opinion").order_by("due_on", "pk")[:MAX_ROWS]:
-        yield rework_due(row)
-
-
 def awaits_rework(row: Opinion) -> bool:
     """Return whether the opinion was rated 不满意, and nobody has reopened it."""
     is_rejected = row.satisfaction == Satisfaction.DISSATISFIED

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
-
-from django.db.models import Q
 
 from daibiao.lib.date_ranges import known_day
 from daibiao.lib.date_text import format_month_day
@@ -14,18 +11,13 @@ from daibiao.lib.months import months_after
 from daibiao.lib.office_wording import Phrase
 from daibiao.matters import deadlines
 from daibiao.matters.kinds import disputes, suggestions
-from daibiao.matters.kinds.disputes import BROKEN_AGREEMENT, SETTLED, Dispute, Outcome
+from daibiao.matters.kinds.disputes import Dispute
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.matters.kinds.suggestions import Fate, Suggestion
+from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.matters.opinion_deadlines import (
-    find_feedback_due,
-    find_hand_overs_due,
-    find_results_due,
     next_opinion_deadline,
-    not_yet,
 )
-from daibiao.matters.pending_feedback import find_reworks_due
-from daibiao.matters.selectors import find_follow_ups_due, rating_due, round_due
+from daibiao.matters.selectors import rating_due, round_due
 from daibiao.matters.steps.disputes import UNSETTLED, DisputeState, state_of_dispute
 from daibiao.matters.steps.suggestions import (
     AWAITING_HAND_OVER,
@@ -37,36 +29,12 @@ from daibiao.matters.steps.suggestions import (
 from daibiao.places.models import Township
 from daibiao.registers.due import (
     MAX_ITEMS_PER_KIND,
-    SOON,
     ActionPage,
     Due,
     Limits,
-    filter_due_by,
     shorten,
 )
 from daibiao.registers.standing import Standing
-
-FOLLOW_UP_MONTHS = 12
-
-
-def due(township: Township, today: date, limits: Limits = deadlines.STANDARD) -> list[Due]:
-    """Return only the deadlines that a rule sets. A released name; pages use `status.py`."""
-    dues: list[Due] = []
-    readers: tuple[Callable[[Township, date, Limits], Iterator[Due]], ...]
-    readers = (
-        _find_suggestions_due,
-        find_hand_overs_due,
-        find_results_due,
-        find_feedback_due,
-        _find_disputes_due,
-    )
-    for read in readers:
-        dues += filter_due_by(read(township, today, limits), today + SOON)
-    return [
-        *dues,
-        *find_follow_ups_due(township, today),
-        *filter_due_by(find_reworks_due(township, today), today + SOON),
-    ]
 
 
 def due_next(row: Any, today: date, limits: Limits) -> Due | None:
@@ -93,24 +61,6 @@ def _next_suggestion_deadline(suggestion: Suggestion, limits: Limits) -> Due | N
         return rating_due(suggestion)
     handed = suggestion.handed_over_on
     return _to_reply(suggestion, handed, limits) if handed and state in IN_FIRST_ROUND else None
-
-
-def _find_suggestions_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    rows = (
-        Suggestion.objects.counted()
-        .filter(
-            not_yet("replied_on", today) & not_yet("concluded_on", today),
-            township=township,
-            fate=Fate.ACCEPTED,
-            received_on__lte=today,
-        )
-        .select_related("lead_unit")
-    )
-    for suggestion in rows.order_by("handed_over_on", "pk"):
-        if suggestion.handed_over_on and suggestion.handed_over_on <= today:
-            yield _to_reply(suggestion, suggestion.handed_over_on, limits)
-        else:
-            yield _not_handed_over(suggestion)
 
 
 def _to_reply(suggestion: Suggestion, handed: date, limits: Limits) -> Due:
@@ -154,20 +104,6 @@ def _not_handed_over(suggestion: Suggestion) -> Due:
 
 def _number(suggestion: Suggestion) -> str:
     return f"第{suggestion.number}号建议" if suggestion.number else "代表建议"
-
-
-def _find_disputes_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Yield open disputes, and agreements of the last twelve months without a follow-up visit."""
-    mine = Dispute.objects.counted().filter(township=township)
-    settled = Q(
-        outcome__in=SETTLED, settled_on__range=(months_after(today, -FOLLOW_UP_MONTHS), today)
-    )
-    unvisited = settled & not_yet("followed_up_on", today)
-    still = (Q(outcome=Outcome.OPEN) | BROKEN_AGREEMENT) & Q(found_on__lte=today)
-    rows = mine.filter(unvisited | still).select_related("village")
-    for dispute in rows.order_by("found_on", "pk")[:MAX_ITEMS_PER_KIND]:
-        is_open = state_of_dispute(dispute) in UNSETTLED
-        yield _to_settle(dispute, limits) if is_open else _to_visit(dispute)
 
 
 def disputes_to_confirm(township: Township) -> list[Due]:

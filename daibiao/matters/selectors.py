@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
@@ -13,7 +12,6 @@ from daibiao.lib.date_text import format_month_day
 from daibiao.lib.office_wording import Phrase
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.handlings import Part, Request, Wish
-from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import (
     Commitment,
@@ -175,31 +173,6 @@ def promises_of(township: Township) -> QuerySet[Commitment]:
     )
 
 
-def find_follow_ups_due(township: Township, today: date) -> Iterator[Due]:
-    """Yield the work items of complaints, further rounds, requests and promises; five queries."""
-    yield from (_build_rating_due(row) for row in _open_complaints(township, today))
-    yield from (_build_round_due(row) for row in _rounds(township, today))
-    yield from (request_due(row) for row in _requests(township, today))
-    yield from (opinion_request_due(row) for row in _opinion_requests(township, today))
-    rows = promises_of(township).filter(done_on=None, due_on__lte=today + PROMISE_NOTICE)
-    yield from (promise_due(row) for row in rows[:MAX_ITEMS_PER_KIND])
-
-
-def _open_complaints(township: Township, today: date) -> QuerySet[Rating]:
-    """Return the 不满意 ratings that no new round has followed."""
-    later = Round.objects.filter(suggestion=OuterRef("suggestion"), number__gt=OuterRef("round"))
-    rows = Rating.objects.filter(
-        ~Exists(later),
-        suggestion__township=township,
-        suggestion__standing=Standing.CONFIRMED,
-        suggestion__fate=Fate.ACCEPTED,
-        suggestion__concluded_on=None,
-        result=Satisfaction.DISSATISFIED,
-        said_on__lte=today,
-    )
-    return rows.select_related("suggestion")[:MAX_ITEMS_PER_KIND]
-
-
 def _rounds(township: Township, today: date) -> QuerySet[Round]:
     rows = Round.objects.filter(
         suggestion__township=township,
@@ -222,17 +195,6 @@ def _requests(township: Township, today: date) -> QuerySet[UnitRequest]:
         asked_on__lte=today,
     )
     return rows.select_related("handling__suggestion", "handling__unit")[:MAX_ITEMS_PER_KIND]
-
-
-def _opinion_requests(township: Township, today: date) -> QuerySet[OpinionRequest]:
-    rows = OpinionRequest.objects.filter(
-        opinion__township=township,
-        opinion__standing=Standing.CONFIRMED,
-        opinion__resulted_on=None,
-        answer="",
-        asked_on__lte=today,
-    )
-    return rows.select_related("opinion", "unit")[:MAX_ITEMS_PER_KIND]
 
 
 def round_due(paper: Suggestion) -> Due | None:

@@ -159,10 +159,3 @@ def recall(*, township: int, key: str) -> Recalled:
 
 def mark_read(*, user: User) -> int:
     return Notice.objects.filter(user=user, read_at=None).update(read_at=timezone.now())
-
-
-# Names of earlier releases.
-keep_channel = save_channel
-on = enabled_channels
-tell = notify_users
-try_out = send_test_message

@@ -322,11 +322,3 @@ def _audit_card(card: BankCard, verb: str, township: int, by: Author, **more: st
     change = {**more, "person_id": card.person_id, "number": f"尾号{card.number[-VISIBLE_DIGITS:]}"}
     entry = Note(verb=verb, table=card._meta.label, row=card.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])
-
-
-# Names of earlier releases.
-come_back = replace_returned_payment
-draw_up = create_payment_list
-forget_card = delete_card
-keep_card = save_card
-note_shown = log_cards_revealed

@@ -61,8 +61,3 @@ def announce(work: str, args: Namespace) -> None:
 def print_json(document: dict[str, Any]) -> None:
     """The one JSON document of `--json`."""
     print_line(json.dumps(document, ensure_ascii=False, indent=2))
-
-
-# Names of earlier releases.
-answer = print_json
-say = print_line

@@ -35,7 +35,6 @@ _NEWS = re.compile(r"代表们|近日|日前|下一步|据悉|会上|此次|[^�
 # From such a word to the end of its sentence, a text tells of another day's place and people.
 _OTHER_TIMES = re.compile(r"(?:下一?次|上一?次|此前|之前，|活动前，|早在)[^。！\n]*")
 _SENTENCE_END = re.compile(r"(?<=[。！!\n])")
-_IDLE_SPACE = re.compile(r"(?<![一-鿿]) | (?![一-鿿])")  # one between two words parts them
 LEADING_SENTENCES = 3  # later ones tell of other things than the event itself
 MAX_HEADLINE_LINES = 3
 _DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")

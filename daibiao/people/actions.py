@@ -84,12 +84,3 @@ def create_deputy_codes(
     new = [DeputyDoor(person=person, token=secrets.token_hex(8)) for person in lacking]
     save_new(rows=new, township=township, by=by)
     return list(doors.select_related("person__township").order_by("person", "pk"))
-
-
-# Names of earlier releases.
-demand_new_password = require_password_change
-hand_out_code = issue_code
-hand_out_codes = issue_codes
-keep_unit = save_unit
-open_doors = create_deputy_codes
-replace_forgotten = reset_forgotten_password

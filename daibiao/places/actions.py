@@ -127,7 +127,3 @@ def _get_or_create_county(plan: TownshipPlan, by: Author) -> County | None:
 def _infer_kind(plan: TownshipPlan) -> TownshipKind:
     """Return 镇, 乡, 民族乡 or 街道, from `plan.kind` or else the end of the name."""
     return TownshipKind.from_name(plan.kind or plan.name) or TownshipKind.TOWN
-
-
-# Names of earlier releases.
-hang_code = create_wall_code

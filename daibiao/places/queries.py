@@ -187,11 +187,6 @@ def districts_now(township: Township) -> QuerySet[District]:
     return District.objects.filter(township=township, term=newest_map(township.pk))
 
 
-def day_of_books(township: Township, now: date) -> date:
-    """Return `now`. A released name, kept for programs that call it."""
-    return now
-
-
 def set_by(county: County, on: date) -> dict[str, LocalValue]:
     """Return the county-wide values in force on a day, by parameter code."""
     values = LocalValue.objects.filter(county=county, withdrawn=False, since__lte=on)

@@ -53,7 +53,3 @@ def save_item(*, item: PlanItem, by: Author) -> PlanItem:
     """Create or update an item."""
     save(row=item, township=item.township_id, by=by)
     return item
-
-
-# Names of earlier releases.
-keep_item = save_item

@@ -132,7 +132,3 @@ def _bigram_overlap(text: str, other: str) -> float:
     """The share of the shorter text's pairs of characters that the other has too."""
     mine, theirs = set(tokens([text])), set(tokens([other]))
     return len(mine & theirs) / (min(len(mine), len(theirs)) or 1)
-
-
-# Names of earlier releases.
-Deed = CandidateRow

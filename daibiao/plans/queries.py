@@ -139,8 +139,3 @@ def _open_dues(plan: Iterable[Planned]) -> Iterator[Due]:
             began=when.first,
             ends=when.last,
         )
-
-
-# Names of earlier releases.
-again = copy_previous_items
-not_yet = find_missing_items

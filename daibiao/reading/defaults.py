@@ -90,10 +90,6 @@ class LineView:
     def level(self, field: str) -> str:
         return level_of(self.text(field))
 
-    # Names of earlier releases.
-    beside, words, names = unmapped_cells, text, exact_choice
-    speaks_of, is_about = mentioned_choice, first_mentioned
-
 
 def propose_values(register: Register, texts: Mapping[str, str]) -> dict[str, str]:
     """Return what the register's columns propose for a row with these texts, by field."""

@@ -15,20 +15,19 @@ from daibiao.audit.acts import IS_DELETED, IS_FINAL, IS_NEW, UNDOES, WAS
 from daibiao.lib.refusal import Refused
 from daibiao.registers import indexing, number_sealing
 from daibiao.registers.author import Author
-from daibiao.registers.bulk_insert import insert, insert_columns, timestamp_fields
+from daibiao.registers.bulk_insert import insert
 from daibiao.registers.dependents import HasDependents, dependents_of
 from daibiao.registers.deriving import derive_columns, derive_linked_rows
-from daibiao.registers.field_validation import are_columns_valid, constraints_of, validate_rows
+from daibiao.registers.field_validation import validate_rows
 from daibiao.registers.newrows import NewRows
 from daibiao.registers.number_parts import erase_numbers
 from daibiao.registers.number_reading import has_mask
 from daibiao.registers.references import (
     fill_foreign_keys,
-    validate_column_references,
     validate_references,
 )
 from daibiao.registers.registry import after_insert_of, after_save_of, pairing_of, register_of
-from daibiao.registers.rule_validation import derive, enforce_rules, hard_rules_of
+from daibiao.registers.rule_validation import derive, enforce_rules
 from daibiao.registers.sealed import SEALED
 
 DELETE_BATCH_SIZE = 500
@@ -250,55 +249,6 @@ def save_new(*, rows: Sequence[models.Model], township: int, by: Author) -> None
     if isinstance(rows[0], HasDependents) and rows[0].DECIDES_WHEN_NEW:
         for row in rows:
             _save_dependents(dependents_of(row, {}, values_of(row)), township, by)
-
-
-@transaction.atomic
-def save_columns(*, new: NewRows, township: int, by: Author) -> Sequence[int]:
-    """Insert new rows given as columns, without model instances, and return their keys.
-
-    Derived values must already be filled in. If any row needs closer checks, all go through
-    `save_new`.
-    """
-    by.must_write(township)
-    validate_column_references(new.table, new.columns, township)
-    if by.confirmed is None and _can_insert_directly(new):
-        masked, numbers = number_sealing.mask_columns(new)
-        try:
-            with transaction.atomic():
-                keys = insert_columns(masked)
-        except IntegrityError:
-            pass  # `save_new` will report which row is wrong
-        else:
-            number_sealing.store_column_numbers(new.table, keys, numbers)
-            indexing.add_columns(masked, keys, township)
-            _log_columns(masked, keys, township, by)
-            return keys
-    rows = [*new.made()]
-    save_new(rows=rows, township=township, by=by)
-    return [row.pk for row in rows]
-
-
-def _can_insert_directly(new: NewRows) -> bool:
-    """Return whether all rows are valid and need neither timestamps nor dependents."""
-    table = new.table
-    if (
-        timestamp_fields(table)
-        or getattr(table, "DECIDES_WHEN_NEW", False)
-        or after_insert_of(table)
-    ):
-        return False
-    if new.right:
-        return True
-    if not are_columns_valid(table, new.columns):
-        return False
-    rules, constraints = hard_rules_of(table), constraints_of(table)
-    if rules or constraints:
-        for row in new.in_turn():
-            for constraint in constraints:
-                constraint(row)
-            if not all(rule.holds(row) for rule in rules):
-                return False
-    return True
 
 
 def _insert(rows: Sequence[models.Model]) -> None:

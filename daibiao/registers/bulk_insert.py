@@ -50,14 +50,6 @@ def insert(rows: Sequence[Model]) -> None:
     _store(table, names, [*zip(*values_in(rows, names), strict=True)])
 
 
-def insert_columns(new: NewRows) -> range | list[int]:
-    """Insert rows given as columns, and return their keys."""
-    table = new.table
-    keys = _allocate_keys(router.db_for_write(table), table, len(new))
-    _store(table, [table._meta.pk.attname, *new.columns], [keys, *new.columns.values()])
-    return keys
-
-
 def append(table: type[Model], names: Sequence[str], values: Iterable[Sequence[Any]]) -> None:
     """Insert rows of values for the columns `names`; the database assigns omitted keys."""
     if columns := [*zip(*values, strict=True)]:

@@ -207,11 +207,6 @@ def _check_constraints(constraints: Iterable[Constraint], rows: Sequence[Model])
             constraint(row)
 
 
-def are_columns_valid(table: type[Model], columns: Mapping[str, Sequence[Any]]) -> bool:
-    """Return True if all values pass the cheap field tests; constraints are not checked."""
-    return next(_find_suspect_fields(table, columns), None) is None
-
-
 def _find_suspect_fields(
     table: type[Model], columns: Mapping[str, Sequence[Any]]
 ) -> Iterator[FieldCheck]:
@@ -223,11 +218,6 @@ def _find_suspect_fields(
             continue
         if not all(map(quick_test, filterfalse(allowed.__contains__, _distinct_values(column)))):
             yield field
-
-
-def constraints_of(table: type[Model]) -> tuple[Constraint, ...]:
-    """Return the model's check constraints, as callables that raise ValidationError."""
-    return _checks(table)[1]
 
 
 def _distinct_values(column: Sequence[Any]) -> Iterable[Any]:

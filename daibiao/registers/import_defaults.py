@@ -10,9 +10,6 @@ from typing import Any, Protocol
 
 from django.db.models import TextChoices
 
-from daibiao.lib.compat import with_old_names
-from daibiao.registers.old_names import DEFAULT_OPTIONS
-
 OTHER_COLUMNS = "@other"  # as evidence: the cells under headings that match no field
 
 
@@ -75,7 +72,6 @@ class ParsedLineView(Protocol):
         """Return the level of the named unit: "village", "township", "county" or "city"."""
 
 
-@with_old_names(DEFAULT_OPTIONS)
 @dataclass(frozen=True)
 class ImportDefault:
     """`value(line)` gives the default of an empty `field`, or None for no default.

@@ -7,9 +7,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import Any
 
-from daibiao.lib.compat import with_old_names
 from daibiao.registers.import_defaults import ImportDefault
-from daibiao.registers.old_names import EVIDENCE_OPTIONS
 
 
 class Stage(IntEnum):
@@ -20,12 +18,6 @@ class Stage(IntEnum):
     GENERAL_EVENTS = 2  # the general activity register, which repeats specific ones
     ATTENDANCE = 3
     REST = 4
-
-    # Names of earlier releases.
-    WHO = PEOPLE_AND_PLACES
-    HAPPENING = EVENTS
-    ALL_HAPPENINGS = GENERAL_EVENTS
-    ROLL = ATTENDANCE
 
 
 @dataclass(frozen=True)
@@ -109,7 +101,6 @@ class RegisterImportHints:
     exclude_drafts: bool = False
 
 
-@with_old_names(EVIDENCE_OPTIONS)
 @dataclass(frozen=True, kw_only=True)
 class ChoiceEvidence:
     """How an import infers a missing or unknown choice from the rest of the row.

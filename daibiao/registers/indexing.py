@@ -11,7 +11,6 @@ from django.db.models import Model
 from daibiao.lib.bigrams import tokens
 from daibiao.registers import wordtable
 from daibiao.registers.bulk_insert import values_in
-from daibiao.registers.newrows import NewRows
 from daibiao.registers.search_schema import document_of, indexed_fields, scope_token
 from daibiao.registers.wordtable import Document
 
@@ -24,15 +23,6 @@ def add(rows: Sequence[Model], township: int) -> None:
         return
     table = type(rows[0])
     wordtable.put(connection_of(table), documents(table, township, _texts_of(table, rows)))
-
-
-def add_columns(new: NewRows, keys: Iterable[int], township: int) -> None:
-    """Index new rows that are given as columns."""
-    names = indexed_fields().get(new.table)
-    if names is not None:
-        texts = zip(*(new.columns[name] for name in names), strict=True)
-        indexed = documents(new.table, township, zip(keys, texts, strict=True))
-        wordtable.put(connection_of(new.table), indexed)
 
 
 def change(row: Model, before: dict[str, Any], township: int) -> None:

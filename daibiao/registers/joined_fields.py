@@ -12,7 +12,6 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.lib.compat import with_old_names
 from daibiao.registers.author import Author
 
 
@@ -30,7 +29,6 @@ class WriteContext:
     is_correction: bool = False
 
 
-@with_old_names({"blanks": "field_names", "tell": "read"})
 @dataclass(frozen=True)
 class JoinedFields:
     """The fields `field_names`, with `read(row, year)` to read their values and `write` to store

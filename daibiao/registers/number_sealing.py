@@ -7,7 +7,7 @@ use them for copies, such as notifications and previews.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
@@ -194,16 +194,6 @@ def mask_columns(new: NewRows) -> tuple[NewRows, dict[tuple[int, str], list[Occu
             for at in suspects:
                 column[at], taken[at, text.attname] = split_numbers(column[at])
     return replace(new, columns=columns), taken
-
-
-def store_column_numbers(
-    table: type[Model], keys: Sequence[int], taken: Mapping[tuple[int, str], list[Occurrence]]
-) -> None:
-    _insert(
-        values
-        for (at, name), masks in taken.items()
-        for values in sealed_rows((table._meta.label, keys[at], name), masks)
-    )
 
 
 def sealed_rows(

@@ -14,7 +14,6 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from daibiao.lib.compat import with_old_names
 from daibiao.registers.author import Author
 
 
@@ -24,7 +23,6 @@ class Level(StrEnum):
     WARN = "warn"  # a legal concern, shown beside the row
 
 
-@with_old_names({"words": "describe"})
 @dataclass(frozen=True, kw_only=True)
 class Rule:
     """A rule about `fields`; its message is shown at the first of them.
@@ -55,7 +53,6 @@ class Check(Rule):
     in_imports: bool = True
 
 
-@with_old_names({"mends": "adjustable"})
 @dataclass(frozen=True, kw_only=True)
 class Sum(Rule):
     """`total` equals the sum of `parts`, or is at least that sum if not `exactly`.
@@ -124,7 +121,6 @@ class UniqueRule(Rule):
     unlike: str = ""
 
 
-@with_old_names({"says": "warn"})
 @dataclass(frozen=True, kw_only=True)
 class Advice(Rule):
     """A warning from `warn(row, today)`, shown beside the row; it never refuses a write."""
@@ -186,10 +182,3 @@ class ProposedValues:
 
 def of_level(rules: Iterable[Rule], level: Level) -> list[Rule]:
     return [rule for rule in rules if rule.level is level]
-
-
-# Names of earlier releases.
-Among = ListLengthRule
-Doubtful = ConfirmationNeeded
-Once = UniqueRule
-Proposed = ProposedValues

@@ -7,26 +7,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from daibiao.lib.compat import with_old_names
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-
-# The names of earlier releases, each with the name that it has now.
-_OLD_STEP_NAMES = {
-    "who": "actor",
-    "after": "sources",
-    "to": "targets",
-    "asks": "required_fields",
-    "may": "optional_fields",
-    "says": "sets",
-    "beside": "form_labels",
-    "rare": "rare_in",
-    "decides": "presidium_only",
-    "blanks": "fields",
-    "says_who": "actor_note",
-    "says_done": "success_message",
-    "must_be_taken_by": "check_permission",
-}
 
 
 class StepUnavailable(Refused):
@@ -44,7 +26,6 @@ class Actor(StrEnum):
     MEDIATOR = "调解员"
 
 
-@with_old_names(_OLD_STEP_NAMES)
 @dataclass(frozen=True, kw_only=True)
 class Step:
     """A transition from one of the states `sources` to one of `targets`.

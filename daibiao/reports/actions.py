@@ -59,7 +59,7 @@ from daibiao.reports.queries import (
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.reports.sentences.catalogue import subjects
-from daibiao.reports.values import FigureValue, format_for_slot, with_typed_number
+from daibiao.reports.values import FigureValue, format_for_slot
 
 
 class Gone(Refused):
@@ -149,24 +149,6 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Link
     places = reader_of(draft, recent_facts(Scope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     return {one.key: Link(Linker.CLERK, (Operand(code),)) for one in chosen}
-
-
-def fill_place(*, report: Report, place: VersionedSpan, typed_text: str, by: Author) -> str:
-    """Fill a blank with typed text and return what stands there now. Raises Gone or Conflict."""
-    draft = draft_of_report(report)
-    words = " ".join(typed_text.split())
-    if not words:
-        raise NoNumber("还没有写上，没有改动。请写明这里是多少。")
-    if blank_at(draft, place.start, place.end) is None:
-        open_spans = {(open_place.start, open_place.end) for open_place in review_of(report).open}
-        if (place.start, place.end) not in open_spans:
-            raise Gone
-    end, words = place.end, with_typed_number(draft.text[place.start : place.end], words)
-    if draft.text.startswith(UNCHECKED, end):
-        end += len(UNCHECKED)
-    filled = draft.changed(place.start, end, (words,))
-    write_keeping_links(report, place.version, filled, by, f"填上“{words}”")
-    return words
 
 
 def _pieces_for_slot(

@@ -261,9 +261,3 @@ def _audit_fields(file: HandedUp | TakenIn) -> dict[str, Any]:
 def _audit(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
     entry = Note(verb=verb, table=row._meta.label, row=row.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])
-
-
-# Names of earlier releases.
-HandingUp = SubmissionRequest
-hand_up = create_submission
-take_in = receive_submission

@@ -251,9 +251,3 @@ def _validate_json(kind: type[T], member: bytes) -> T:
         return TypeAdapter(kind).validate_json(member)
     except ValidationError as error:
         raise SubmissionRejected(DAMAGED) from error
-
-
-# Names of earlier releases.
-Content = SubmissionContent
-SentBook = SubmittedRegister
-SentFigure = SubmittedFigure

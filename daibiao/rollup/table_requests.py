@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from django.db import transaction
 from django.utils import timezone
@@ -13,11 +13,9 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.registers.author import MAX_LOGGED_NAME_LENGTH, Author
-from daibiao.rollup.block_layouts import text_rows
+from daibiao.registers.author import Author
 from daibiao.rollup.models import Circular, Enclosure, Receipt, Returned
 from daibiao.rollup.request_periods import describe_period, period_of_answer
-from daibiao.rollup.town_names import town_within
 
 MAX_FILE_BYTES = 10_000_000  # bytes of one file
 MAX_FILES = 10
@@ -83,25 +81,6 @@ def send_back(
     """
     by.must_write(receipt.township_id)
     return _store_answer(receipt, file, by, period)
-
-
-@transaction.atomic
-def enter_answer(*, circular: Circular, file: UploadedTable, by: Author) -> Returned:
-    """Store a table that reached the county another way, for the township that it names.
-
-    Raises NotAllowed, Refused.
-    """
-    by.must_write_county(circular.county_id)
-    receipts = {one.township: one for one in circular.receipts.select_related("township")}
-    rows = [row for sheet in _read_xlsx(file) for row in text_rows(sheet)]
-    town = town_within(file.name, [*receipts]) or town_within(str(rows), [*receipts])
-    if town is None:
-        raise EnclosureRejected(f"看不出“{file.name}”是哪个乡镇的，请在文件名里写上乡镇全称。")
-    receipt = receipts[town]
-    if Returned.objects.filter(receipt=receipt, rejection="").exists():
-        raise EnclosureRejected(f"{town}已经交回过了；要换成“{file.name}”，请先退回原来的。")
-    officer = replace(by, name=f"{by.name}（代录）"[:MAX_LOGGED_NAME_LENGTH])
-    return _store_answer(receipt, file, officer, None)
 
 
 def _store_answer(

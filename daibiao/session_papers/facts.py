@@ -348,7 +348,3 @@ def load_meeting_facts(event: Event, known: TownLookups | None = None) -> Meetin
         names={person.pk: known.called(person) for person in known.persons},
         texts=own_texts(event.township_id),
     )
-
-
-# Names of earlier releases.
-Facts = MeetingFacts

@@ -227,12 +227,3 @@ def _hash_origin(sending: RequestInfo) -> str:
         return ""
     parts = f"{sending.address} {timezone.localdate(sending.at)}"
     return salted_hmac(f"{__name__}.origin", parts, algorithm="sha256").hexdigest()
-
-
-# Names of earlier releases.
-NothingSaid = InvalidSubmission
-Sending = RequestInfo
-SpokenWord = Submission
-TooMuch = RateLimitReached
-say = store_submission
-somebody = anonymous_author

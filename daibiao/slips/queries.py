@@ -25,11 +25,6 @@ HOUR = timedelta(hours=1)
 DAY = timedelta(days=1)
 
 
-def day_of_words(township: Township, today: date) -> date:
-    """Return `today`. A released name, kept for programs that call it."""
-    return today
-
-
 def slip_of(typed: str) -> Slip | None:
     """Return the slip with the typed number, or None."""
     linked = ("opinion__home", "opinion__unit", "opinion__merged_into", "township")
@@ -101,7 +96,3 @@ def _unseen(township: Township, today: date) -> Iterator[Due]:
             address_of=ActionPage.ROW,
             words="待看",
         )
-
-
-# Names of earlier releases.
-why_not_now = find_rate_limit_error

@@ -87,7 +87,3 @@ def imprint(row: BoardPrint) -> str:
     """Return the footer that identifies a printed board in the register."""
     when = f"{format_month(row.printed_on)}印制"
     return f"{when}　第{row.edition}版　编号 {row.board.home_id}-{row.digest[:6]}"
-
-
-# Names of earlier releases.
-hang_codes = create_wall_codes

@@ -149,7 +149,3 @@ def referring_page(request: HttpRequest) -> str:
         return ""
     parts = urlsplit(address)
     return f"{parts.path}?{parts.query}" if parts.query else parts.path
-
-
-# Names of earlier releases.
-typed_before = pop_saved_input

@@ -175,7 +175,6 @@ ELECTIONS: dict[str, Who] = {
             "polls/<int:poll>/reading/",
             "polls/<int:poll>/declare/",
             "polls/<int:poll>/withdraw/",
-            "groups/",
             "beside/",
             "map/",
             "voters/pair/",

@@ -161,7 +161,6 @@ MEETINGS: dict[str, Who] = {
             "notice/told",
             "notice/send",
             "after/signed",
-            "after/books",
             "money/draw",
             "money/paid",
             "money/wages",

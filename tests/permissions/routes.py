@@ -207,7 +207,7 @@ WHO: dict[str, Who] = {
     "report/<int:report>/text/": Who(writes=WRITERS, posts={"version": "1", "text": "字"}),
     **{
         f"report/<int:report>/{press}/": PRESSED
-        for press in ("mend", "bind", "fill", "unbind", "refresh", "undo", "keep", "heed", "hold")
+        for press in ("mend", "bind", "unbind", "refresh", "undo", "keep", "heed", "hold")
     },
     **{
         f"report/<int:report>/{press}/": PRESSED
@@ -226,11 +226,9 @@ WHO: dict[str, Who] = {
     "report/<int:report>/values/": Who(reads=WRITERS, writes=WRITERS, posts={"version": "1"}),
     "report/<int:report>/each/": Who(reads=WRITERS, answer=302),
     "report/<int:report>/each/files/": Who(reads=WRITERS, answer=302),
-    "report/<int:report>/place/": Who(answer=302),
     "report/<int:report>/second-reading/": replace(WRITTEN, posts={"answer": "复核完毕"}),
     "figures/<str:code>/zero/": WRITTEN_BY_POST,
     "report/material/": WRITTEN,
-    "report/material/bulletins/": WRITTEN_BY_POST,
     "report/material/<slug:slug>/<int:pk>/": replace(WRITTEN_BY_POST, examples=ROW),
     "report/<int:report>/pictures/<slug:key>/": Who(answer=404, examples={"<slug:key>": "0"}),
     "report/<int:report>/chart/": Who(writes=WRITERS, posts={"version": "1", "chart": "opinions"}),
@@ -314,7 +312,7 @@ WHO: dict[str, Who] = {
     "households/<int:pk>/": Who(examples=A_HOUSEHOLD),
     **{
         f"households/<int:pk>/{press}/": replace(WRITTEN_BY_POST, examples=A_HOUSEHOLD)
-        for press in ("pairing", "income", "visit", "measures/<int:measure>")
+        for press in ("pairing", "income", "measures/<int:measure>")
     },
     "households/names/": Who(writes=("clerk",), answer=405),
     "households/<int:pk>/card/": Who(writes=("clerk",), answer=405, examples=A_HOUSEHOLD),
@@ -337,14 +335,12 @@ WHO: dict[str, Who] = {
     "paste/news/read/": Who(writes=("clerk",), answer=405),
     "registers/": Who(writes=WRITERS),
     "registers/deputies/paste/": WRITTEN,
-    "chain/": replace(WRITTEN, answer=302),
     **IMPORTS,
     "settings/term/next/": Who(writes=WRITERS),
     "settings/standards/proposed/": WRITTEN_BY_POST,
     "succession/": WRITTEN,
     "handover/": Who(reads=WRITERS),
     "handover/list.docx": Who(reads=WRITERS),
-    "handover/archive/": WRITTEN_BY_POST,
     "handover/pack/": Who(reads=WRITERS, writes=WRITERS, answer=302),
     "handover/pack/progress/": Who(reads=WRITERS),
     "handover/pack/end/": WRITTEN_BY_POST,

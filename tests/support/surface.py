@@ -1,10 +1,8 @@
-"""List the program's public interface: command options, JSON keys, API and Python names."""
+"""List the program's public interface: command options, JSON keys and the API."""
 
 from __future__ import annotations
 
 import importlib
-import inspect
-import pkgutil
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
@@ -46,16 +44,3 @@ def offered_to_programs(description: Mapping[str, Any]) -> set[str]:
             names = [parameter["name"] for parameter in operation.get("parameters", ())]
             offered |= {f"{verb} {path} {name}" for name in names or [""]}
     return offered
-
-
-def python_name_exists(entry: str) -> bool:
-    """Whether `module.name` imports and, for `module.name(argument)`, has that argument.
-
-    An alias or a re-export counts, so the definition is free to move.
-    """
-    path, _, argument = entry.removesuffix(")").partition("(")
-    try:
-        target = pkgutil.resolve_name(path)
-    except (ImportError, AttributeError):
-        return False
-    return not argument or argument in inspect.signature(target).parameters

@@ -118,9 +118,11 @@ def corrected_on_grid(wish: ImportRequest, presses: list[dict[str, Any]]) -> Imp
     from django.http import QueryDict  # noqa: PLC0415
 
     from daibiao.exchange.tests.clerk import edited_plans  # noqa: PLC0415
-    from daibiao.web.desk.imports.plan_forms import FORMS  # noqa: PLC0415
+    from daibiao.web.desk.imports.plan_forms import FORMS, ConstantForm, StepForm, UsesForm  # noqa: PLC0415
 
-    forms = [FORMS[press["do"]](QueryDict(urlencode(press, doseq=True))) for press in presses]
+    # The page sends these three as parts of one form.
+    by_name = FORMS | {"columns": UsesForm, "constant": ConstantForm, "add_step": StepForm}
+    forms = [by_name[press["do"]](QueryDict(urlencode(press, doseq=True))) for press in presses]
     if errors := [form.errors for form in forms if not form.is_valid()]:
         raise ValueError(errors)
     ((_, file),) = wish.files

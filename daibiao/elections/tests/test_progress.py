@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.elections.models import Candidate, Election
-from daibiao.elections.queries import days_of, done_day, lines_of, moves, objection_clocks
+from daibiao.elections.queries import days_of, done_day, lines_of, moves
 from daibiao.elections.rules.days import STEPS, calendar, years_before
 from daibiao.elections.tests.rows import (
     a_poll,
@@ -193,13 +193,12 @@ def test_a_late_notice_names_the_day_that_makes_it_lawful(
     assert (lines["ready"].allowed, lines["ready"].more, lines["vote"].more) == (None, "", "")
 
 
-def test_an_objection_is_decided_within_three_days(election: Election) -> None:
+def test_undecided_objections_are_counted(election: Election) -> None:
     done(election, "list", date(2026, 12, 31))
     an_objection(election, january(1), decided_on=january(2))
     for day in (4, 3):
         an_objection(election, january(day))
     records = records_of(election)
-    assert objection_clocks(records, january(7)) == [(january(6), True), (january(7), False)]
     assert "申诉截至1月5日，2件申诉还没有决定" in [line.more for line in lines_of(records, DAY)]
 
 

@@ -25,7 +25,6 @@ from daibiao.exchange.resolve.effect import list_changes
 from daibiao.exchange.resolve.line import Examined
 from daibiao.exchange.resolve.sheet_checks import numbered
 from daibiao.exchange.resolve.verdicts import RowState, SheetVerdict
-from daibiao.lib.compat import with_old_names
 from daibiao.lib.date_ranges import Month
 from daibiao.reading.lines import Line, Page, Problem, Severity, Standing
 from daibiao.reading.origins import FROM_OTHER_CELLS, FROM_TITLE
@@ -34,7 +33,6 @@ from daibiao.registers.columns import Kind
 from daibiao.registers.import_defaults import Basis
 
 
-@with_old_names({"book": "workbook_id"})
 @dataclass(slots=True)
 class PageState:
     """One page of one file, with its verdict.

@@ -201,6 +201,3 @@ class Reporter:
         temporary.chmod(OWNER_ONLY)
         with suppress(PermissionError):  # on Windows, while somebody reads it: the next note comes
             temporary.replace(self._folder / PROGRESS)
-
-    def say(self, words: str) -> None:  # the name of earlier releases
-        self.report_status(words)

@@ -14,7 +14,7 @@ from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.queries import due
+from daibiao.matters.tests.work_items import due
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Limit, Limits, Urgency
 from daibiao.registers.row_creation import record
@@ -58,40 +58,27 @@ def test_suggestion_is_due_three_months_after_handover(
     assert only(town, TODAY + ONE_DAY).urgency(TODAY + ONE_DAY) is Urgency.LATE
 
 
-def test_suggestion_is_listed_seven_days_before_its_deadline(town: Township) -> None:
-    a_paper(town)
-    assert due(town, TODAY - 8 * ONE_DAY) == []
-    assert len(due(town, TODAY - 7 * ONE_DAY)) == 1
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "fields",
     [
-        {"replied_on": TODAY},
         {"fate": Fate.WITHDRAWN},
         {"standing": "void"},
         {"concluded_on": TODAY},
         {"received_on": TODAY + ONE_DAY, "handed_over_on": None},
     ],
 )
-def test_answered_or_withdrawn_suggestion_is_not_due(
+def test_concluded_or_withdrawn_suggestion_is_not_due(
     town: Township, fields: dict[str, Any]
 ) -> None:
     a_paper(town, **fields)
     assert due(town, TODAY) == []
 
 
-def test_reply_dated_tomorrow_does_not_count_today(town: Township) -> None:
-    a_paper(town, replied_on=TODAY + ONE_DAY)
-    assert only(town).kind == "suggestion.reply"
-
-
-def test_suggestion_not_handed_over_has_no_deadline(town: Township) -> None:
+def test_suggestion_not_handed_over_has_only_a_default_deadline(town: Township) -> None:
     a_paper(town, handed_over_on=None)
     task = only(town)
-    assert (task.kind, task.ends) == ("suggestion.hand_over", None)
-    assert task.authority == "代表法第五十一条第一款"
+    assert (task.kind, task.is_default) == ("suggestion.hand_over", True)
 
 
 def test_an_opinion_for_the_town_is_handed_over_in_ten_days(town: Township) -> None:
@@ -99,13 +86,13 @@ def test_an_opinion_for_the_town_is_handed_over_in_ten_days(town: Township) -> N
     task = only(town)
     assert (task.kind, task.ends) == ("opinion.hand_over", date(2025, 11, 11))
     without = {code: limit for code, limit in STANDARD.items() if code != HAND_OVER_DAYS}
-    assert due(town, TODAY, without) == []
+    assert only(town, limits=without).is_default
 
 
-def test_feedback_deadline_exists_only_with_a_local_limit(town: Township) -> None:
+def test_feedback_deadline_binds_only_with_a_local_limit(town: Township) -> None:
     day = date(2025, 11, 12)
     an_opinion(town, handed_over_on=day, result=Result.CLOSED, resulted_on=day)
-    assert only(town).ends is None
+    assert only(town).is_default
     task = only(town, limits=SEVEN_DAY_FEEDBACK)
     assert task.ends == date(2025, 11, 19)
     assert "县里的文件" in task.authority
@@ -117,15 +104,14 @@ def test_opinion_with_feedback_given_today_is_not_due(town: Township) -> None:
     assert due(town, TODAY, SEVEN_DAY_FEEDBACK) == []
 
 
-def test_open_and_unvisited_disputes_have_no_deadline(town: Township) -> None:
+def test_open_and_unvisited_disputes_are_listed(town: Township) -> None:
     for outcome, settled in ((Outcome.OPEN, None), (Outcome.ORAL, date(2025, 10, 2))):
         case = Dispute(
             township=town, found_on=date(2025, 10, 1), outcome=outcome, settled_on=settled
         )
         record(row=case, by=OPERATOR)
     tasks = due(town, TODAY)
-    assert [task.kind for task in tasks] == ["dispute.settle", "dispute.visit"]
-    assert {task.urgency(TODAY) for task in tasks} == {Urgency.GAP}
+    assert {task.kind for task in tasks} == {"dispute.settle", "dispute.visit"}
 
 
 def test_other_towns_matters_are_not_due_here(town: Township) -> None:

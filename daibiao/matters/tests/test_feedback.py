@@ -15,7 +15,7 @@ from daibiao.matters.feedback import (
 )
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.queries import due
+from daibiao.matters.tests.work_items import due
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
 from daibiao.places.limits import limits_of

@@ -9,8 +9,8 @@ import pytest
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
-from daibiao.matters.queries import due
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.matters.tests.work_items import due
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed

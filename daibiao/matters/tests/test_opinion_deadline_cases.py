@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
 
@@ -11,15 +10,11 @@ import pytest
 from daibiao.matters import deadlines
 from daibiao.matters.models import Opinion
 from daibiao.matters.opinion_deadlines import (
-    find_feedback_due,
-    find_hand_overs_due,
-    find_results_due,
     next_opinion_deadline,
     result_due,
 )
 from daibiao.people.models import HandlingUnit
-from daibiao.places.models import Township
-from daibiao.registers.due import Due, Limit
+from daibiao.registers.due import Limit
 
 RECEIVED, HANDED, RESULTED, TODAY = (date(2025, 3, day) for day in (1, 4, 9, 12))
 LIMITS = {
@@ -113,85 +108,3 @@ def test_without_local_limits_no_day_is_made_up() -> None:
 )
 def test_the_proposed_deadline(route: str, limits: dict[str, Limit], day: date | None) -> None:
     assert deadlines.propose_deadline(route, HANDED, limits) == day
-
-
-EARLY, TOMORROW = date(2025, 3, 2), date(2025, 3, 13)
-WAITING = {"route": "township"}
-# By content. One that is early is stored late, so that a list in the order of storing is wrong.
-STORED = {
-    "received today": WAITING | {"received_on": TODAY},
-    "waiting": WAITING,
-    "handed over tomorrow": WAITING | {"handed_over_on": TOMORROW},
-    "received tomorrow": WAITING | {"received_on": TOMORROW},
-    "void": WAITING | {"standing": "void"},
-    "closed without dates": WAITING | {"result": "closed"},
-    "for the village": {"route": "village"},
-    "handed over today": WAITING | {"handed_over_on": TODAY},
-    "at the unit": AT_UNIT,
-    "at the village": {"route": "village", "handed_over_on": EARLY},
-    "with its own day": AT_UNIT | {"route": "", "due_on": date(2025, 3, 30)},
-    "without a route": AT_UNIT | {"route": ""},
-    "open with a result's day": AT_UNIT | {"resulted_on": RESULTED},
-    "closed today": CLOSED | {"resulted_on": TODAY},
-    "closed": CLOSED,
-    "explained": CLOSED | {"result": "cannot", "resulted_on": HANDED},
-    "closed tomorrow": CLOSED | {"resulted_on": TOMORROW},
-    "told today": CLOSED | {"told_on": TODAY},
-    "told tomorrow": CLOSED | {"told_on": TOMORROW},
-    "closed by the county": CLOSED | {"route": "county"},
-}
-
-
-@pytest.fixture
-def town(db: None) -> Township:
-    """A town with the opinions of STORED, a merged one, and a neighbour that has one waiting."""
-    town, other = Township.objects.bulk_create(Township(code=c, name=c) for c in ("own", "other"))
-    first, *_ = Opinion.objects.bulk_create(
-        Opinion(township=town, content=content, **{"received_on": RECEIVED} | fields)
-        for content, fields in STORED.items()
-    )
-    Opinion.objects.bulk_create(
-        Opinion(received_on=RECEIVED, **WAITING, **fields)
-        for fields in ({"township": town, "merged_into": first}, {"township": other})
-    )
-    return town
-
-
-# Each item with its last day in March; 32 is 1 April.
-HAND_OVERS = [("waiting", 6), ("handed over tomorrow", 6), ("received today", 17)]
-RESULTS = [
-    ("at the village", 12),
-    ("at the unit", 24),
-    ("with its own day", 30),
-    ("handed over today", 32),
-]
-FEEDBACK = [("explained", 11), ("closed", 16), ("told tomorrow", 16), ("closed today", 19)]
-
-
-@pytest.mark.parametrize(
-    ("find", "with_limits", "without_limits"),
-    [
-        (find_hand_overs_due, HAND_OVERS, []),
-        (find_results_due, RESULTS, ["with its own day"]),
-        (find_feedback_due, FEEDBACK, [title for title, _ in FEEDBACK]),
-    ],
-)
-def test_a_list_holds_what_is_open_on_the_day_oldest_first(
-    town: Township,
-    find: Callable[..., Iterator[Due]],
-    with_limits: list[tuple[str, int]],
-    without_limits: list[str],
-) -> None:
-    found = [(due.title, (due.ends - date(2025, 2, 28)).days) for due in find(town, TODAY, LIMITS)]
-    assert found == with_limits
-    assert [due.title for due in find(town, TODAY, {})] == without_limits
-
-
-def test_a_unit_at_work_without_a_day_of_hand_over_is_not_late(town: Township) -> None:
-    unit = HandlingUnit.objects.create(township=town, name="水利站")
-    Opinion.objects.filter(content="waiting").update(unit=unit)
-    due = next(find_hand_overs_due(town, TODAY, LIMITS))
-    assert (due.title, due.ends, due.words, due.verb) == ("waiting", None, "缺日期", "补上日期")
-    assert (due.kind, due.step, due.blank) == ("opinion.hand_over", "to-unit", "handed_over_on")
-    assert due.detail == "群众意见 · 水利站在办，没有写哪天交办"
-    assert due.authority == "台账“交办时间”一栏空着"

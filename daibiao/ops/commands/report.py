@@ -11,9 +11,8 @@ from typing import Any
 
 from daibiao.documents.blanks import BLANK
 from daibiao.documents.paper import Paper
-from daibiao.events.columns import CAMPAIGN
 from daibiao.exchange.queries import left_in
-from daibiao.figures.codes import base_of, filters_of
+from daibiao.figures.codes import filters_of
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
@@ -38,8 +37,7 @@ from daibiao.registers.author import Author
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import open_places
-from daibiao.reports.evidence.effects import Effect, find_effects
-from daibiao.reports.evidence.proofs import Sentence, assess_sentences, contradictions
+from daibiao.reports.evidence.proofs import contradictions
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.figure_matching.matching.result import Binding
 from daibiao.reports.figure_matching.tables.form_cells import form_cells
@@ -248,10 +246,8 @@ def _with_linked(document: dict[str, Any], linked: LinkedRenewal | None) -> dict
             }
         )
     in_order = sorted(bound, key=lambda one: one["start"])
-    # The list knows only the program's own figures, so it leaves out what the answer changed.
-    unchanged = [one for one in document["sentences"] if one["quote"] in linked.draft.text]
     answer = answer_json(linked.answer)
-    return document | {"bound": in_order, "sentences": unchanged, "answer": answer}
+    return document | {"bound": in_order, "answer": answer}
 
 
 def build_document(draft: Draft, past: UploadedReport, highlighted: Spans = ()) -> Paper:
@@ -271,19 +267,9 @@ def document(report: Composed, context: ReportContext, out: Path) -> dict[str, A
             given(o.start, o.end) | {"text": o.text, "why": o.why, "beside": list(o.alternatives)}
             for o in report.open
         ],
-        "effects": [_effect(effect, context) for effect in find_effects(report.text)],
-        "sentences": [
-            _sentence(sentence, context) for sentence in sentence_evidence(report, context)
-        ],
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
         "tidied": report.tidy.done,
     }
-
-
-def _effect(effect: Effect, context: ReportContext) -> dict[str, Any]:
-    values = context.values
-    near = {code: as_json(values[code].value) for code in effect.near if code in values}
-    return {"start": effect.start, "end": effect.end, "quote": effect.quote, "near": near}
 
 
 def _with_contradictions(report: Composed, context: ReportContext) -> Composed:
@@ -294,32 +280,12 @@ def _with_contradictions(report: Composed, context: ReportContext) -> Composed:
     return replace(report, findings=tuple(sorted(findings)))
 
 
-def sentence_evidence(report: Composed, context: ReportContext) -> list[Sentence]:
-    """Each sentence of the new text with what the registers say of it."""
-    placed = _placed_figures(report)
-    return list(assess_sentences(report.text, placed, context.values, context.names))
-
-
 def _placed_figures(report: Composed) -> Iterator[tuple[int, str]]:
     return (
         (piece.start, piece.edit.figure)
         for piece in report.edited.pieces
         if piece.edit and piece.edit.figure and not piece.edit.is_open
     )
-
-
-def _sentence(sentence: Sentence, context: ReportContext) -> dict[str, Any]:
-    # Programs read a total by its code, also where a part of it is now given first.
-    totals = (base_of(code) for code in sentence.figures if CAMPAIGN.field not in code)
-    codes = (code for code in (*sentence.figures, *totals) if code in context.values)
-    figures = {code: as_json(context.values[code].value) for code in codes}
-    quoted = {
-        "start": sentence.start,
-        "end": sentence.end,
-        "quote": sentence.quote,
-        "ground": sentence.ground.value,
-    }
-    return quoted | {"figures": figures, "claims": list(sentence.claims), "note": sentence.note}
 
 
 def _bound(binding: Binding, context: ReportContext) -> dict[str, Any]:

@@ -87,7 +87,3 @@ class Parameter:
             return f"{self.name}要从列出的{len(self.choices)}种里选。"
         message = f"{self.name}要在 {self.low:,} 到 {self.high:,} {self.unit}之间"
         return f"{message}：{self.bound}。" if self.bound else f"{message}，请核对。"
-
-
-# Names of earlier releases.
-Elsewhere = OtherRegionRule

@@ -16,7 +16,6 @@ from daibiao.events.models import Event
 from daibiao.figures.codes import require_figure
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.subjects import KINDS_BY_SLUG, Subject, SubjectKind
-from daibiao.lib.compat import with_old_names
 from daibiao.lib.office_wording import Wording
 from daibiao.lib.periods import Period
 from daibiao.people.models import Group, Person
@@ -39,7 +38,6 @@ MAX_WAIT_FOR_SESSION = timedelta(days=200)
 MAX_CUT_OFF_SHIFT = timedelta(days=31)
 
 
-@with_old_names({"book": "register_slug"})
 @dataclass(frozen=True)
 class Scope:
     """`register_slug` and `row` narrow it to one event, group or home, or to a DEPUTY's person."""

@@ -211,7 +211,3 @@ def _period(year: int, years: tuple[ReportYear, ...]) -> Period:
 
 def may_manage_backups(desk: Desk) -> bool:
     return is_backup_manager(desk.identity)
-
-
-# Names of earlier releases.
-desk_of = get_desk

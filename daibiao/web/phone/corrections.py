@@ -18,13 +18,12 @@ from daibiao.events.models import Event
 from daibiao.events.presence import present_attendances
 from daibiao.households.models import Visit
 from daibiao.jottings.actions import JottingInput
-from daibiao.jottings.corrections import WHY, correct_jotting, opinion_of, withdraw_jotting
+from daibiao.jottings.corrections import correct_jotting, opinion_of, withdraw_jotting
 from daibiao.jottings.editable_entries import own_entries
 from daibiao.jottings.models import Jotting
 from daibiao.matters.kinds.disputes import Part
 from daibiao.matters.models import Dispute, Opinion
 from daibiao.people.models import Person
-from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.web.date_fields import DayField
@@ -41,18 +40,9 @@ from daibiao.web.phone.entry_forms import (
 )
 from daibiao.web.phone.report_forms import DisputeForm
 
-# What the correction page of earlier releases posted. The date comes first.
-RELEASED_FIELDS = {
-    Visit: ("visited_on", "head", "matter"),
-    Opinion: ("received_on", "content"),
-    Event: ("held_on", "title", "place"),
-    Dispute: ("found_on", "facts", "parties"),
-}
-
 
 class SentForm(forms.Form):
     withdraw = PresenceField()
-    as_entered = PresenceField()  # the entry's own form, and not that of an earlier release
     confirmed = ListField(forms.CharField(required=False), required=False)
 
 
@@ -69,8 +59,7 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"已撤回，不再计入统计。{note}")
         return redirect("my-facts")
     data, questions = posted_data(request), tuple[Question, ...]()
-    is_released = data is not None and not sent["as_entered"]
-    form = _released_form(row, data) if is_released else _own_form(seat, jotting, row, data)
+    form = _own_form(seat, jotting, row, data)
     try:
         if form.is_valid():
             _save(form, jotting, row, seat.author.confirming(sent["confirmed"]))
@@ -83,7 +72,6 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "seat": seat,
         "form": form,
-        "as_entered": not is_released,
         "questions": questions,
         "confirmed": sent["confirmed"],
     }
@@ -91,19 +79,9 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "phone/edit_entry.html", context, status=status)
 
 
-def _save(form: forms.BaseForm, jotting: Jotting, row: Any, by: Author) -> None:
-    if not isinstance(form, EntryForm):
-        save(row=row, township=row.township_id, by=by, why=WHY)
-        return
+def _save(form: EntryForm, jotting: Jotting, row: Any, by: Author) -> None:
     noted = JottingInput(person=form.seat.person, key=jotting.key, **form.noted())
     correct_jotting(jotting=jotting, row=row, noted=noted, by=by)
-
-
-def _released_form(row: Any, data: QueryDict | None) -> forms.BaseForm:
-    fields = RELEASED_FIELDS[type(row)]
-    form: forms.BaseForm = forms.modelform_factory(type(row), fields=fields)(data, instance=row)
-    form.fields[fields[0]] = DayField(label="日期")
-    return form
 
 
 def _own_form(seat: DeputyContext, jotting: Jotting, row: Any, data: QueryDict | None) -> EntryForm:

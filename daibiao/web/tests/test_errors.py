@@ -25,7 +25,7 @@ def clerk() -> Client:
 
 
 def test_oversized_request_shows_the_limit(clerk: Client) -> None:
-    answer = clerk.post(reverse("chain"), {"chain": "话" * 2_000_000})
+    answer = clerk.post(reverse("paste"), {"text": "话" * 2_000_000})
     page = answer.content.decode()
     assert answer.status_code == 413
     assert "内容太长，没有保存" in page
@@ -33,7 +33,7 @@ def test_oversized_request_shows_the_limit(clerk: Client) -> None:
 
 
 def test_too_many_form_fields_are_refused(clerk: Client) -> None:
-    answer = clerk.post(reverse("chain"), {f"blank{number}": "" for number in range(1001)})
+    answer = clerk.post(reverse("paste"), {f"blank{number}": "" for number in range(1001)})
     assert answer.status_code == 413
     assert "没有保存" in answer.content.decode()
 
@@ -47,7 +47,7 @@ def test_error_page_keeps_the_submitted_form(
     full = sqlite3.OperationalError("database or disk is full")
     full.sqlite_errorcode = sqlite3.SQLITE_FULL
     monkeypatch.setattr("daibiao.web.desk.pasting.forms.propose", breaks)
-    answer = clerk.post(reverse("chain"), {"chain": "1. 王建国 <b>参加</b>"})
+    answer = clerk.post(reverse("paste"), {"text": "1. 王建国 <b>参加</b>"})
     page = answer.content.decode()
     assert answer.status_code == 500
     assert "1. 王建国 &lt;b&gt;参加&lt;/b&gt;</textarea>" in page

@@ -17,7 +17,6 @@ from daibiao.people.kinds.logins import Login
 from daibiao.people.last_use import last_reading
 from daibiao.people.logins import store_readings
 from daibiao.people.models import FailedLogin, Role
-from daibiao.web.account.sessions import STAMP, Device
 from tests.support.builders import PASSWORD, a_township, an_account
 
 pytestmark = pytest.mark.django_db
@@ -155,18 +154,3 @@ def test_a_reading_that_cannot_be_noted_in_a_file_is_stored(
         with time_machine.travel(start + turn * idle * 0.9):
             assert client.get("/help/").status_code == 200
     assert Login.objects.get().seen_at - start > idle
-
-
-@pytest.mark.parametrize(("device", "stays"), [(Device.PHONE, True), (Device.OWN, False)])
-def test_a_telephone_stays_logged_in_when_the_cookie_gets_its_new_name(
-    clerk: str, settings: Settings, device: Device, *, stays: bool
-) -> None:
-    client = Client()
-    log_in(client, PASSWORD)
-    session = client.session
-    session[STAMP] = [*session[STAMP][:2], int(device)]
-    session.save()
-    settings.SESSION_COOKIE_NAME = "__Host-sessionid"
-    assert (client.get("/").status_code == 200) is stays
-    assert ("__Host-sessionid" in client.cookies) is stays
-    assert client.cookies["sessionid"].value == ""

@@ -9,7 +9,6 @@ from daibiao.web.county.notices import views
 urlpatterns = [
     path("", views.list_notices, name="county-notices"),
     path("new/", views.create_notice, name="county-notice-new"),
-    path("period/", views.show_proposed_period, name="county-notice-period"),
     path("<int:pk>/", views.show_notice, name="county-notice"),
     path("<int:pk>/remind/", views.remind_towns, name="county-notice-remind"),
     path("<int:pk>/files/<int:file>/", views.download_enclosure, name="county-notice-file"),
@@ -19,7 +18,6 @@ urlpatterns = [
         name="county-notice-returned",
     ),
     path("<int:pk>/total/", views.download_total, name="county-notice-total"),
-    path("<int:pk>/enter/", views.enter_returned_tables, name="county-notice-enter"),
     path("<int:pk>/review/", views.review_returned_table, name="county-notice-review"),
     path("<int:pk>/told/", views.mark_notified, name="county-notice-told"),
 ]

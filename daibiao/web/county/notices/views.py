@@ -15,7 +15,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.lib.periods import Period
-from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
@@ -30,20 +29,18 @@ from daibiao.rollup.table_requests import (
     EnclosureRejected,
     UploadedTable,
     build_request_form,
-    enter_answer,
 )
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.workbooks import fill_form, write_sheet
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import cleaned_or_refused, posted_data, status_of
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.lenient_fields import FilesField
 from daibiao.web.masking import shows_given_phones
 from daibiao.web.paging import requested_page
 
 NOTICES_A_PAGE = 30
 MAX_TITLE_CHARS = 100
-MAX_ENTERED = 200
 
 
 class NoticeForm(forms.ModelForm[Circular]):
@@ -161,14 +158,6 @@ def create_notice(request: HttpRequest) -> HttpResponse:
     return render(request, "county/notices/write.html", context, status=status)
 
 
-@require_safe
-def show_proposed_period(request: HttpRequest) -> HttpResponse:
-    """Say for which days a notice with this title and without days would ask."""
-    title = request.GET.get("title", "")[:MAX_TITLE_CHARS]
-    context = {"proposed": _proposed_period(title, get_county_context(request))}
-    return render(request, "county/notices/proposed_period.html", context)
-
-
 def try_send(form: NoticeForm, office: CountyContext) -> bool:
     towns = form.cleaned_data["towns"]
     files = [_read_upload(file) for file in form.cleaned_data["enclosed"]]
@@ -268,25 +257,6 @@ def review_returned_table(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"{receipt.township}的填报表已{'退回' if reason else '查收'}。")
     else:
         return _render_notice(request, office, circular, review=form)
-    return redirect("county-notice", pk=pk)
-
-
-class EnteredTablesForm(forms.Form):
-    tables = FilesField(label="交来的表", most=MAX_ENTERED)
-
-
-@require_POST
-def enter_returned_tables(request: HttpRequest, pk: int) -> HttpResponse:
-    """Take in the tables that came by WeChat. One that is refused does not stop the others."""
-    office = get_county_context(request)
-    circular = get_object_or_404(circulars_of(office.county), pk=pk)
-    for file in cleaned_or_refused(EnteredTablesForm(request.POST, request.FILES))["tables"]:
-        try:
-            returned = enter_answer(circular=circular, file=_read_upload(file), by=office.author)
-        except Refused as error:
-            messages.error(request, str(error))
-        else:
-            messages.success(request, f"已代{returned.receipt.township}交回。")
     return redirect("county-notice", pk=pk)
 
 

@@ -13,7 +13,7 @@ from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.congress.account_handover import find_account_handover
 from daibiao.elections.kinds.candidates import Opinion
@@ -28,7 +28,7 @@ from daibiao.elections.seating import (
     seated_mandates,
 )
 from daibiao.entries.first_session import create_first_session, first_session_of
-from daibiao.entries.succession.plan import fill_vacancies, plan_succession
+from daibiao.entries.succession.plan import plan_succession
 from daibiao.lib.typed_dates import Timing
 from daibiao.money.actions import save_card
 from daibiao.people.models import Person, Term
@@ -288,17 +288,6 @@ def _write_seats(
     for row in elected:
         if row.person and (number := "".join(cleaned[f"card_{row.pk}"].split())):
             save_card(person=row.person, number=number, by=by)
-
-
-@require_POST
-def assign_groups(request: HttpRequest, election: int) -> HttpResponse:
-    """Accept the handover page's proposals of groups alone; an address of earlier releases."""
-    access = get_writable_election(request, election)
-    plan = plan_succession(access.desk.town, timezone.localdate())
-    chosen = {one.key: one.proposed for one in plan.newcomers if one.proposed}
-    number = fill_vacancies(plan=plan, chosen=chosen, by=access.desk.author)
-    messages.success(request, f"{number}名代表已按所辖村编入小组。")
-    return redirect("election-after", election)
 
 
 @require_safe

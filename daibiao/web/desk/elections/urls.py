@@ -90,7 +90,6 @@ urlpatterns = [
     ),
     path("<int:election>/seats/", credentials.seat_elected, name="election-seats"),
     path("<int:election>/after/", credentials.list_new_term_tasks, name="election-after"),
-    path("<int:election>/groups/", credentials.assign_groups, name="election-groups"),
     path("<int:election>/voters/", voters.list_voters, name="election-voters"),
     path(
         "<int:election>/voters/compare/",

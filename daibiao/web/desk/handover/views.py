@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.documents.docx import write
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.ops.archive import build_archive_file, years_with_rows
+from daibiao.ops.archive import years_with_rows
 from daibiao.ops.packing import FILE, archive_status, cancel_archive, folder, start_archive
 from daibiao.people.visibility import may_see_all
 from daibiao.web.desk.access import Desk, get_desk, must_write
@@ -53,22 +53,6 @@ def download_summary(request: HttpRequest) -> FileResponse:
     )
     response["Content-Type"] = MEDIA[FileKind.WORD]
     return response
-
-
-@require_POST
-def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
-    """Download the archive of the chosen years, by default all."""
-    desk = get_desk(request)
-    must_write(desk)
-    form = ArchiveForm(request.POST, years_with_rows(desk.town))
-    if not form.is_valid():
-        return _render_handover(request, desk, form)
-    years, with_files = form.cleaned_data["years"], form.cleaned_data["files"]
-    archive_file = build_archive_file(desk.town, years, desk.author, with_files=with_files)
-    span = f"{years[0]}年" if len(years) == 1 else f"{years[0]}—{years[-1]}年"
-    return FileResponse(
-        archive_file, as_attachment=True, filename=f"{desk.town}人大台账存档{span}.zip"
-    )
 
 
 def _writing_desk(request: HttpRequest) -> Desk:

@@ -17,7 +17,6 @@ from daibiao.households.queries import HouseholdHistory
 from daibiao.lib.amounts import read_text
 from daibiao.people.models import Person
 from daibiao.web.date_fields import DayField
-from daibiao.web.desk.rows import forms as rows
 
 if TYPE_CHECKING:
     RowForm = forms.ModelForm[Any]
@@ -123,17 +122,6 @@ class IncomeForm(RowForm):
         """The labels of the kinds of income that differ from the stored ones."""
         changed = (kind for kind in YUAN if self.cleaned_data[kind] != self.initial.get(kind))
         return "、".join(str(self.fields[kind].label) for kind in changed)
-
-
-def as_visit_form(posted: QueryDict, household: int, known: TownLookups) -> rows.RowForm:
-    """Return the fields `visit-…` of earlier releases as the register's own form."""
-    data = QueryDict(mutable=True)
-    for name, values in posted.lists():
-        data.setlist(name.removeprefix("visit-"), values)
-    names = {str(person.pk): known.called(person) for person in known.persons}
-    deputy = data.get("deputy", "")
-    data["deputy"], data["from"] = names.get(deputy, deputy), f"households:{household}"
-    return rows.RowForm(data, "visits")
 
 
 class UndoForm(forms.Form):

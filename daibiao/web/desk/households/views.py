@@ -38,11 +38,9 @@ from daibiao.web.desk.households.forms import (
     PairingForm,
     SurveyYearForm,
     UndoForm,
-    as_visit_form,
 )
 from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for
 from daibiao.web.desk.rows.detail import row_context
-from daibiao.web.desk.rows.edit import save_new_row
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.undo_offer import confirm_step
 
@@ -214,14 +212,6 @@ def save_income(request: HttpRequest, pk: int) -> HttpResponse:
     else:
         messages.success(request, f"已保存，{survey.year}年的各类收入没有改动。")
     return redirect("household", pk=pk)
-
-
-@require_POST
-def save_visit(request: HttpRequest, pk: int) -> HttpResponse:
-    """Earlier releases had a form for a visit on the household's page."""
-    desk = _writable_household(request, pk).desk
-    known = lookups_for(desk)
-    return save_new_row(request, desk, as_visit_form(request.POST, pk, known), known)
 
 
 @require_POST

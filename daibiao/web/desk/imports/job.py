@@ -291,12 +291,6 @@ def continue_job(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def commit_job_legacy(request: HttpRequest, pk: int) -> HttpResponse:
-    """An older address of `commit_job`."""
-    return commit_job(request, pk)
-
-
-@require_POST
 def answer_question(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Save an answer for one row; the preview may have been redone since the page was opened."""
     _, job, by = get_job(request, pk)

@@ -1,7 +1,6 @@
 """The forms of the import plan editor, named by the button `do`.
 
-The page sends `ReadingForm`, which is made of the forms of single changes. Each of these is still
-taken alone, under its released name.
+The page sends `ReadingForm`, which is made of the forms of single changes.
 """
 
 from __future__ import annotations
@@ -108,7 +107,7 @@ class ChangeForm(forms.Form):
 
     @property
     def parts(self) -> dict[str, ChangeForm]:
-        """The forms of which this one is made, by their names in `FORMS`."""
+        """The forms of which this one is made, by the names that the page gives them."""
         return {}
 
 
@@ -272,13 +271,6 @@ class StepForm(ChangeForm):
         editor.add_step(Step(cleaned["op"], cleaned["column"], cleaned["text"]))
 
 
-class StepRemovalForm(ChangeForm):
-    step = KeyField()
-
-    def apply(self, editor: PlanEditor) -> None:
-        editor.remove_step(self.cleaned_data["step"])
-
-
 class CellForm(ChangeForm):
     row = KeyField()
     column = KeyField()
@@ -432,15 +424,8 @@ FORMS: dict[str, type[ChangeForm]] = {
     "skip": SkipForm,
     "reset": ResetForm,
     "add_table": AddTableForm,
-    "frame": FrameForm,
     "alternative": AlternativeForm,
-    "words": WordsForm,
-    "columns": UsesForm,
-    "switches": SwitchesForm,
     "switch_off": SwitchOffForm,
-    "constant": ConstantForm,
-    "add_step": StepForm,
-    "remove_step": StepRemovalForm,
     "cell": CellForm,
     "skip_row": SkipRowForm,
     "record_row": RecordRowForm,

@@ -7,7 +7,7 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.models import JobSheet
@@ -37,12 +37,4 @@ def skip_sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
         return redirect("import-grid", pk=pk, sheet=sheet)
     lifecycle.skip_sheet(sheet=opened, by=by)
     messages.success(request, f"“{opened.sheet}”这次不导入。")
-    return redirect("import-job", pk=pk)
-
-
-@require_POST
-def save_columns_legacy(request: HttpRequest, pk: int) -> HttpResponse:
-    """Answer the form of a preview that an earlier release drew."""
-    get_job(request, pk)
-    messages.info(request, "各列是什么，请在“看原表、改读法”里选。")
     return redirect("import-job", pk=pk)

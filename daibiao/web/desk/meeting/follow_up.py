@@ -20,7 +20,7 @@ from daibiao.congress.models import AgendaItem
 from daibiao.congress.nominations import incompatible_winners
 from daibiao.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
 from daibiao.entries.decisions import bills_without_record, find_unlinked_twin
-from daibiao.entries.meeting_results import decisions, write_meeting_results
+from daibiao.entries.meeting_results import decisions
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.files.queries import content_of, files_of
 from daibiao.matters.kinds.suggestions import Fate
@@ -189,14 +189,6 @@ def mark_minutes_signed(request: HttpRequest, pk: int) -> HttpResponse:
     if not write_if_valid(form, write) or form.questions:
         return _render_follow_up(request, desk, event, form)
     messages.success(request, "已登记签字日期。")
-    return redirect("meeting-after", pk=pk)
-
-
-@require_POST
-def write_to_registers(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, event = get_writable_meeting(request, pk)
-    write_meeting_results(event=event, by=desk.author)
-    messages.success(request, "决议、选举结果已写入台账，议案、项目的结果也已写回。")
     return redirect("meeting-after", pk=pk)
 
 

@@ -71,7 +71,6 @@ urlpatterns = [
     path("<int:pk>/sheet/<slug:kind>/", documents.download_seating_sheet, name="meeting-sheet"),
     path("<int:pk>/after/", follow_up.show_follow_up, name="meeting-after"),
     path("<int:pk>/after/signed/", follow_up.mark_minutes_signed, name="meeting-signed"),
-    path("<int:pk>/after/books/", follow_up.write_to_registers, name="meeting-books"),
     path("<int:pk>/after/folder/", follow_up.download_meeting_archive, name="meeting-folder"),
     path("<int:pk>/suggestions/", suggestions.hand_over_suggestions, name="meeting-suggestions"),
     path("<int:pk>/money/", payments.show_payments, name="meeting-money"),

@@ -92,7 +92,7 @@ class PasteForm(forms.Form):
     """
 
     text = MultilineField(label="文字", required=False, max_length=MAX_CHARACTERS)
-    files = FilesField(label="文件、照片", most=MAX_FILES + 1)  # type: ignore[assignment]  # a released name
+    files = FilesField(label="文件、照片", most=MAX_FILES + 1)  # type: ignore[assignment]
     event = ListField(forms.SlugField(), required=False, validators=[MaxLengthValidator(MAX_TEXTS)])
     waiting = ListField(
         forms.SlugField(), required=False, validators=[MaxLengthValidator(MAX_TEXTS)]

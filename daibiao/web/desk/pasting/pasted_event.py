@@ -46,7 +46,6 @@ from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.pasting.forms import LABELS, TextForm
-from daibiao.web.desk.pasting.released_posts import ReleasedEventForm
 from daibiao.web.desk.pasting.uploads import PastedText
 from daibiao.web.desk.rows.forms import (
     RowForm,
@@ -106,7 +105,7 @@ class PastedEvent:
         """Read the register's form that was sent together with `form`."""
         data, slug = cast(QueryDict, form.data), form["register"].data
         if slug not in {*map(register_of, (*EVENT_TYPES, *STORY_TYPES))}:
-            return cls(form, Sent(ReleasedEventForm(data, form.prefix).values(form.known)))
+            return cls(form, Sent())
         row = RowForm(data, slug)
         submitted, cleaned = row.submitted(), row.cleaned_data
         texts = row.with_proposal(row.texts) if cleaned["use"] else row.texts
@@ -196,17 +195,7 @@ class PastedEvent:
         alike = [*self.alike, *self.proposal.alike, *self._recorded_on_form()]
         offered = self.form.offer_recorded([*dict.fromkeys(alike)])
         answer = self.form["same"].value() or ""
-        if self.is_story:
-            return None
-        if answer in offered or self.sent.slug or not self.form.is_bound:
-            return offered.get(answer)
-        # Earlier releases sent the row's key alone, and joined an equal subject unasked.
-        kind = EVENT_TYPES.get(self.kind)
-        for one in (one for one in self.alike if kind and one.register == kind.register):
-            is_titled = one.event.title == self.values.get("title") and not one.event.month_only
-            if answer == str(one.row) or (is_titled and not answer):
-                return one
-        return None
+        return None if self.is_story else offered.get(answer)
 
     def _recorded_on_form(self) -> list[RecordedEvent]:
         """The event whose form was sent stays on offer, whatever day was typed there."""

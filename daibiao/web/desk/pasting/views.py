@@ -7,7 +7,6 @@ from dataclasses import replace
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.entries.lookups import TownLookups
@@ -24,11 +23,8 @@ from daibiao.web.desk.pasting.outcome import describe_recorded, dispute_address
 from daibiao.web.desk.pasting.pasted_event import PastedEvent
 from daibiao.web.desk.pasting.recording import record_pasted
 from daibiao.web.desk.pasting.uploads import is_folder, sort_uploads
-from daibiao.web.desk.roll_call.forms import ChainForm
-from daibiao.web.desk.rows.access import CHAIN, lookups_for
+from daibiao.web.desk.rows.access import lookups_for
 from daibiao.web.form_input import posted_data, status_of
-
-CHAIN_SAVED = "接龙已保存。登记这次活动后，继续识别姓名并点名。"
 
 
 @require_http_methods(["GET", "POST"])
@@ -126,20 +122,3 @@ def _record(request: HttpRequest, desk: Desk, box: PasteForm) -> HttpResponse:
     if not saved:
         messages.info(request, "没有勾选要登记的，什么也没有写入。")
     return redirect("paste")
-
-
-@require_http_methods(["GET", "POST"])
-def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
-    """Lead to the box. A script may still post a list here for the next event that it registers."""
-    desk = get_desk(request)
-    must_write(desk)
-    if request.method == "GET":
-        text = request.GET.get("chain")
-        return redirect(reverse("paste", query={"text": text} if text else None))
-    form = ChainForm(request.POST)
-    if form.is_valid() and (slug := form.cleaned_data["new"]):
-        request.session[CHAIN] = form.cleaned_data["chain"]
-        messages.info(request, CHAIN_SAVED)
-        return redirect("row-new", slug=slug)
-    box = PasteForm({"text": form["chain"].value()})
-    return _propose(request, desk, box) if box.is_valid() else _render_box(request, desk, box)

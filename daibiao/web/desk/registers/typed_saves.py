@@ -13,7 +13,6 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.entries.actions import SubmittedForm, void_row
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_fields import get_form_fields
 from daibiao.entries.form_hints import warning_of_row
@@ -50,18 +49,6 @@ from daibiao.web.desk.rows.workflow_steps import MAX_NAME_LENGTH
 from daibiao.web.form_input import MALFORMED, PresenceField
 
 OTHER_TOWN = "别的窗口里换了乡镇，没有保存。请换回来再按回车"
-UNDONE = "在表里登记后随即撤销"
-# Only the list's page can answer these. Requests that were released without them are not asked.
-QUESTIONS_OF_THE_PAGE = frozenset(
-    {
-        "unknown_head",
-        "new_unit",
-        "counts_before_the_day",
-        "reply_unasked",
-        "closed_though_rejected",
-        "number_of_another_year",
-    }
-)
 
 
 class VerbForm(forms.Form):
@@ -81,10 +68,6 @@ class TypedRowForm(RowForm):
     households_of = forms.CharField(max_length=100, required=False)
     shown = forms.CharField(required=False)
 
-    @property
-    def is_from_page(self) -> bool:
-        return "shown" in self.data
-
     def obstacle(self, desk: Desk) -> Outcome | None:
         """Return the refusal of a form that is malformed or was drawn for another town."""
         if not self.is_valid():
@@ -103,7 +86,7 @@ def get_typing_desk(request: HttpRequest, slug: str) -> Desk:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def dispatch_typed_row(request: HttpRequest, slug: str) -> HttpResponse:
-    """Hand a request to the view for its verb: all four were released under one address."""
+    """Hand a request to the view for its verb: the list's script knows one address."""
     if request.method != "POST":
         return list_offers(request, slug)
     verbs = VerbForm(request.POST)
@@ -143,9 +126,6 @@ def save_row(request: HttpRequest, slug: str) -> HttpResponse:
     act = "" if posted.cleaned_data["row"] else _act_of_ticket(posted)
     writer = LineWriter(desk, known, posted.cleaned_data[DECIDER])
     outcome = writer.write(form, entry, act)
-    while not posted.is_from_page and (marks := _marks_of_the_page(outcome, form)):
-        form = replace(form, confirmed=form.confirmed | marks)
-        outcome = writer.write(form, entry, act)
     if outcome.near_heads:
         log_heads_shown(request, desk)
     if saved := outcome.entry:
@@ -154,26 +134,15 @@ def save_row(request: HttpRequest, slug: str) -> HttpResponse:
     return _answer(request, desk, posted, entry, outcome)
 
 
-def _marks_of_the_page(outcome: Outcome, form: SubmittedForm) -> set[str]:
-    marks = {one.mark for one in outcome.questions if one.code in QUESTIONS_OF_THE_PAGE}
-    return marks - form.confirmed
-
-
 @require_POST
 def undo_row(request: HttpRequest, slug: str) -> HttpResponse:
     """Take back the posted act, or what the posted ticket did."""
     desk, posted = get_typing_desk(request, slug), TypedRowForm(request.POST, slug)
     if obstacle := posted.obstacle(desk):
         return _answer(request, desk, posted, None, obstacle)
-    entry, is_made = _find_row(desk, posted)
+    entry, _ = _find_row(desk, posted)
     act = posted.cleaned_data["act"] or _act_of_ticket(posted)
     outcome = undo_line(entry, act, desk.author) if entry else Outcome(HTTPStatus.OK)
-    is_by_ticket = is_made and not (posted.is_from_page or posted.cleaned_data["act"])
-    if entry and is_by_ticket and not outcome.is_saved:
-        # As released, the ticket that made a row voids it with its later corrections.
-        if standing_of(entry) != Standing.VOID:
-            void_row(entry=entry, reason=UNDONE, by=desk.author)
-        outcome = Outcome(HTTPStatus.OK, entry)
     return _answer(request, desk, posted, entry, outcome)
 
 

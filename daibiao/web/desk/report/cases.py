@@ -75,10 +75,7 @@ class CaseForm(forms.Form):
 
     @property
     def texts(self) -> dict[str, str]:
-        """The story to store. A form of an earlier release sends its parts, and no sentence."""
-        if self.is_bound and self["sentence"].data is None:
-            sent = {p: self.data.get(self.add_prefix(p), "") for p in self.offered.parts}
-            return {part: text.strip() for part, text in sent.items()} | {WHOLE: ""}
+        """The story to store."""
         return self.offered.texts_for(self.typed)
 
     @property

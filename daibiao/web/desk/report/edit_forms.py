@@ -18,7 +18,6 @@ from daibiao.reports.revisions.comparison import Change
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused
 
 FILTER_PREFIX = "only."
-MAX_FILL_LENGTH = 60
 MAX_REASON_LENGTH = 200
 MAX_INSTRUCTION_LENGTH = 3000
 MAX_NUMBER = 999_999_999
@@ -75,14 +74,6 @@ class SpanForm(VersionForm):
     @property
     def span(self) -> VersionedSpan:
         return VersionedSpan(*(self.cleaned_data[name] for name in ("version", "start", "end")))
-
-
-class FillForm(SpanForm):
-    said = forms.CharField(
-        label="要填的内容",
-        max_length=MAX_FILL_LENGTH,
-        error_messages={"required": "还没有写上，没有改动。请写明这里是多少。"},
-    )
 
 
 class FigureForm(SpanForm):

@@ -28,7 +28,6 @@ from daibiao.web.desk.report.edit_forms import (
     AnchorForm,
     DismissalForm,
     FigureForm,
-    FillForm,
     FindingForm,
     FixForm,
     NotesForm,
@@ -126,17 +125,6 @@ def _bind_figure(form: FigureForm, report: Report, by: Author) -> str:
     code = form.cleaned_data["code"]
     chip = actions.bind_place(report=report, place=form.span, code=code, by=by)
     return f"这里现在取自台账：{require_figure(code).name} {chip.text}。"
-
-
-@require_POST
-def fill_placeholder(request: HttpRequest, report: int) -> HttpResponse:
-    return run_quick_edit(request, report, FillForm(request.POST), _fill_placeholder)
-
-
-def _fill_placeholder(form: FillForm, report: Report, by: Author) -> str:
-    typed = form.cleaned_data["said"]
-    typed = actions.fill_place(report=report, place=form.span, typed_text=typed, by=by)
-    return f"已填上“{typed}”，可以撤回。"
 
 
 @require_POST

@@ -5,7 +5,6 @@ from __future__ import annotations
 from django.urls import path
 from django.views.decorators.http import require_POST
 
-from daibiao.web.desk.pasting.views import paste_event
 from daibiao.web.desk.report import (
     autosave,
     cases,
@@ -36,7 +35,6 @@ urlpatterns = [
     path("new/", views.create_report, name="report-new"),
     path("verify/", verification.verify_report, name="report-verify"),
     path("material/", material.edit_material, name="report-material"),
-    path("material/bulletins/", require_POST(paste_event), name="report-bulletins"),
     path("material/<slug:slug>/<int:pk>/", report_note.save_report_note, name="report-note"),
     path("poster/", poster.show_poster, name="report-poster"),
     path("poster/picture/", poster.serve_poster_preview, name="report-poster-picture"),
@@ -60,7 +58,6 @@ urlpatterns = [
     path("<int:report>/scope/years/", paper_scope.state_missing_years, name="report-years"),
     path("<int:report>/each/", papers_for_each.list_papers, name="report-each"),
     path("<int:report>/each/files/", papers_for_each.download_papers, name="report-each-files"),
-    path("<int:report>/place/", value_table.open_table, name="report-place"),
     path("<int:report>/hold/", autosave.update_edit_lock, name="report-hold"),
     path("<int:report>/find/", views.find, name="report-find"),
     path("<int:report>/text/", autosave.save_report_text, name="report-text"),
@@ -77,7 +74,6 @@ urlpatterns = [
     path("<int:report>/revise/", revisions.accept_revision, name="report-revise"),
     path("<int:report>/mend/", quick_edits.apply_fix, name="report-mend"),
     path("<int:report>/bind/", quick_edits.bind_figure, name="report-bind"),
-    path("<int:report>/fill/", quick_edits.fill_placeholder, name="report-fill"),
     path("<int:report>/unbind/", quick_edits.unbind_figure, name="report-unbind"),
     path("<int:report>/refresh/", quick_edits.refresh_figures, name="report-refresh"),
     path("<int:report>/undo/", quick_edits.undo_edit, name="report-undo"),

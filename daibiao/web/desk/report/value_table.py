@@ -15,7 +15,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.urls import reverse
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
@@ -28,7 +28,7 @@ from daibiao.reports.filling.value_lines import SentenceLine, SentenceStretch, l
 from daibiao.reports.filling.value_table import ValueRow, ValueState
 from daibiao.reports.model_requests import request_of
 from daibiao.reports.models import Report, RequestPurpose
-from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report, parse_number
+from daibiao.web.desk.report.access import get_writable_report, parse_number
 from daibiao.web.desk.report.borrowed_words import answer_borrowed, borrowed_context
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.desk.report.form_grid import RETYPED_PREFIX, FormGrid, blank_answers
@@ -334,10 +334,3 @@ def _go_to(request: HttpRequest, address: str, report: Report) -> HttpResponse:
     if "HX-Request" in request.headers and not is_table:
         return HttpResponse(headers={"HX-Redirect": address})
     return redirect(address)
-
-
-@require_safe
-def open_table(request: HttpRequest, report: int) -> HttpResponse:
-    """The address of an earlier release's chooser of figures."""
-    desk, row = get_desk_and_report(request, report)
-    return redirect("report-values" if row.is_written_by(desk.author) else "report-page", row.pk)

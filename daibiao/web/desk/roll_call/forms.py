@@ -21,7 +21,6 @@ ABSENCE_LABELS = {
 }
 ANSWER_PREFIX = "ask-"
 ANYONE_PREFIX = "who-"  # an answer that was not among those proposed
-NEW_EVENT_REGISTERS = ("trainings", "activities", "presidium-meetings", "inspections")
 MAX_PHOTO_BYTES = 20_000_000
 CHOOSE_PHOTO = "请选签到表的照片（不超过20 MB）。"
 
@@ -74,15 +73,6 @@ class RollForm(forms.Form):
         """Return the fields that are valid, so that a page with an error keeps all the others."""
         self.is_valid()
         return self.cleaned_data
-
-
-class ChainForm(forms.Form):
-    """A 接龙, and the register in which its `new` event is to be entered."""
-
-    chain = forms.CharField(label="接龙", error_messages={"required": "先把接龙粘贴到这里。"})
-    new = forms.ChoiceField(
-        label="活动种类", choices=[(slug, slug) for slug in NEW_EVENT_REGISTERS], required=False
-    )
 
 
 class SignedSheetForm(forms.Form):

@@ -21,7 +21,6 @@ from daibiao.entries.actions import (
     EditConflict,
     InvalidForm,
     SubmittedForm,
-    register_row,
     restore_row,
     void_row,
 )
@@ -236,9 +235,7 @@ def save_new_row(
     try:
         copied = _with_copied_numbers(desk, form, posted.source)
         copied = _with_household(desk, posted, copied, known)
-        entry = (enter_row if pressed["make_next"] else register_row)(
-            form=copied, known=known, by=by
-        )
+        entry = enter_row(form=copied, known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(shown.sheet, error, form)
         return render_form(
@@ -453,11 +450,6 @@ class VoidForm(forms.Form):
         widget=forms.TextInput({"autofocus": True}),
     )
 
-    def ask(self, name: str, field: forms.Field) -> None:
-        """Add a question, which a form of an earlier release may leave out."""
-        field.required = not self.is_bound or name in self.data
-        self.fields[name] = field
-
 
 @require_http_methods(["GET", "POST"])
 def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
@@ -470,10 +462,10 @@ def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpRespons
     items = open_items_in(desk, entry.register, [pk])
     payments = [] if is_void else payments_of_rows(entry.register, [pk])
     if items:
-        form.ask("items_to", destination_field(items))
+        form.fields["items_to"] = destination_field(items)
     if payments:
         held = held_events(desk.town.pk)
-        form.ask("payments_to", fate_field(entry.shared, payments, held, may_wait=True))
+        form.fields["payments_to"] = fate_field(entry.shared, payments, held, may_wait=True)
 
     @transaction.atomic
     def write(cleaned: dict[str, Any]) -> None:

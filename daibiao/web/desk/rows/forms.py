@@ -150,7 +150,6 @@ class RowForm(forms.Form):
     draft = PresenceField()
     compose = PresenceField()
     compare_roll = PresenceField()
-    make_next = PresenceField()  # earlier releases made no record, so their callers add their own
 
     def __init__(self, data: QueryDict, slug: str) -> None:
         super().__init__(data)

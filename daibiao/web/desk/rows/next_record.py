@@ -78,14 +78,9 @@ class NextRecordForm(forms.Form):
                 required=False,
             )
 
-    @property
-    def was_sent(self) -> bool:
-        """False for the step of an earlier release; its record then waits on the desk."""
-        return self["title"].data is not None
-
     def clean(self) -> None:
         cleaned = self.cleaned_data
-        if self.was_sent and not any(map(cleaned.get, ("title", "stored", "meeting"))):
+        if not any(map(cleaned.get, ("title", "stored", "meeting"))):
             self.add_error("title", f"请填“{self.fields['title'].label}”。")
         is_taken = any(str(row) == cleaned.get("title") for row in self._stored_that_day())
         if is_taken and not cleaned.get("stored"):

@@ -282,7 +282,7 @@ def _take_step(
     entry, step, sequel = shown_step.register_row, shown_step.step, shown_step.next_record
     form = _add_to_hidden_remark(shown_step, form)
     apply_step(entry=entry, step=step, form=form, known=known, by=by)
-    made = sequel.store(by) if sequel and sequel.was_sent else describe_record(entry)
+    made = sequel.store(by) if sequel else describe_record(entry)
     return step.success_message + made
 
 

@@ -5,35 +5,32 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.audit.acts import undoable
-from daibiao.entries.part_steps import PartStep, follow_up_step, step_on
+from daibiao.entries.part_steps import PartStep, step_on
 from daibiao.messages.recipients import accounts_of
 from daibiao.registers.author import Author
 from daibiao.registers.status import Holder, Party
-from daibiao.supervision.actions import close, follow_ups, hand_over, list_follow_ups, move_finding
+from daibiao.supervision.actions import follow_ups, hand_over, list_follow_ups, move_finding
 from daibiao.supervision.models import FollowUp, FollowUpStep, SpecialReport
 from daibiao.supervision.sources import Entry
 from daibiao.supervision.steps import State, Verb
-from daibiao.web.desk.access import Desk, get_desk, must_write
-from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
+from daibiao.web.desk.access import get_desk, must_write
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import get_row, lookups_for, title_of
 from daibiao.web.desk.rows.follow_up_card import build_source_card, propose_hand_over, sources_near
 from daibiao.web.desk.supervision.forms import (
-    ClosingForm,
     HandOverForm,
     MoveFindingForm,
-    SentForm,
 )
 from daibiao.web.desk.undo_offer import confirm_step
-from daibiao.web.form_input import cleaned_or_refused, posted_data, status_of
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.handling.follow_up_forms import check_after_source, stored_name
 
 
@@ -56,8 +53,6 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 
     if request.method == "POST":
         must_write(desk)
-        if cleaned_or_refused(SentForm(request.POST))["close"]:
-            return _close(request, desk, entry, card.url)
         if not card.is_valid:
             form.add_error(None, "来源记录已作废或取消，请先恢复再交办。")
         elif write_if_valid(form, write):
@@ -73,25 +68,6 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "today": today,
     }
     return render(request, "desk/supervision/follow_up.html", context, status=status_of(form))
-
-
-def _close(request: HttpRequest, desk: Desk, entry: Entry, back: str) -> HttpResponse:
-    """Take the closing form that earlier releases had on this page."""
-    township, register, row = entry
-    rows = FollowUp.objects.filter(township=township, book=register, row=row)
-
-    def write(cleaned: dict[str, Any]) -> None:
-        item = get_object_or_404(rows, pk=cleaned["close"])
-        with follow_up_step(item, desk.author):
-            close(
-                follow_up=item, outcome=cleaned["outcome"], on=timezone.localdate(), by=desk.author
-            )
-
-    form = ClosingForm(request.POST, auto_id="%s")
-    if not write_if_valid(form, write):
-        return render_rejected(request, form, "验收销号", back)
-    messages.success(request, "已销号。")
-    return redirect(back)
 
 
 def _write(entry: Entry, form: HandOverForm, by: Author) -> str:

@@ -18,7 +18,7 @@ from daibiao.supervision.kinds.findings import Finding, FindingState
 from daibiao.supervision.kinds.follow_ups import MAX_TEXT_LENGTH
 from daibiao.supervision.models import FollowUp, Stop
 from daibiao.web.date_fields import DayField, read_day
-from daibiao.web.desk.form_fields import KeyField, MultilineField, text_input
+from daibiao.web.desk.form_fields import MultilineField, text_input
 from daibiao.web.form_input import PresenceField
 from daibiao.web.handling.fields import FormWithUnits, UnitField
 
@@ -30,7 +30,6 @@ WHOLE_NUMBERS = "张数和总分都填整数。"
 class SentForm(forms.Form):
     """Tells the forms of a page apart by a field that only one of them has."""
 
-    close = PresenceField()
     withdraw = PresenceField()
     route = PresenceField()
 
@@ -98,15 +97,6 @@ class HandOverForm(FormWithUnits):
         """A deadline without a year follows the day typed above it."""
         text = self.cleaned_data["until"]
         return read_day(text, Timing.FUTURE, after=self.cleaned_data.get("on")) if text else None
-
-
-class ClosingForm(forms.Form):
-    close = KeyField()
-    outcome = forms.CharField(
-        label="落实情况",
-        max_length=MAX_TEXT_LENGTH,
-        error_messages={"required": "请写明落实情况。"},
-    )
 
 
 class WordingForm(forms.Form):

@@ -136,7 +136,8 @@ def test_photographs_come_in_one_file_and_lie_with_their_event_in_the_archive(
     photo = attach(row=training.event, township=town.pk, file=file, by=OPERATOR)
     packed = ZipFile(BytesIO(clerk.get(f"/registers/trainings/{training.pk}/photos/").getvalue()))
     assert packed.read("01 果树修剪.jpg") == content_of(photo)
-    archive = ZipFile(BytesIO(clerk.post("/handover/archive/", {"files": "yes"}).getvalue()))
+    clerk.post("/handover/pack/", {"files": "yes"})
+    archive = ZipFile(BytesIO(clerk.get("/handover/pack/file/").getvalue()))
     folder = "照片和附件/学习培训登记簿/2025-04-01 果树修剪"
     assert f"{folder}/{training.event_id}-{photo.pk}-园.jpg" in archive.namelist()
 

@@ -49,6 +49,13 @@ def sent(answer: object) -> bytes:
     return b"".join(answer.streaming_content)  # type: ignore[attr-defined]
 
 
+def packed(clerk: Client, choices: dict[str, str]) -> object:
+    """Start the export with these choices, and return the answer that holds its file."""
+    clerk.post("/handover/pack/end/")
+    clerk.post("/handover/pack/", choices)
+    return clerk.get("/handover/pack/file/")
+
+
 @pytest.mark.slow
 def test_handover_page_lists_registers_and_accounts(clerk: Client, town: Township) -> None:
     some_opinions(town, 3)
@@ -79,7 +86,7 @@ def test_archive_holds_the_selected_years_registers_and_is_audited(
 ) -> None:
     some_opinions(town, 2, date(2024, 5, 6))
     some_opinions(town, 3, date(2025, 3, 5))
-    answer = clerk.post("/handover/archive/", {"first": "2025", "last": "2025"})
+    answer = packed(clerk, {"first": "2025", "last": "2025"})
     archive = ZipFile(io.BytesIO(sent(answer)))
     assert "2025年/群众意见登记簿.xlsx" in archive.namelist()
     assert not [name for name in archive.namelist() if name.startswith("2024年/")]
@@ -95,12 +102,12 @@ def test_the_archive_takes_photographs_along_where_they_are_wanted(
     row = some_opinions(town, 1, date(2025, 3, 5))[0]
     row.refresh_from_db()
     photo = attach(row=row, township=town.pk, file=IncomingFile("灯.jpg", a_photo()), by=OPERATOR)
-    answer = clerk.post("/handover/archive/", {"files": "yes"})
+    answer = packed(clerk, {"files": "yes"})
     archive = ZipFile(io.BytesIO(sent(answer)))
     name = f"照片和附件/群众意见登记簿/{row.pk}-{photo.pk}-灯.jpg"
     assert archive.read(name) == content_of(photo)
     assert name in archive.read("目录.txt").decode()
-    without = clerk.post("/handover/archive/", {})
+    without = packed(clerk, {})
     assert name not in ZipFile(io.BytesIO(sent(without))).namelist()
 
 
@@ -129,7 +136,7 @@ def test_all_is_packed_in_the_background_and_can_be_stopped(
 @pytest.mark.slow
 def test_archive_for_years_without_data_is_refused(clerk: Client, town: Township) -> None:
     some_opinions(town, 1)
-    answer = clerk.post("/handover/archive/", {"first": "1999", "last": "2000"})
+    answer = clerk.post("/handover/pack/", {"first": "1999", "last": "2000"})
     assert answer.status_code == 422
     assert "有台账的是 2025 年到 2025 年" in answer.content.decode()
 

@@ -72,11 +72,12 @@ def test_only_the_clerk_reads_a_households_difficulty(household: Household) -> N
 
 
 def test_a_visit_is_written_without_naming_the_household_again(household: Household) -> None:
-    deputy = household.pairings.get().deputy_id
-    form = {"visit-visited_on": "2025年11月18日", "visit-deputy": deputy, "visit-form": "home"}
-    form |= {"visit-needs": "看病报销", "visit-next_step": "周五带到便民大厅"}
-    form["visit-companions"] = "王建国、李秀英"
-    address = f"/households/{household.pk}/visit/"
+    deputy = household.pairings.get().deputy.name
+    form = {"visited_on": "2025年11月18日", "deputy": deputy, "form": "home"}
+    form |= {"needs": "看病报销", "next_step": "周五带到便民大厅"}
+    form |= {"household": household.pk, "head": household.head}
+    form["companions"] = "王建国、李秀英"
+    address = "/registers/visits/new/"
     client = client_of(household)
     assert "名册中没有“李秀英”" in client.post(address, form).content.decode()
     second = a_deputy(household.township, "李秀英")
@@ -89,8 +90,8 @@ def test_a_visit_is_written_without_naming_the_household_again(household: Househ
 
 
 def test_invalid_visit_shows_errors_and_keeps_input(household: Household) -> None:
-    address = f"/households/{household.pk}/visit/"
-    form = {"visit-visited_on": "哪天来着", "visit-matter": "看望老人"}
+    address = "/registers/visits/new/"
+    form = {"visited_on": "哪天来着", "matter": "看望老人"}
     answer = client_of(household).post(address, form)
     page = answer.content.decode()
     assert answer.status_code == 422
@@ -156,9 +157,10 @@ def test_only_the_clerk_prints_full_names(household: Household, role: Role) -> N
 def test_a_visit_that_names_the_head_where_others_read_is_asked_about(
     household: Household, field: str
 ) -> None:
-    form = {"visit-visited_on": "2025年11月18日", f"visit-{field}": "赵金锁想申请大病救助"}
-    form["visit-deputy"] = household.pairings.get().deputy_id
-    address, client = f"/households/{household.pk}/visit/", client_of(household)
+    form = {"visited_on": "2025年11月18日", f"{field}": "赵金锁想申请大病救助"}
+    form |= {"household": household.pk, "head": household.head}
+    form["deputy"] = household.pairings.get().deputy.name
+    address, client = "/registers/visits/new/", client_of(household)
     asked = client.post(address, form)
     assert asked.status_code == 422
     assert "主席团和县人大也看得到这几栏" in asked.text

@@ -12,6 +12,7 @@ from django.test import Client
 
 from daibiao.congress.delegations import load_delegations
 from daibiao.congress.models import PresidiumMeeting, PresidiumTopic
+from daibiao.entries.meeting_results import write_meeting_results
 from daibiao.events.models import Event, EventKind, Invitation
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
@@ -150,11 +151,10 @@ def follow(clerk: Client, address: str) -> None:
     assert f"{ADOPTED}</textarea>" in page(clerk, address)
     send(clerk, address, {"texts": "通过活动安排"})
     send(clerk, address, {"unit": "镇党政办", "on": "今天", "until": "3月31日"})
-    send(clerk, address, {"close": FollowUp.objects.get().pk, "outcome": "已发到各组"})
-    assert FollowUp.objects.get().closed_on == NOON.date()
+    assert FollowUp.objects.get().handed_over_on == NOON.date()
 
 
-def test_register_topics_survive_a_meeting_without_an_agenda(town: Township, clerk: Client) -> None:
+def test_register_topics_survive_a_meeting_without_an_agenda(town: Township) -> None:
     event = a_presidium_meeting(town)
-    send(clerk, f"/meetings/{event.pk}/after/books/")
+    write_meeting_results(event=event, by=OPERATOR)
     assert PresidiumTopic.objects.count() == 2

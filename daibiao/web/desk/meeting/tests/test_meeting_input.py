@@ -174,11 +174,7 @@ def test_follow_ups_keep_their_text_and_dates(day: MeetingDay) -> None:
     assert page.error("until")
     assert page.value("unit") == "水利站"
     day.client.post(address, {"unit": "水利站", "until": "3月31日"})
-    row = FollowUp.objects.get(handed_over_on=MORNING.date(), due_on=date(2026, 3, 31))
-    page = RejectedPage(day.client, address, {"close": row.pk, "outcome": " "})
-    assert page.error("outcome") == "请写明落实情况。"
-    day.client.post(address, {"close": row.pk, "outcome": "已修好"})
-    assert FollowUp.objects.get().outcome == "已修好"
+    assert FollowUp.objects.filter(handed_over_on=MORNING.date(), due_on=date(2026, 3, 31)).exists()
 
 
 @pytest.mark.slow

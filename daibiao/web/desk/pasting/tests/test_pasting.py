@@ -237,10 +237,6 @@ def test_a_photograph_that_was_not_uploaded_here_is_refused(clerk: Client) -> No
     assert (answer.status_code, Event.objects.count()) == (422, 0)
 
 
-def test_the_old_address_leads_to_the_box(clerk: Client) -> None:
-    assert "1. 王建国</textarea>" in clerk.get("/chain/", {"chain": "1. 王建国"}, follow=True).text
-
-
 def test_the_command_writes_only_a_proposal_without_questions(
     town: Township, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

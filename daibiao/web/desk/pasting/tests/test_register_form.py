@@ -20,10 +20,8 @@ from daibiao.files.tests.samples import a_photo
 from daibiao.homes.models import Reception
 from daibiao.pasting.event_types import EVENT_TYPES, STORY_TYPES, register_of
 from daibiao.people.models import Mandate, User
-from daibiao.places.models import Township
 from daibiao.supervision.models import Inspection
 from daibiao.web.desk.pasting.tests.test_pasting import TRAINING, key_of, paste, roll, town
-from tests.support.builders import a_home
 from tests.support.forms import PageForm, confirm_questions, form_having, open_form
 from tests.support.html import complaints
 from tests.support.news_items import word_file
@@ -257,47 +255,6 @@ def test_a_text_and_a_file_are_shown_one_after_the_other(clerk: Client) -> None:
     form_having(answer, "/paste/", "event").send(clerk, **{"e1-type": "tour"})
     event = Inspection.objects.get().event
     assert (event.held_on, len(files_of(event))) == (date(2025, 11, 17), 1)
-
-
-def released_post(prefix: str, **values: Any) -> dict[str, Any]:
-    return {f"{prefix}-{name}": value for name, value in {"is_wanted": "on", **values}.items()}
-
-
-@pytest.mark.slow
-def test_the_fields_of_earlier_releases_record_several_events(
-    clerk: Client, town: Township
-) -> None:
-    home = a_home(town)
-    training = released_post(
-        "e0",
-        text=f"{TRAINING}1. 王建国\n2. 马占林\n3. 马学文 请假",
-        type="training",
-        day="1118",
-        title="果树修剪",
-        category="law",
-        present=[key_of("王建国")],
-        excused=[key_of("马学文")],
-        others="李秀英",
-    )
-    reception = released_post("e1", type="reception", day="11月19日", home=home.pk, visitors="4")
-    answer = clerk.post("/paste/", {"event": ["e0", "e1"], **training, **reception})
-    assert answer.status_code == 302
-    row, received = Training.objects.get(), Reception.objects.get()
-    assert (row.event.title, row.category, row.deputies) == ("果树修剪", "law", 2)
-    assert row.event.attendances.get(presence="leave").person.name == "马学文"
-    assert (received.event.home, received.visitors) == (home, 4)
-
-
-@pytest.mark.slow
-def test_the_fields_of_earlier_releases_only_add_to_a_recorded_event(clerk: Client) -> None:
-    paste(clerk, TOUR).send(clerk)
-    same = f"inspections:{Inspection.objects.get().pk}"
-    values = released_post("e0", same=same, day="11月18日", deputies="12", hours="上午")
-    assert clerk.post("/paste/", {"event": "e0", **values}).status_code == 302
-    row = Inspection.objects.get()
-    assert (row.deputies, row.event.hours) == (9, "上午")
-    other_day = clerk.post("/paste/", {"event": "e0", **values, "e0-day": "11月17日"})
-    assert "已登记的是2025年11月18日" in other_day.text
 
 
 @pytest.mark.parametrize(

@@ -24,6 +24,7 @@ from daibiao.web.desk.rows.forms import RowForm
 from daibiao.web.form_input import MALFORMED
 from tests.support import desk
 from tests.support.builders import OPERATOR, a_deputy
+from tests.support.forms import open_form
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -215,26 +216,15 @@ def test_an_unread_column_is_named_in_the_grid(clerk: Client, tmp_path: Path) ->
     assert clerk.get(f"/import/{job.pk}/")["Location"] == f"{sheet}grid/"
     assert "“丙栏”一列写的是日期，还没有读入" in clerk.get(f"{sheet}grid/").text
     assert clerk.get(sheet)["Location"] == f"{sheet}grid/"
-    assert clerk.post(f"/import/{job.pk}/columns/", {"c0-3": "moon"}).status_code == 302
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "message", "kept"),
     [
-        (
-            {
-                "do": "frame",
-                "register": "G13",
-                "layout": "table",
-                "last_row": 77,
-                "first_row": "二",
-            },
-            "行数请填数字",
-            'value="77"',
-        ),
-        ({"do": "constant", "field": "received_on", "text": "某天"}, "不能填入", 'value="某天"'),
-        ({"do": "add_step", "op": "unpivot", "text": "逗号"}, "至少要选", 'value="逗号"'),
+        ({"last_row": 77, "first_row": "二"}, "行数请填数字", 'value="77"'),
+        ({"fill-field": "received_on", "fill-text": "某天"}, "不能填入", 'value="某天"'),
+        ({"step-op": "unpivot", "step-text": "逗号"}, "至少要选", 'value="逗号"'),
         ({"do": "cell", "row": 3, "column": 1, "text": "长" * 5001}, "最多5000字", "长" * 5001),
     ],
     ids=["frame", "constant", "step", "cell"],
@@ -242,7 +232,9 @@ def test_an_unread_column_is_named_in_the_grid(clerk: Client, tmp_path: Path) ->
 def test_a_rejected_change_of_the_plan_keeps_its_input(
     clerk: Client, job: ImportJob, typed: dict[str, Any], message: str, kept: str
 ) -> None:
-    page = rejected(clerk, f"/import/{job.pk}/sheets/{job.sheets.get().pk}/grid/", typed)
+    grid = f"/import/{job.pk}/sheets/{job.sheets.get().pk}/grid/"
+    drawn = open_form(clerk, grid, "first_row").values
+    page = rejected(clerk, grid, drawn | {"do": "reading"} | typed)
     assert any(message in error for error in re.findall(r'<p class="err.*?</p>', page, re.DOTALL))
     assert kept in page
     assert ImportJob.objects.get().plans == []

@@ -14,7 +14,6 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
-from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.households.models import Household, Pairing, Visit
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.matters.feedback import reopen_opinion
@@ -230,28 +229,12 @@ def test_a_guess_typed_elsewhere_has_another_digest(table: Table) -> None:
         assert len(digests) == 4
 
 
-def test_a_form_of_an_earlier_release_saves_and_still_notices_a_change(table: Table) -> None:
-    table.send("opinions", **ROWS["opinions"])
-    (key,) = opinion_keys()
-    unsalted = digest_fields({"content": ROWS["opinions"]["content"]})
-    table.send("opinions", row=key, seen=unsalted, content="路灯不亮")
-    table.send("opinions", 409, row=key, seen=unsalted, content="水渠堵了")
-    assert Opinion.objects.get().content == "路灯不亮"
-
-
 def opinion_keys() -> list[int]:
     return [*Opinion.objects.values_list("pk", flat=True)]
 
 
 def marks_in(answer: str) -> list[str]:
     return re.findall(r'data-question="(.*?)"', answer)
-
-
-def test_a_released_address_for_correcting_shows_the_one_table(table: Table) -> None:
-    table.send("visits", ticket="a", **VISIT)
-    page = table.client.get("/registers/visits/?edit=1").text
-    assert page.count("<table") == 1
-    assert f'data-row="{Visit.objects.get().pk}"' in page
 
 
 def test_a_reader_gets_no_cell_to_type_into(table: Table) -> None:
@@ -426,13 +409,3 @@ def test_a_confidential_slip_is_reached_through_the_page_that_warns(table: Table
     row = table.send("opinions", **HEARD | HANDED | {"secret": "是"})
     (address,) = re.findall('book-slip.*?href="(.*?)"', row)
     assert "删去住处" in table.client.get(address).text
-
-
-def test_requests_without_the_pages_columns_have_their_released_effect(table: Table) -> None:
-    program = Table(table.town, table.client, page={})
-    row = program.send("visits", ticket="a", **VISIT | {"head": "梁玉华"})
-    program.send("suggestions", ticket="b", decided_by="陈志远", lead_unit="水利所", **SUGGESTION)
-    assert Suggestion.objects.get().lead_unit.name == "水利所"
-    program.change("visits", row, matter="看春耕")
-    program.send("visits", ticket="a", undo="1")
-    assert [*Visit.objects.values_list("head", "standing")] == [("梁玉华", "void")]

@@ -200,19 +200,6 @@ def test_her_sentence_can_be_corrected_on_the_records_page(
     assert "。三组有了便桥。" in text_of(drafted(town))
 
 
-def test_the_parts_of_an_earlier_release_are_saved_offered_and_told(
-    clerk: Client, town: Township, opinions: dict[str, Opinion]
-) -> None:
-    report = drafted(town)
-    form = form_for(page_of(clerk, report), opinions["letter"])
-    parts = {"keep": "on", "problem": "三组的桥被冲毁", "result": "便桥已修好"}
-    fields = {form.add_prefix(name): value for name, value in parts.items()}
-    clerk.post(f"/report/{report.pk}/cases/", fields | {"shown": form.case.key})
-    offered = form_for(page_of(clerk, report), opinions["letter"]).typed
-    assert offered.endswith("反映三组的桥被冲毁，便桥已修好。")
-    assert offered in text_of(report)
-
-
 def test_a_name_that_no_register_knows_is_asked_about_at_sign_off(
     clerk: Client, town: Township, opinions: dict[str, Opinion]
 ) -> None:

@@ -27,7 +27,7 @@ from daibiao.reports.tests.drafting import (
 )
 from daibiao.supervision.models import Inspection
 from tests.support.builders import some_opinions
-from tests.support.forms import open_form
+from tests.support.forms import PageForm, form_having, open_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BULLETIN = """\
@@ -147,35 +147,23 @@ def test_the_insert_box_finds_cases(clerk: Client, town: Township) -> None:
     ]
 
 
-def proposed(clerk: Client) -> dict[str, str]:
-    """Return the bulletin's event in the fields that earlier releases sent to this address."""
+def proposed(clerk: Client) -> PageForm:
+    """Return the form that records the bulletin's event."""
     file = SimpleUploadedFile("简报.docx", docx.write(paper_from_text(BULLETIN)))
-    event = clerk.post("/report/material/bulletins/", {"files": [file]}).context["pasted"]
-    values = {name: event.values.get(name, "") for name in ("day", "deputies", "title", "place")}
-    for name in ("is_wanted", "type", "same", "file", "text", "told"):
-        values[name] = event.form[name].value() or ""
-    return {f"e0-{name}": value for name, value in values.items()} | {"event": "e0"}
+    return form_having(clerk.post("/paste/", {"files": [file]}), "/paste/", "event")
 
 
 def test_a_bulletin_proposes_one_event_and_is_kept_as_material(
     clerk: Client, town: Township
 ) -> None:
-    values = proposed(clerk) | {"e0-topic": "农村饮水工程"}
+    form = proposed(clerk)
     assert not Inspection.objects.exists()
-    for _ in range(2):
-        assert clerk.post("/report/material/bulletins/", values).status_code == 302
+    assert form.send(clerk, **{"e0-topic": "农村饮水工程"}).status_code == 302
     assert Inspection.objects.get().event.held_on == date(2025, 5, 12)
     report = drafted(town, "summary")
     assert "5月，围绕农村饮水工程，组织18名代表" in text_of(report)
     panel = clerk.get(f"/report/{report.pk}/paragraph/", {"index": index_of(report, "饮水")})
     assert "代表们逐户拧开水龙头查看水压。" in panel.text
-
-
-def test_a_bulletin_of_a_recorded_day_asks_before_it_doubles(clerk: Client, town: Township) -> None:
-    row, values = an_inspection(town, "饮水安全", date(2025, 5, 12)), proposed(clerk)
-    assert "就是已登记的“饮水安全”" in clerk.post("/report/material/bulletins/", values).text
-    clerk.post("/report/material/bulletins/", values | {"e0-same": row.pk})
-    assert RecordNote.objects.get().row == Inspection.objects.get().pk
 
 
 def test_the_star_in_the_heading_leaves_the_story_alone(clerk: Client) -> None:

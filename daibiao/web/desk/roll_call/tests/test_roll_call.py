@@ -132,22 +132,6 @@ def test_a_name_that_is_taken_out_after_reading_stays_out(
     assert presences() == {"马占林": "present"}
 
 
-def test_chain_pasted_on_the_home_page_carries_over_to_a_new_event(clerk: Client) -> None:
-    answer = clerk.post("/chain/", {"chain": "1. 王建国", "new": "trainings"})
-    assert answer.headers["Location"] == "/registers/trainings/new/"
-    form = {"event__held_on": "2025-11-18", "event__title": "修剪", "ticket": "a"}
-    answer = clerk.post("/registers/trainings/new/", form)
-    assert answer.headers["Location"].endswith("/roll/")
-    assert ticked(clerk.get(answer.headers["Location"]).content.decode()) == {who("王建国")}
-    assert ticked(clerk.get(answer.headers["Location"]).content.decode()) == set()
-
-
-def test_an_empty_chain_is_asked_for(clerk: Client) -> None:
-    answer = clerk.post("/chain/", {"chain": " ", "new": "trainings"})
-    assert answer.status_code == 422
-    assert "请粘贴文字" in answer.content.decode()
-
-
 def test_concurrent_roll_change_is_shown_before_saving(clerk: Client, training: Training) -> None:
     person = who("王建国")
     clerk.post(roll_of(training), {"seen": "", "here": [person]})

@@ -204,14 +204,9 @@ def test_a_typed_rating_reopens_nothing_and_its_correction_ends_a_rework(
     assert not opinion.reworks.exists()
 
 
-@pytest.mark.parametrize("is_from_page", [True, False])
-def test_only_todays_form_gives_a_converted_bill_its_suggestion(
-    client: Client, town: Township, *, is_from_page: bool
-) -> None:
+def test_a_converted_bill_gets_its_suggestion(client: Client, town: Township) -> None:
     client.force_login(an_account(Role.PRESIDIUM, town))
     form = open_form(client, "/registers/bills/new/?at=decision", "decision")
-    if not is_from_page:
-        del form.values["make_next"]
     cells = {"title": "关于修桥的议案", "received_on": "1月16日", "decision": "converted"}
     confirm_questions(client, form, lead=a_deputy(town).name, **cells)
-    assert (Bill.objects.count(), Suggestion.objects.count()) == (1, int(is_from_page))
+    assert (Bill.objects.count(), Suggestion.objects.count()) == (1, 1)
