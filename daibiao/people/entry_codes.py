@@ -22,6 +22,7 @@ from daibiao.people.logins import end_single_login
 from daibiao.people.rules import CODE_DAYS, CODE_DIGITS
 from daibiao.registers.author import Author, NotAllowed
 
+CODE_SALT = "daibiao.people.entry_codes"  # printed codes depend on it: never change it
 DEPUTIES_ONLY = "登录码只发给代表。这个账号还有其他身份，请用密码登录。"
 WITH_FACTOR = "这个账号开了动态口令，请用密码登录。"
 
@@ -125,7 +126,7 @@ def _require_account_access(user: User, by: Author) -> None:
 
 def _digest(code: str) -> str:
     """Return a keyed digest: a plain hash of twelve digits could be brute-forced from the table."""
-    return salted_hmac(__name__, code, algorithm="sha256").hexdigest()
+    return salted_hmac(CODE_SALT, code, algorithm="sha256").hexdigest()
 
 
 def _log(user: User, verb: str, by: Author) -> None:

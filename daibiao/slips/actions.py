@@ -41,6 +41,7 @@ from daibiao.slips.rules import (
     new_code,
 )
 
+SALT = "daibiao.slips.actions"  # stored digests and printed slips depend on it: never change it
 FILES_ONLY_CONTENT = "（没有写字，请看照片、听录音）"
 ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 
@@ -118,7 +119,7 @@ def issue(*, opinion: Opinion, by: Author) -> Slip:
     The audit log records the event but not the number. Raises NotAllowed.
     """
     by.must_write(opinion.township_id)
-    mark = salted_hmac(f"{__name__}.issue", str(opinion.pk), algorithm="sha256").hexdigest()
+    mark = salted_hmac(f"{SALT}.issue", str(opinion.pk), algorithm="sha256").hexdigest()
     initial = {"township": opinion.township, "mark": mark}
     slip, _ = Slip.objects.update_or_create(
         opinion=opinion,
@@ -212,7 +213,7 @@ def _hash_submission(home: Home, submission: Submission, sending: RequestInfo) -
     sender = sending.form or f"{sending.address} {timezone.localdate(sending.at)}"
     recipient = f"deputy {submission.deputy.pk}" if submission.deputy else str(home.pk)
     parts = "\0".join((sender, recipient, submission.words, submission.phone))
-    return salted_hmac(__name__, parts, algorithm="sha256").hexdigest()
+    return salted_hmac(SALT, parts, algorithm="sha256").hexdigest()
 
 
 def _hash_origin(sending: RequestInfo) -> str:
@@ -226,4 +227,4 @@ def _hash_origin(sending: RequestInfo) -> str:
     except ValueError:  # a socket has no address
         return ""
     parts = f"{sending.address} {timezone.localdate(sending.at)}"
-    return salted_hmac(f"{__name__}.origin", parts, algorithm="sha256").hexdigest()
+    return salted_hmac(f"{SALT}.origin", parts, algorithm="sha256").hexdigest()

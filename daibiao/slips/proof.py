@@ -8,6 +8,7 @@ from typing import Any
 from altcha import v1 as altcha
 from django.utils.crypto import salted_hmac
 
+SALT = "daibiao.slips.proof"
 MAX_HASHES = 40_000  # about a second on a cheap phone
 CHALLENGE_LIFETIME = timedelta(hours=2)
 
@@ -34,4 +35,4 @@ def verify_solution(answer: str) -> str:
 
 
 def _key() -> str:
-    return salted_hmac(__name__, "key").hexdigest()
+    return salted_hmac(SALT, "key").hexdigest()
