@@ -175,7 +175,7 @@ def test_the_parts_of_a_total_are_no_error_by_another_register(
     town: Township, whole: str, errors: list[str]
 ) -> None:
     paper = checked_text(town, f"{TITLE}{whole}。其中：有关道路交通方面的17件。")
-    wrong = (value for value in paper.sentences[-1].values if value.is_error)
+    wrong = (value for value in paper.sentences[-1].values if value.verdict is Verdict.DIFFERS)
     assert [value.words for value in wrong if "群众意见" in value.message] == errors
 
 

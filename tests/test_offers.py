@@ -14,7 +14,7 @@ from daibiao.documents.reader import read
 from daibiao.events.models import Event
 from daibiao.homes.models import Reception
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute, Suggestion
+from daibiao.matters.models import Suggestion
 from daibiao.people.models import Mandate, Person, Term
 from daibiao.places.models import Township
 from daibiao.reports.check_results import Verdict
@@ -23,7 +23,6 @@ from daibiao.reports.filling.rescoping import state_total
 from daibiao.reports.filling.stored_table import table_of
 from daibiao.reports.filling.value_table import ValueRow, ValueState
 from daibiao.reports.models import Report, StatedFact
-from daibiao.reports.queries import review_of
 from tests.support.builders import OPERATOR
 from tests.support.word_templates import package, parts_of
 from tests.test_checking_written_papers import Run, checked_text, run  # noqa: F401 - a fixture
@@ -161,23 +160,6 @@ def test_a_typed_number_is_offered_and_compared_and_follows_its_paper(
     clerk.post(f"/report/{first.pk}/undo/?table", {"version": first.version})
     assert not StatedFact.objects.filter(code__startswith="typed.").exists()
     assert first_offers(second) == [""]
-
-
-def test_the_towns_disputes_in_a_sentence_on_deputies_are_asked_about(
-    clerk: Client, town: Township
-) -> None:
-    settled = Dispute.objects.counted().filter(township=town, settled_on__year=2026)
-    alone = settled.first()
-    alone.deputies.clear()
-    settled.filter(pk=alone.pk).update(part="")
-
-    def asked(words: str) -> list[str]:
-        findings = (one.finding for one in review_of(pasted(clerk, TITLE + words)).heeded)
-        return [one.message for one in findings if one.kind == "whose_disputes"]
-
-    words = "以代表小组活动为抓手，倾听群众呼声；{}排查化解群众矛盾纠纷XX起。"
-    assert "其中记着代表参与的是" in asked(words.format(""))[0]
-    assert asked(words.format("全镇")) == []
 
 
 def test_the_day_of_a_numbered_session_is_compared(town: Township) -> None:

@@ -77,7 +77,7 @@ def alarms_of(report: Report) -> list[str]:
     return [value.message for value in values if value.verdict is Verdict.DIFFERS]
 
 
-@pytest.mark.parametrize(("text", "numbers"), [(OF_DEPUTY, "1 1 2 1 1"), (OF_HOME, "2 27 4")])
+@pytest.mark.parametrize(("text", "numbers"), [(OF_DEPUTY, "1 1 2 1 XX"), (OF_HOME, "2 27 4")])
 def test_a_paper_gets_its_subjects_numbers_and_they_stand(
     clerk: Client, text: str, numbers: str
 ) -> None:

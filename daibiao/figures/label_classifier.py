@@ -1,7 +1,7 @@
 """Rank what a number in a text may count, by the characters around it.
 
 The model is a logistic regression that `tools/train/blank_labels.py` fits. It is wrong too often to
-fill a blank or to raise an alarm, so its ranking only orders what a person is offered.
+fill a blank alone or to raise an alarm, so it only orders offers and confirms the rules' reading.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import groupby
@@ -13,15 +13,24 @@ from daibiao.documents.word_comments import Annotation, NotCommentable, add_comm
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.text_alignment import Alignment
 from daibiao.ops.output import print_line, progress
+from daibiao.proofreading.rule import Finding, Level
+from daibiao.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
+from daibiao.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 from daibiao.reports.borrowing.lookup import Borrowed, find_borrowed
 from daibiao.reports.borrowing.source import PaperSource, prose_of
+from daibiao.reports.check_results import CheckedValue, Verdict
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import review
 from daibiao.reports.drafts.sentences import sentences_of
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.filling.unstored_offers import OpenBlanks
 from daibiao.reports.filling.value_table import ValueRow
+from daibiao.reports.filling.verification import VerifiedPaper
+from daibiao.reports.linking.answer import LinkAnswer
 from daibiao.reports.queries import wanted_for_draft
+from daibiao.reports.renewing.compose import Composed
+from daibiao.reports.renewing.edits import UNCHECKED
+from daibiao.reports.uploads.reader import UploadedReport
 
 
 def borrowed_json(found: Sequence[Borrowed], draft: Draft, text: str) -> list[dict[str, Any]]:
@@ -43,11 +52,58 @@ def print_borrowed(entries: Sequence[dict[str, Any]]) -> None:
 
 @dataclass(frozen=True)
 class PaperRemarks:
-    """`draft` was filled from the `template`."""
+    """`draft` was filled from the `template`, with the links of a model's `answer`."""
 
     template: str
     draft: Draft
     facts: Facts
+    answer: LinkAnswer
+
+    @cached_property
+    def _verdicts(self) -> list[tuple[int, int, CheckedValue]]:
+        """The verdict on each value that stands as it was written, with its span in the draft."""
+        paper = VerifiedPaper(
+            UploadedReport(self.template), self.draft, self.facts, (), self.answer
+        )
+        return [
+            (start, end, value)
+            for start, end, value in paper.placed_values()
+            if not (self.draft.chips_in(start, end) or self.draft.text.startswith(UNCHECKED, end))
+        ]
+
+    def _differences(self) -> Iterator[Finding]:
+        for start, end, value in self._verdicts:
+            if value.verdict is Verdict.DIFFERS:
+                level = Level.WARNING if value.is_question else MISMATCH.level
+                right = value.correction or None
+                rule = (MISMATCH.kind, MISMATCH.code, level)
+                yield Finding(start, end, *rule, value.words, value.message, right, right)
+
+    def with_verdicts(self, composed: Composed) -> Composed:
+        """Return it with a finding for each written value that differs from the records.
+
+        A value that was compared is no longer said to have no figure.
+        """
+        alignment = Alignment(self.draft.text, composed.text)
+
+        def in_template(start: int, end: int) -> tuple[int, int]:
+            return composed.edited.back(*alignment.span(start, end))
+
+        compared = [
+            in_template(start, end)
+            for start, end, value in self._verdicts
+            if value.verdict is not Verdict.NOT_COMPARED
+        ]
+        findings = [
+            one
+            for one in composed.findings
+            if one.kind != NO_FIGURE.kind
+            or not any(start < one.end and one.start < end for start, end in compared)
+        ]
+        for one in self._differences():
+            start, end = in_template(one.start, one.end)
+            findings.append(replace(one, start=start, end=end))
+        return replace(composed, findings=tuple(sorted(findings)))
 
     @cached_property
     def _source(self) -> PaperSource:
@@ -78,7 +134,7 @@ class PaperRemarks:
         context = wanted_for_draft(self.draft, self.facts, self.facts.scope.year)
         borrowed = [one.finding for one in self._borrowed]
         reviewed = review(self.draft, replace(context, unrecorded=(*context.unrecorded, *borrowed)))
-        findings = (remark.finding for remark in reviewed.remarks)
+        findings = (*(remark.finding for remark in reviewed.remarks), *self._differences())
         annotations = [
             *(_offers(row) for row, _ in blanks.rows),
             *(Annotation(one.start, max(one.end, one.start + 1), one.message) for one in findings),

@@ -40,7 +40,6 @@ from daibiao.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.drafts.template_places import left_spans
 from daibiao.reports.evidence.parts import all_named_parts
-from daibiao.reports.evidence.proofs import contradictions
 from daibiao.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.reports.facts.phrase_meanings import remembered_figures
 from daibiao.reports.facts.recent import recent_facts
@@ -56,7 +55,6 @@ from daibiao.reports.links import Linker, load_links
 from daibiao.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.periods import Span, last_year_span, spans_of, term_span
-from daibiao.reports.renewing.disputes import ask_whose_disputes
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
 from daibiao.reports.renewing.prior_bindings import NONE_LISTED
@@ -353,12 +351,6 @@ def wanted_for_draft(
         unrecorded=(
             *unrecorded_names(draft, facts, outlook),
             *resident_names(draft, facts),
-            *ask_whose_disputes(
-                draft.text, ((p.start, p.chip.code) for p in draft.chips), counted.values
-            ),
-            *contradictions(
-                draft.text, ((p.start, p.chip.code) for p in draft.chips), counted.values
-            ),
         ),
     )
 

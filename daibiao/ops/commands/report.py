@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Iterator
 from dataclasses import asdict, replace
 from functools import partial
 from pathlib import Path
@@ -37,7 +36,6 @@ from daibiao.registers.author import Author
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import open_places
-from daibiao.reports.evidence.proofs import contradictions
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.figure_matching.matching.result import Binding
 from daibiao.reports.figure_matching.tables.form_cells import form_cells
@@ -48,6 +46,7 @@ from daibiao.reports.filling.subject_columns import SubjectColumns
 from daibiao.reports.filling.template_blanks import places_of_template
 from daibiao.reports.filling.unstored_offers import OpenBlanks
 from daibiao.reports.filling.value_table import ValueRow
+from daibiao.reports.linking.answer import LinkAnswer
 from daibiao.reports.linking.unstored import UnstoredLinking
 from daibiao.reports.links import NO_LINKS
 from daibiao.reports.paper.exporting import export, writer_for
@@ -135,10 +134,11 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
         settled = SettledPaper(draft, Facts(chosen.scope), links, places, Author.operator())
         return write_each(settled, chosen, args, write, notices)
     facts = Facts(chosen.scope)
+    remarks = PaperRemarks(past.text, draft, facts, linked.answer if linked else LinkAnswer())
+    report = remarks.with_verdicts(report)
     blanks = OpenBlanks.of(report, draft, facts, links, context.meant)
     written, guessed = blanks.with_likely_offers() if args.accept_suggestions else (draft, [])
     layout = write(written, args.out, highlighted=guessed)
-    remarks = PaperRemarks(past.text, draft, facts)
     notices += remarks.add_comments_to(args.out, blanks) if args.comments else []
     left_out, left = past.left_out if layout == "standard" else (), left_in(town, args.year)
     if args.json:
@@ -165,7 +165,6 @@ def _fill(
     job = template_job(past.text, args.year, is_own_file=past.is_word_file, is_asked=args.renew)
     job = replace(job, labelled=SubjectColumns(Facts(chosen.scope), Author.operator()).edits)
     report, context = renew_for(chosen.scope, args.year, past.text, past.carried.pictures, job)
-    report = _with_contradictions(report, context)
     notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
     if job.renews is False and not any(piece.edit for piece in report.edited.pieces):
         notices.append("文件里没有要填的空，没有改动。要按台账更新写好的数字，请加 --renew。")
@@ -270,22 +269,6 @@ def document(report: Composed, context: ReportContext, out: Path) -> dict[str, A
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
         "tidied": report.tidy.done,
     }
-
-
-def _with_contradictions(report: Composed, context: ReportContext) -> Composed:
-    findings = [*report.findings]
-    for found in contradictions(report.text, _placed_figures(report), context.values):
-        start, end = report.edited.back(found.start, found.end)
-        findings.append(replace(found, start=start, end=end))
-    return replace(report, findings=tuple(sorted(findings)))
-
-
-def _placed_figures(report: Composed) -> Iterator[tuple[int, str]]:
-    return (
-        (piece.start, piece.edit.figure)
-        for piece in report.edited.pieces
-        if piece.edit and piece.edit.figure and not piece.edit.is_open
-    )
 
 
 def _bound(binding: Binding, context: ReportContext) -> dict[str, Any]:

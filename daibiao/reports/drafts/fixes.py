@@ -8,9 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.rule import Finding
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.drafts.draft import Chip, CutsAChip, Draft, Piece
-from daibiao.reports.figure_matching.narrowing.passage import SETTLED_WITH_DEPUTIES
 from daibiao.reports.renewing.captions import CAPTION
-from daibiao.reports.renewing.disputes import WHOSE_DISPUTES
 from daibiao.reports.renewing.last_years import KIND, MARK
 from daibiao.reports.renewing.period_words import ANY_TIME
 from daibiao.reports.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
@@ -19,8 +17,6 @@ from daibiao.reports.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
 
 _N = "[0-9一二三四五六七八九十]{1,3}"
 _NUMBER = lazy_re(r"\d+")
-# Findings that begin with a chip of the wrong figure, and the figure that takes its place.
-_RIGHT_FIGURES = {"contradicted": "visits.deputies", WHOSE_DISPUTES: SETTLED_WITH_DEPUTIES}
 _WHO = "请写明由谁报告"
 _A_NAME = lazy_re("[\u4e00-\u9fff·]{2,8}")
 _PATTERNS_AND_MESSAGES = (
@@ -50,9 +46,6 @@ def apply_fix(draft: Draft, finding: Finding) -> Draft | None:
     try:
         if finding.kind == KIND:
             return _delete_with_caption(draft, finding)
-        if finding.kind in _RIGHT_FIGURES and chips:
-            right = Chip(_RIGHT_FIGURES[finding.kind], _NUMBER.findall(replacement)[0])
-            return draft.changed(finding.start, finding.start + len(chips[0].text), (right,))
         start = finding.start - (not replacement and _is_a_clause(draft.text, finding))
         return draft.changed(start, finding.end, tuple(_with_chips(replacement, chips)))
     except CutsAChip:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
 from itertools import zip_longest
@@ -13,19 +13,14 @@ from django.db.models import TextChoices
 
 from daibiao.events.columns import CAMPAIGN
 from daibiao.figures.codes import base_of
-from daibiao.proofreading.rule import Finding
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.reports.evidence.effects import OUTLOOK, find_effects
 from daibiao.reports.evidence.parts import NARROWED_BY, named_parts
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.values import Values, format_number
+from daibiao.reports.values import Values
 
 _NAMED_CAMPAIGN = re.compile("”(?:创建|主题|专项)?(?:活动|行动)|代表在行动")
-_ALL_VISITED = re.compile(r"\d名[镇乡]?(?:人大)?代表[^；\d]{0,20}(?:入户|走访)")
-_LEADING_NUMBER = re.compile(r"^\d+")
-VISITORS = "visits.deputies"
-ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
 MAX_FIGURES = 6
 FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
 
@@ -44,7 +39,6 @@ class Sentence:
     """`figures` are codes: those that stand in it, then those that say something of it.
 
     `claims` are its parts that say what no register knows: that something grew, or got better.
-    `note` says where the registers contradict it.
     """
 
     start: int
@@ -53,7 +47,6 @@ class Sentence:
     ground: Ground
     figures: tuple[str, ...]
     claims: tuple[str, ...] = ()
-    note: str = ""
 
 
 @cache
@@ -95,13 +88,12 @@ def assess_sentences(
         near = (code for effect in claims for code in effect.near)
         own_bases = {base_of(code) for code in own}
         others = (code for code in (*near, *_related_figures(quote)) if code not in own_bases)
-        note = _overstated_visits(quote, own, values)
-        codes = dict.fromkeys([*own, *([VISITORS] if note else []), *_narrow(others, quote, names)])
+        codes = dict.fromkeys([*own, *_narrow(others, quote, names)])
         known = [code for code in codes if _is_known(code, values, own)]
         shown = tuple(known[: max(MAX_FIGURES, len(own) + 1)])
-        if not note and set(own) - {TOWN_FIGURE}:
+        if set(own) - {TOWN_FIGURE}:
             ground = Ground.PROVED
-        elif not (note or claims) and any(values[code].value for code in shown):
+        elif not claims and any(values[code].value for code in shown):
             ground = Ground.RELATED
         else:
             ground = Ground.CLAIM
@@ -112,31 +104,7 @@ def assess_sentences(
             Ground.PLAN if start > outlook_start else ground,
             shown,
             tuple(effect.quote for effect in claims),
-            note,
         )
-
-
-def contradictions(
-    text: str, bound: Iterable[tuple[int, str]], values: Values
-) -> Iterator[Finding]:
-    """Yield a finding for each statement that the registers contradict despite its figure.
-
-    Where they know the right number it is an error, and has that number as its replacement.
-    """
-    placed = [(at, code) for at, code in bound if code in ALL_DEPUTIES]
-    if not placed:
-        return
-    for match in SENTENCE.finditer(text):
-        own = [(at, code) for at, code in placed if match.start() <= at < match.end()]
-        note = _overstated_visits(match[0], (code for _, code in own), values)
-        if note and (said := _ALL_VISITED.search(text, *match.span())):
-            start = max((at for at, _ in own if at <= said.start()), default=said.start())
-            quote = text[start : said.end()]
-            finding = Finding(start, said.end(), "contradicted", "R009", "warning", quote, note)
-            if not values[VISITORS].unfilled:
-                right = _LEADING_NUMBER.sub(format_number(values[VISITORS].value or 0), quote)
-                finding = replace(finding, level="error", replacement=right)
-            yield finding
 
 
 def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
@@ -154,17 +122,6 @@ def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
             yield from parts
         elif not (NARROWED_BY.get(code) == CAMPAIGN.field and _NAMED_CAMPAIGN.search(quote)):
             yield code
-
-
-def _overstated_visits(quote: str, own: Iterable[str], values: Values) -> str:
-    """Return a warning if all deputies are said to have visited households and fewer did."""
-    visitors = values[VISITORS].value if VISITORS in values else None
-    stated = [values[code].value or 0 for code in own if code in ALL_DEPUTIES and code in values]
-    if visitors is None or not _ALL_VISITED.search(quote) or visitors >= max(stated, default=0):
-        return ""
-    if values[VISITORS].unfilled:
-        return f"台账里看不出{max(stated)}名代表都入户走访过"
-    return f"台账里入户走访过的代表是{visitors}名，不是{max(stated)}名"
 
 
 def _related_figures(quote: str) -> Iterator[str]:

@@ -31,7 +31,7 @@ from daibiao.reports.filling.paragraph_scope import load_scopes
 from daibiao.reports.filling.ranked_counts import CountRanker
 from daibiao.reports.filling.template_blanks import TemplateBlanks
 from daibiao.reports.filling.value_lines import SentenceLine, lines_of
-from daibiao.reports.filling.value_table import ValueRow, ValueState, value_rows
+from daibiao.reports.filling.value_table import ValueRow, ValueState, other_readings, value_rows
 from daibiao.reports.links import Linker, load_links
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report, kept_of, review_of, wanted_of
@@ -147,7 +147,9 @@ def _with_its_chip(
         fact = reader.period.book.fact(chip.placed.chip.code)
         value = replace(value, counterpart=fact, operands=(), recorded="", linker=Linker.PROGRAM)
         value = replace(value, verdict=Verdict.AGREES, is_question=False, correction="")
-    return replace(row, state=ValueState.FILLED, value=value, offers=())
+    place = row.place if value.linker is Linker.PROGRAM else None
+    offers = other_readings(place, reader) if place else ()
+    return replace(row, state=ValueState.FILLED, value=value, offers=offers)
 
 
 def _with_its_sum(row: ValueRow, review: Review) -> ValueRow:

@@ -220,6 +220,13 @@ def value_rows(
     return sorted(rows, key=lambda row: (not row.state.needs_clerk, row.start))
 
 
+def other_readings(place: ValueSpan, reader: PaperReader) -> tuple[ValueOffer, ...]:
+    """Return the other totals that a filled number's words may mean, where their values differ."""
+    links = (Link(Linker.PROGRAM, (Operand(fact.key),)) for fact in reader.figure_at(place).names)
+    offers = (offer for link in links for offer in _offer(link, place, reader))
+    return _best(offer for offer in offers if offer.words != place.mention.words)
+
+
 def _wants_offers(value: CheckedValue, place: ValueSpan, reader: PaperReader) -> bool:
     """Whether it is a written number of which nobody has said yet what it counts."""
     is_unknown = value.verdict is Verdict.NOT_COMPARED and value.linker is not Linker.CLERK

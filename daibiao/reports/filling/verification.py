@@ -16,7 +16,7 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.proofreading.facts import Mismatch
 from daibiao.prose.document import parse
 from daibiao.prose.reported_year import Basis
-from daibiao.reports.check_results import CheckedSentence, Level, Verdict
+from daibiao.reports.check_results import CheckedSentence, CheckedValue, Level, Verdict
 from daibiao.reports.checking.draft_check import check_draft
 from daibiao.reports.checking.paper_reader import reader_of
 from daibiao.reports.checking.period_records import PeriodRecords
@@ -120,12 +120,20 @@ class VerifiedPaper:
             message = f"全文有{len(uncompared)}处没能同台账核对，请自行查实：{words}。"
             yield Annotation(first.start, first.end, message)
 
+    def placed_values(self) -> Iterator[tuple[int, int, CheckedValue]]:
+        """Yield each checked value with its start and end in the draft."""
+        for sentence in self.sentences:
+            alignment = Alignment(sentence.text, self.draft.text[sentence.start : sentence.end])
+            for value in sentence.values:
+                start, end = alignment.span(value.start, value.end)
+                yield sentence.start + start, sentence.start + end, value
+
     def mismatches(self) -> Iterator[Mismatch]:
         """Yield each value that differs, placed in the text as it was given."""
         alignment = Alignment(self.draft.text, self.upload.text)
-        for sentence in self.sentences:
-            for value in (one for one in sentence.values if one.verdict is Verdict.DIFFERS):
-                span = alignment.span(sentence.start + value.start, sentence.start + value.end)
+        for start, end, value in self.placed_values():
+            if value.verdict is Verdict.DIFFERS:
+                span = alignment.span(start, end)
                 yield Mismatch(*span, value.message, value.correction, value.is_question)
 
 

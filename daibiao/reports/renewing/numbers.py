@@ -157,8 +157,12 @@ def withholding_reason(binding: Binding, context: ReportContext) -> str:
         or (counted.unfilled if counted else "")
         or _only_answered_message(binding, counted)
     )
-    if problem or (counted and counted.value is not None and not has_no_rows(counted)):
+    if problem:
         return problem
+    if counted and binding.is_guess and not binding.is_settled:
+        return f"说的可能是{counted.name}，程序拿不准，请选定"
+    if counted and counted.value is not None and not has_no_rows(counted):
+        return ""
     if counted and counted.value == 0:
         return f"台账里还没有登记{counted.name}；确实没有的，写上0"
     return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"

@@ -32,7 +32,7 @@ from daibiao.reports.tests.drafting import (
 from daibiao.reports.writing.gaps import unreported_events
 from daibiao.reports.writing.past_texts import answers_in_past_reports
 from daibiao.reports.writing.text_suggestions import last_years_words
-from tests.support.builders import OPERATOR, a_deputy, a_township, a_training, some_visits
+from tests.support.builders import OPERATOR, a_township, a_training
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TITLE = "青山镇2024年人大工作报告\n一、增强监督实效\n"
@@ -190,17 +190,6 @@ def test_confirming_the_reports_own_goal_adds_no_stock_paragraphs(town: Township
     codes = state_facts(scope=Scope.of_report(report), values=answers, by=OPERATOR)
     take_in_statements(report=report, codes=codes, by=OPERATOR)
     assert text_of(report) == before
-
-
-def test_what_the_records_contradict_is_a_finding(town: Township) -> None:
-    some_visits(town, 1)
-    a_deputy(town, "高岚")
-    report = drafted(town, "", words=TITLE + "全镇XX名人大代表立足实际，通过走村入户了解情况。")
-    (found,) = [r for r in review_of(report).remarks if r.finding.kind == "contradicted"]
-    assert found.finding.quote == "2名人大代表立足实际，通过走村入户"
-    assert found.finding.level == "error"
-    assert found.mended
-    assert "全镇【1#visits.deputies】名人大代表立足" in found.mended.paragraphs[-1].tokens
 
 
 def test_a_case_with_an_unconfirmed_story_waits_for_its_own_press(town: Township) -> None:

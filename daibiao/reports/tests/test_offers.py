@@ -25,11 +25,9 @@ from daibiao.reports.filling.stored_table import table_of
 from daibiao.reports.filling.unstored_offers import OpenBlanks
 from daibiao.reports.filling.verification import verify_text
 from daibiao.reports.models import Report, StatedFact
-from daibiao.reports.renewing.disputes import ask_whose_disputes
 from daibiao.reports.renewing.phrases import ChoiceSource
 from daibiao.reports.tests.drafting import text_of
 from daibiao.reports.tests.small_town import TITLE, YEAR, town
-from daibiao.reports.values import FigureValue
 from tests.support.builders import OPERATOR, a_township
 
 __all__ = ["town"]
@@ -153,27 +151,6 @@ def test_values_of_one_sentence_bear_on_each_other(
     differing = [one for one in values_of(town, words) if one.verdict is Verdict.DIFFERS]
     assert [one.words for one in differing] == asked
     assert all(one.is_question and "3月3日" in one.message for one in differing)
-
-
-@pytest.mark.parametrize(
-    ("lead", "theirs", "replacements"),
-    [
-        ("组织代表走访；", 22, ["22"]),
-        ("组织代表走访；", 33, []),
-        ("组织代表走访；全镇", 22, []),
-        ("组织代表走访。", 22, []),
-    ],
-)
-def test_the_towns_disputes_are_asked_about_beside_deputies(
-    lead: str, theirs: int, replacements: list[str]
-) -> None:
-    counts = {"disputes.settled": 33, "disputes.settled_with_deputies": theirs}
-    values = {
-        code: FigureValue(code=code, name="", unit="起", value=count)
-        for code, count in counts.items()
-    }
-    found = ask_whose_disputes(f"{lead}化解33起", [(len(lead) + 2, "disputes.settled")], values)
-    assert [one.replacement for one in found] == replacements
 
 
 def test_disputes_beside_deputies_may_be_theirs_or_the_towns(town: Township) -> None:

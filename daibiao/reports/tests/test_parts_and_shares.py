@@ -126,14 +126,6 @@ def test_an_invented_event_is_not_proved() -> None:
     assert sentence.ground is Ground.RELATED
 
 
-@pytest.mark.parametrize(("visitors", "ground"), [(65, Ground.CLAIM), (71, Ground.PROVED)])
-def test_all_deputies_visited_only_if_the_register_says_so(visitors: int, ground: Ground) -> None:
-    values = with_values({"deputies.persons": 71, "visits.deputies": visitors}).values
-    text = "全镇71名人大代表立足自身实际，通过走村入户，了解情况。"
-    (sentence,) = assess_sentences(text, [(2, "deputies.persons")], values)
-    assert (sentence.ground, "65名" in sentence.note) == (ground, ground is Ground.CLAIM)
-
-
 def test_a_campaign_is_offered_its_own_participation() -> None:
     own = f"attendance.participation{IN_CAMPAIGN}"
     values = with_values({"attendance.participation": 91, own: 78}).values

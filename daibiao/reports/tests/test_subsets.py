@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -26,6 +27,8 @@ from daibiao.places.models import Township
 from daibiao.reports.filling.renewal import renew_text
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.compose import Composed
+from daibiao.reports.renewing.edits import apply_edits
+from daibiao.reports.renewing.numbers import number_edit
 from daibiao.supervision.models import Inspection
 from tests.support.builders import (
     a_deputy,
@@ -50,6 +53,13 @@ def town(db: None) -> Township:
 
 def renew(town: Township, text: str) -> Composed:
     return renew_text(town, 2025, YEAR, text)[0]
+
+
+def read_by_the_rules(town: Township, text: str) -> str:
+    """Return the text with the rules' numbers, also those that the classifier makes offers."""
+    composed, context = renew_text(town, 2025, YEAR, text)
+    edits = [number_edit(replace(one, is_guess=False), context) for one in composed.bindings]
+    return apply_edits(composed.template, edits).text
 
 
 def assert_filled(town: Township, expected: str, text: str) -> None:
@@ -105,7 +115,7 @@ def visited(town: Township) -> Township:
     ],
 )
 def test_only_contact_households_count_as_such(visited: Township, text: str, expected: str) -> None:
-    assert renew(visited, text).text == expected
+    assert read_by_the_rules(visited, text) == expected
 
 
 def test_a_namesake_without_a_village_may_be_a_contact_household(visited: Township) -> None:
@@ -207,7 +217,7 @@ def test_an_inspection_of_something_else_is_none_of_key_projects(town: Township)
     text = "视察重点项目XX次。"
     for title, expected in (("重点项目建设进度", "视察重点项目1次。"), ("视察学校食堂", text)):
         Inspection.objects.create(event=add_event(town, EventKind.INSPECTION, title), kind="tour")
-        assert_filled(town, expected, text)
+        assert read_by_the_rules(town, text) == expected
 
 
 def test_what_is_credited_to_the_homes_must_be_recorded_at_one(town: Township) -> None:
@@ -238,7 +248,7 @@ def test_the_last_of_three_classes_may_be_c(town: Township, classes: str, last: 
             township=town, title=letter, received_on=DAY, replied_on=DAY, result_class=letter
         )
     text = "代表建议中，已经解决的XX件；正在解决的XX件；因客观条件暂不能解决的有XX件。"
-    assert_filled(town, text.replace("XX", "1", 2).replace("XX", last), text)
+    assert read_by_the_rules(town, text) == text.replace("XX", "1", 2).replace("XX", last)
 
 
 @pytest.mark.parametrize(

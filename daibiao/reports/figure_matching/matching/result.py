@@ -30,7 +30,8 @@ class Binding:
     One that `is_cell` was read by its table's headings. `wider` is the binding as it was before a
     session or a subset narrowed it, and `session_parts` are the codes of each session's share.
     `same_rows` are figures of which a later one must equal the first, or the doubt stands.
-    A written number that equals the figure `also_true` is no error.
+    A written number that equals the figure `also_true` is no error, and a filled one is offered
+    that figure. The figure of a blank that `is_guess` is offered, and not filled in.
     """
 
     slot: Slot
@@ -51,6 +52,7 @@ class Binding:
     session_parts: tuple[str, ...] = ()
     same_rows: tuple[str, ...] = ()
     also_true: str = ""
+    is_guess: bool = False
 
     @property
     def code(self) -> str:

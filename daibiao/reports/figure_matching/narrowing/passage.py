@@ -10,8 +10,10 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.figure_matching.matching.reasons import Evidence, Reason
 from daibiao.reports.figure_matching.matching.result import Binding
 
-SETTLED, SETTLED_WITH_DEPUTIES = "disputes.settled", "disputes.settled_with_deputies"
-DEPUTIES_ACT = lazy_re("代表(?!大会|.*全[镇乡])")
+_SETTLED, _SETTLED_WITH_DEPUTIES = "disputes.settled", "disputes.settled_with_deputies"
+_DEPUTIES_ACT = lazy_re("代表(?!大会|.*全[镇乡])")
+_VISITORS = "visits.deputies"
+_THEY_VISITED = lazy_re(r"[镇乡]?(?:人大)?代表[^。；\d\n]{0,20}(?:入户|走访)")
 _ALL_LEVELS, _OWN_LEVEL = "deputies.persons", "deputies.township"
 _OF_ALL_LEVELS = frozenset(
     {_ALL_LEVELS, "deputies.women", "deputies.party_members", "deputies.grassroots"}
@@ -41,7 +43,7 @@ _ON_PROJECTS = lazy_re("民生|实事|票决|项目")
 def hold_to_passage(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
     """Yield the bindings of a text, each open or doubted if its passage speaks against it."""
     title, one_level_at = text.partition("\n")[0], -1
-    for binding in bindings:
+    for binding in (_with_visitors(text, one) for one in bindings):
         at = binding.slot.start
         first = text.rfind("\n", 0, at) + 1
         paragraph = text[first:at]
@@ -59,14 +61,21 @@ def hold_to_passage(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]
             yield binding if is_clear else replace(binding, doubt=_WHICH_LEVEL, same_rows=same_rows)
         elif _is_part_after_several_levels(binding, sentence):
             yield replace(binding, doubt=_WHICH_LEVEL, same_rows=(_ALL_LEVELS, _OWN_LEVEL))
-        elif binding.code == SETTLED and DEPUTIES_ACT.search(sentence):
-            yield replace(binding, also_true=SETTLED_WITH_DEPUTIES)
+        elif binding.code == _SETTLED and _DEPUTIES_ACT.search(sentence):
+            yield replace(binding, also_true=_SETTLED_WITH_DEPUTIES)
         elif _THIS_EVENT_FOLLOWS.match(text, at):
             yield binding.rejected(_OF_ONE_EVENT, (binding.code,))
         elif objection := _objection(binding, sentence, title + paragraph):
             yield binding.rejected(objection, (binding.code,))
         else:
             yield binding
+
+
+def _with_visitors(text: str, binding: Binding) -> Binding:
+    """全镇71名代表走村入户 may count all deputies, or those who visited."""
+    is_roster = binding.figure in {_ALL_LEVELS, _OWN_LEVEL}
+    has_visited = is_roster and _THEY_VISITED.match(text, binding.slot.end)
+    return replace(binding, also_true=_VISITORS) if has_visited else binding
 
 
 def _is_part_after_several_levels(binding: Binding, sentence: str) -> bool:

@@ -383,7 +383,8 @@ def test_the_countys_own_form_is_summed_by_the_sheet(officer: Client) -> None:
     officer.post("/county/notices/new/", asked)
     key = Circular.objects.get().pk
     returned = a_table("交回.xlsx", "1|水源镇|6|58|22|21")
-    send(officer, f"/county/?notice={key}", tables=returned)
+    shown = send(officer, f"/county/?notice={key}", tables=returned)
+    form_having(shown, f"/county/?notice={key}", "block").send(officer)
     send(officer, f"/county/?notice={key}", **{box("石门乡", "activities.held"): "4"})
     rows = read_bytes(officer.get(f"/county/notices/{key}/total/").getvalue()).sheets[0].rows
     assert rows[-1] == ["合计", "至少10", "至少58", "至少23", "至少21"]

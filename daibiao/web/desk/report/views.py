@@ -134,9 +134,7 @@ def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceE
         for code, figure in counted
         if figure.value is not None
     )
-    quote = excerpt(sentence.quote, MAX_QUOTE_LENGTH) + (
-        f"（{sentence.note}）" if sentence.note else ""
-    )
+    quote = excerpt(sentence.quote, MAX_QUOTE_LENGTH)
     return SentenceEvidence(
         sentence.start, sentence.end, draft.paragraph_at(sentence.start), quote, figures
     )

@@ -247,7 +247,8 @@ def test_a_relapse_in_the_new_year_leaves_the_old_year_as_it_was(roles: Roles) -
 
 def test_a_void_source_takes_its_items_from_every_list(roles: Roles) -> None:
     item = a_follow_up(roles.town)
-    submit(roles.clerk, f"/registers/special-reports/{item.row}/void/", reason="重复登记")
+    address = f"/registers/special-reports/{item.row}/void/"
+    submit(roles.clerk, address, reason="重复登记", items_to="end")
     for client, address in (
         (roles.clerk, "/follow-ups/"),
         (roles.unit, "/unit/"),

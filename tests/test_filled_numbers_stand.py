@@ -1,0 +1,151 @@
+"""No page or command questions a number that the program filled, and `report` checks the rest."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.db import transaction
+from django.test import Client
+
+from daibiao.households.models import Visit
+from daibiao.matters.models import Dispute
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from daibiao.reports.filling.stored_table import table_of
+from daibiao.reports.filling.value_table import ValueState
+from daibiao.reports.models import Report
+from daibiao.reports.queries import draft_of_report
+from tests.support.builders import an_account
+from tests.support.example_town import load_example_town
+from tests.support.shared_samples import SAMPLES
+from tests.test_checking_written_papers import Run, run  # noqa: F401 - a fixture
+from tests.test_paper_scope import pasted
+
+pytestmark = [
+    pytest.mark.django_db,
+    pytest.mark.only_on("sqlite"),
+    pytest.mark.slow,
+    pytest.mark.today("2027-01-04"),
+]
+TITLE = "柳溪镇人大2026年工作总结\n"
+# Each template with the number of its blanks that are filled at least.
+TEMPLATES = {
+    SAMPLES / "seed.txt": 7,
+    SAMPLES / "templates/plain-summary.txt": 14,
+    Path(__file__).parents[1] / "examples/liuxi/briefing-template.txt": 19,
+}
+WITH_ALL_REGISTERS = pytest.mark.parametrize("town", [True], indirect=True)
+
+
+@pytest.fixture(scope="module", params=[False, True], ids=["first registers", "all registers"])
+def town(request: pytest.FixtureRequest, module_transaction: None) -> Iterator[Township]:
+    with transaction.atomic():
+        yield load_example_town(with_more_registers=request.param)
+        transaction.set_rollback(True)
+
+
+@pytest.fixture
+def clerk(town: Township, client: Client) -> Client:
+    client.force_login(an_account(Role.CLERK, town))
+    return client
+
+
+def press(clerk: Client, report: Report, **fields: str) -> None:
+    answer = clerk.post(f"/report/{report.pk}/values/", {"version": report.version, **fields})
+    assert answer.status_code == 302
+    report.refresh_from_db()
+
+
+def report_on(run: Run, text: str) -> tuple[int, Any]:  # noqa: F811
+    Path("in.txt").write_text(text, encoding="utf-8")
+    return run("report", "in.txt", "-o", "out.txt")
+
+
+@pytest.mark.parametrize("template", TEMPLATES, ids=lambda path: path.stem)
+def test_no_page_questions_a_filled_or_typed_number(clerk: Client, template: Path) -> None:
+    report = pasted(clerk, template.read_text(encoding="utf-8"))
+    blanks = [row for row in table_of(report).rows if row.state is ValueState.OPEN]
+    if blanks:
+        press(clerk, report, **{f"typed.{row.span}": "7" for row in blanks})
+    table = table_of(report)
+    numbers = [row for row in table.rows if row.place and row.place.mention.amount]
+    assert sum(row.state is ValueState.FILLED for row in numbers) >= TEMPLATES[template]
+    assert [(row.before, row.words) for row in numbers if row.state.needs_clerk] == []
+    filled = [row for row in numbers if row.state is ValueState.FILLED]
+    findings = [one.finding for one in table.review.heeded if one.finding.level != "hint"]
+    assert [
+        one.message
+        for one in findings
+        if any(one.start < row.end and row.start < one.end for row in filled)
+    ] == []
+    assert (table.review.errors, table.counts.differing) == ([], 0)
+    assert "0处不符" in clerk.get(f"/report/{report.pk}/sign-off/").text
+
+
+@pytest.mark.parametrize("template", TEMPLATES, ids=lambda path: path.stem)
+def test_no_command_questions_a_filled_number(run: Run, template: Path) -> None:  # noqa: F811
+    _, filled = report_on(run, template.read_text(encoding="utf-8"))
+    assert len(filled["bound"]) >= TEMPLATES[template]
+    assert [
+        one["message"]
+        for one in filled["findings"]
+        if any(one["start"] < b["end"] and b["start"] < one["end"] for b in filled["bound"])
+    ] == []
+    _, checked = run("verify", "out.txt")
+    values = (value for sentence in checked["sentences"] for value in sentence["values"])
+    assert [value for value in values if value["verdict"] == "differs"] == []
+
+
+@WITH_ALL_REGISTERS
+def test_another_reading_is_an_offer_of_the_filled_number(clerk: Client, town: Township) -> None:
+    visits = Visit.objects.filter(township=town)
+    absent = visits.earliest("pk").deputy
+    visits.filter(deputy=absent).update(standing="void")
+    Visit.companions.through.objects.filter(person=absent).delete()
+    words = "全镇XX名人大代表立足实际，通过走村入户了解情况。"
+    report = pasted(clerk, TITLE + words)
+    (row,) = (row for row in table_of(report).rows if row.words == "52名")
+    (offer,) = row.offers
+    assert (row.state, offer.link.operands[0].key) == (ValueState.FILLED, "visits.deputies")
+    press(clerk, report, choose=f"{row.span} {offer.key}")
+    assert "全镇51名人大代表" in draft_of_report(report).text
+    assert not table_of(report).waiting
+
+
+@WITH_ALL_REGISTERS
+def test_the_deputies_own_disputes_are_offered_beside_the_towns(
+    clerk: Client, town: Township
+) -> None:
+    settled = Dispute.objects.counted().filter(township=town, settled_on__year=2026)
+    alone = settled.first()
+    alone.deputies.clear()
+    settled.filter(pk=alone.pk).update(part="")
+
+    def offered(words: str) -> list[str]:
+        rows = table_of(pasted(clerk, TITLE + words)).rows
+        return [offer.link.operands[0].key for row in rows for offer in row.offers]
+
+    words = "以代表小组活动为抓手，倾听群众呼声；{}排查化解群众矛盾纠纷XX起。"
+    assert offered(words.format("")) == ["disputes.settled_with_deputies"]
+    assert offered(words.format("全镇")) == []
+
+
+@pytest.mark.parametrize("rest", ["", "收到代表建议XX件。"], ids=["alone", "beside a blank"])
+def test_report_gives_the_verdict_of_verify_on_a_written_number(run: Run, rest: str) -> None:  # noqa: F811
+    text = f"XX镇人大2026年工作总结\n全年召开主席团会议9次。{rest}"
+    code, filled = report_on(run, text)
+    (finding,) = filled["findings"]
+    assert (code, finding["level"], finding["suggestion"]) == (1, "error", "4次")
+    assert text[finding["start"] : finding["end"]] == "9次"
+    assert finding["message"] in str(run("verify", "out.txt")[1]["sentences"])
+    code, filled = report_on(run, text.replace("9次", "4次"))
+    assert (code, filled["findings"]) == (0, [])
+
+
+def test_a_blank_that_the_classifier_reads_otherwise_is_only_offered(run: Run) -> None:  # noqa: F811
+    _, filled = report_on(run, f"{TITLE}全年人大代表们共走访选民XX人。")
+    (blank,) = filled["open"]
+    assert (filled["bound"], bool(blank["offers"])) == ([], True)
