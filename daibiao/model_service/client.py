@@ -23,7 +23,7 @@ MAX_DETAIL_CHARS = 300
 PROGRESS_SECONDS = 0.5
 CLOSING_SECONDS = 1
 # 千帆 calls a whole reply "normal", and 星火 gives no reason at all.
-_WHOLE = frozenset({"stop", "normal"})
+_WHOLE = frozenset({"stop", "normal", "eos", "eos_token", "end_turn", "stop_sequence"})
 # Without a reason, only the count of tokens shows that a reply met the limit.
 SPARK_DEFAULT_MAX_TOKENS = 4096
 _BY_FINISH_REASON = {
@@ -112,12 +112,12 @@ def _check_ending(exchange: Exchange, text: str, service: ModelService) -> None:
         raise exchange.error
     reasons = exchange.finish_reasons
     for reason in reasons:  # a part that was filtered is not made whole by a later "stop"
-        if reason in _BY_FINISH_REASON or "error" in reason or "abort" in reason:
+        if reason not in _WHOLE:
             failure = _BY_FINISH_REASON.get(reason, Failure.BROKEN_OFF)
             raise ModelFailed(failure, f"finish_reason {reason}")
-    last = reasons[-1] if reasons else "missing"
-    if not (last in _WHOLE or exchange.is_closed_in_order):
-        raise ModelFailed(Failure.BROKEN_OFF, f"finish_reason {last}")
+    # 星火 ends a whole reply with its count of tokens; a proxy's end mark alone proves nothing.
+    if not (reasons or (exchange.is_closed_in_order and exchange.written_tokens)):
+        raise ModelFailed(Failure.BROKEN_OFF, "finish_reason missing")
     limit = service.extra.get("max_tokens") or SPARK_DEFAULT_MAX_TOKENS
     if not reasons and exchange.written_tokens == limit:
         raise ModelFailed(Failure.CUT_OFF, f"completion_tokens {limit}")

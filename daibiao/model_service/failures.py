@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from enum import Enum
 from http import HTTPStatus
 
@@ -52,6 +53,7 @@ class ModelFailed(Refused):
 _BY_CODE = {
     "insufficientquota": Failure.OVER_QUOTA,  # DashScope also means its limit per minute
     "arrearage": Failure.NO_BALANCE,
+    "allocationquotafreetieronly": Failure.NO_BALANCE,
     "accountoverdue": Failure.NO_BALANCE,
     "datainspectionfailed": Failure.MODERATED,
     "contentfilter": Failure.MODERATED,
@@ -73,6 +75,8 @@ _BY_NUMBER = {
     "11202": Failure.BUSY,
     "11203": Failure.BUSY,
 }
+# vLLM, DeepSeek and DashScope refuse a long prompt with a general code and name the cause in words.
+_TOO_LONG = re.compile("context (?:length|size|window)|input length", re.IGNORECASE)
 _BY_STATUS: dict[int, Failure] = {
     HTTPStatus.UNAUTHORIZED: Failure.KEY_REFUSED,
     HTTPStatus.PAYMENT_REQUIRED: Failure.NO_BALANCE,
@@ -93,6 +97,8 @@ def failure_of_error(status: int, body: object) -> ModelFailed:
     for part in parts:
         if failure := _BY_CODE.get("".join(filter(str.isalpha, part)).lower()):
             return ModelFailed(failure, detail)
+    if status == HTTPStatus.BAD_REQUEST and _TOO_LONG.search(detail):
+        return ModelFailed(Failure.PROMPT_TOO_LONG, detail)
     if status >= HTTPStatus.INTERNAL_SERVER_ERROR:
         return ModelFailed(Failure.BUSY, detail)
     if HTTPStatus.MULTIPLE_CHOICES <= status < HTTPStatus.BAD_REQUEST:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.model_service.client import ask
-from daibiao.model_service.failures import Failure, ModelFailed
+from daibiao.model_service.failures import Failure, ModelFailed, failure_of_error
 from tests.support.chat_server import Reply, running_chat_server
 
 pytestmark = pytest.mark.slow
@@ -79,6 +79,8 @@ BROKEN = {
     "星火 without its end": ([SPARK | chunk("写")], Failure.BROKEN_OFF),
     "智谱": ([chunk("写", "network_error"), DONE], Failure.BROKEN_OFF),
     "Ollama": ([chunk("写", "length"), DONE], Failure.CUT_OFF),
+    "vLLM repeating itself": ([chunk("写", "repetition"), DONE], Failure.BROKEN_OFF),
+    "only the end mark": ([chunk("写"), DONE], Failure.BROKEN_OFF),
     "the mark inside the text": ([chunk("\ndata: [DONE]")], Failure.BROKEN_OFF),
 }
 
@@ -94,3 +96,19 @@ def test_a_reply_that_was_not_finished_is_refused(service: str) -> None:
     with pytest.raises(ModelFailed) as raised:
         reply_to(events)
     assert raised.value.failure is failure
+
+
+@pytest.mark.parametrize(
+    ("status", "error", "failure"),
+    [
+        (403, {"code": "AllocationQuota.FreeTierOnly"}, Failure.NO_BALANCE),
+        (403, {"code": "AccessDenied"}, Failure.KEY_REFUSED),
+        (400, {"message": "The maximum context length is 4096 tokens"}, Failure.PROMPT_TOO_LONG),
+        (400, {"message": "Range of input length should be [1, 6000]"}, Failure.PROMPT_TOO_LONG),
+        (400, {"message": "Unknown field"}, Failure.REFUSED),
+    ],
+)
+def test_each_cause_gets_its_own_advice(
+    status: int, error: dict[str, str], failure: Failure
+) -> None:
+    assert failure_of_error(status, error).failure is failure

@@ -9,7 +9,7 @@ from django.db import DatabaseError
 
 from daibiao.exchange.review.recovery.detection import find_overwrites
 from daibiao.exchange.review.recovery.restore import dismiss, restore
-from daibiao.model_service.actions import try_service
+from daibiao.model_service.actions import try_service, try_whole_sheet
 from daibiao.model_service.failures import ModelFailed
 from daibiao.model_service.queries import configured_service
 from daibiao.ops.checks import CHECKS, Check
@@ -45,7 +45,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--full", action="store_true", help="每个乡镇每一年的数都逐行重数，较慢；默认只重数一年"
     )
     parser.add_argument("--join-seats", action="store_true", help="先合并重复登记的代表资格")
-    parser.add_argument("--polish", action="store_true", help="另向大模型服务试发一句固定的话")
+    parser.add_argument("--polish", action="store_true", help="另向大模型服务试发虚构的文字")
     parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
 
 
@@ -87,6 +87,7 @@ def _polish_problems() -> Iterator[str]:
         return
     try:
         try_service(service)
+        try_whole_sheet(service)
     except ModelFailed as error:
         yield error.with_detail
 

@@ -14,6 +14,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.model_service import tasks
+from daibiao.model_service.actions import TRIAL_WORD
 from daibiao.ops.commands import doctor
 from daibiao.places.models import Township
 from daibiao.reports.actions import add_chart, save_text
@@ -225,7 +226,10 @@ def test_doctor_shows_the_services_own_error(
     monkeypatch.setattr(doctor, "CHECKS", ())
     doctor.add_arguments(parser := argparse.ArgumentParser())
     assert (doctor.run(parser.parse_args([])), chat_server.requests) == (0, [])
-    chat_server.queue("收到", error_reply(401, code="invalid_api_key", message="Bad key sk-test"))
+    chat_server.queue("收到", TRIAL_WORD, "收到", "没有口令")
+    chat_server.queue(error_reply(401, code="invalid_api_key", message="Bad key sk-test"))
     assert doctor.run(parser.parse_args(["--polish"])) == 0
+    assert doctor.run(parser.parse_args(["--polish"])) == doctor.EXIT_PROBLEMS
+    assert "读不完一整份依据清单" in capsys.readouterr().out
     assert doctor.run(parser.parse_args(["--polish"])) == doctor.EXIT_PROBLEMS
     assert "401 invalid_api_key Bad key ***" in capsys.readouterr().out
