@@ -19,7 +19,7 @@ from daibiao.entries.attended_days import duration, halves_attended, with_timeta
 from daibiao.entries.roll import deputies_marked_at
 from daibiao.events.models import Allowance, Event, EventKind
 from daibiao.events.presence import halves
-from daibiao.money.actions import correct_payment
+from daibiao.money.actions import correct_payment, replace_returned_payment
 from daibiao.money.half_days import Claim, Share, share_half_days
 from daibiao.money.kinds.subsidies import amount_due
 from daibiao.money.models import Subsidy
@@ -27,9 +27,12 @@ from daibiao.money.payments import (
     CALLED_OFF,
     HALF,
     STANDS,
+    WAGE_UNKNOWN,
+    WITH_WAGE,
     OwedLine,
     Payee,
     ProposedPayment,
+    WageHistory,
     deduction_for,
     ineligibility_reason,
     paid_elsewhere_by_event,
@@ -74,7 +77,8 @@ class PayBook:
         self.payments: dict[int, list[Subsidy]] = {key: [] for key in self.by_key}
         rows = Subsidy.objects.filter(event__in=Keys([*self.by_key]), standing__in=STANDS)
         for row in rows.select_related("deputy__village").order_by("deputy", "pk"):
-            self.payments[row.event_id or 0].append(row)
+            row.event = self.by_key[row.event_id or 0]
+            self.payments[row.event.pk].append(row)
 
     def _paid_neighbours(self) -> list[Event]:
         days = [day for one in self.events for day in (one.held_on, one.ended_on) if day]
@@ -122,7 +126,10 @@ class PayBook:
         return found
 
     def _claim(self, event: Event, person: int, rows: Sequence[Subsidy]) -> Claim:
-        """A payment without days is for all of them, and one without a roll for those it states."""
+        """A payment without days is for all of them, and one without a roll for those it states.
+
+        Whoever had a fixed wage on the event's day has no half days to claim.
+        """
         roll = self.attended[event.pk]
         attended = roll.get(person, frozenset()) if roll else frozenset(halves(duration(event)))
         paid = sum(ceil((row.days or 0) / HALF) for row in rows) if rows else None
@@ -132,7 +139,17 @@ class PayBook:
             paid = max(len(attended), paid or 0)
         elif not roll:
             attended = frozenset(sorted(attended)[:paid])
+        if self._why_unpaid(event, person) == WITH_WAGE:
+            attended = frozenset()
         return Claim(event.pk, attended, paid, _is_dated(event))
+
+    def _why_unpaid(self, event: Event, person: int) -> str:
+        """Return why the rule and the roster of the event's day do not pay the person, or ""."""
+        day = _day_of(event)
+        return ineligibility_reason(
+            has_wage=self._wages.had_wage(self._persons[person], day),
+            everybody=self._settings[day][1].value == EVERYBODY,
+        )
 
     def differences(self, event: Event, shares: Shares) -> list[OwedLine]:
         """Return what those who were paid for the event are still owed, or must give back.
@@ -177,9 +194,14 @@ class PayBook:
 
     @cached_property
     def _persons(self) -> dict[int, Person]:
-        came = {person for event in self.events for person in self.attended[event.pk]}
-        persons = Person.objects.filter(pk__in=Keys([*came])).select_related("village")
+        came = {person for roll in self.attended.values() for person in roll}
+        paid = {row.deputy_id for rows in self.payments.values() for row in rows if row.deputy_id}
+        persons = Person.objects.filter(pk__in=Keys([*came, *paid])).select_related("village")
         return {person.pk: person for person in persons}
+
+    @cached_property
+    def _wages(self) -> WageHistory:
+        return WageHistory(self.events[0].township_id)
 
     @cached_property
     def _paid_elsewhere(self) -> dict[int, dict[int, list[Subsidy]]]:
@@ -193,7 +215,7 @@ class PayBook:
         """
         town = self.events[0].township
         changes = sorted(values_of_place(town).filter(code=RATE).values_list("since", flat=True))
-        days = [*{*map(_day_of, self.events), *changes}]
+        days = [*{*map(_day_of, self.by_key.values()), *changes}]
         found = dict(zip(days, parameters_of_each([(town, day) for day in days]), strict=True))
 
         def rate_on(day: date) -> Setting:
@@ -206,10 +228,7 @@ class PayBook:
     def propose(self, event: Event, shares: Shares) -> Proposal:
         """Propose payments by the local rule and rate in force on the day of the event."""
         rate, whom = self._settings[_day_of(event)]
-        payees = [
-            self._payee(event, person, shares, everybody=whom.value == EVERYBODY)
-            for person in self._unlisted(event)
-        ]
+        payees = [self._payee(event, person, shares) for person in self._unlisted(event)]
         elsewhere, per_day = self._paid_elsewhere[event.pk], Decimal(rate.value or 0)
         paid = [payee for payee in payees if not payee.why_not]
         return Proposal(
@@ -220,16 +239,16 @@ class PayBook:
             [payee.person for payee in payees if payee.is_wage_unknown],
         )
 
-    def _payee(self, event: Event, key: int, shares: Shares, *, everybody: bool) -> Payee:
+    def _payee(self, event: Event, key: int, shares: Shares) -> Payee:
         person = self._persons[key]
         if event.allowance:
             return Payee(person, Decimal(), f"这次活动{event.get_allowance_display()}")
         share = shares[event.pk, key]
-        days, reason = share.due * HALF, ineligibility_reason(person, everybody=everybody)
+        days, reason = share.due * HALF, self._why_unpaid(event, key)
         lost = len(share.claim.halves) - share.due
         overlap = f"{_days(lost)}与{self._titles(share.lost_to)}重叠，不重复发" if lost else ""
         if reason:
-            return Payee(person, days, reason, is_wage_unknown=person.has_fixed_wage is None)
+            return Payee(person, days, reason, is_wage_unknown=reason == WAGE_UNKNOWN)
         return Payee(person, days, "" if days else overlap, overlap=overlap)
 
     def _titles(self, events: Collection[int]) -> str:
@@ -240,7 +259,8 @@ class PayBook:
         days = {}
         for person, attended in self.attended[event.pk].items():
             share = shares.get((event.pk, person))
-            days[person] = HALF * (min(share.due, len(attended)) if share else len(attended))
+            due = share.due if share and share.claim.halves else len(attended)
+            days[person] = HALF * min(due, len(attended))
         return days
 
     def describe_differences(self, event: Event, shares: Shares) -> str:
@@ -249,7 +269,9 @@ class PayBook:
         for person, rows in () if event.allowance else self._payments_by_person(event).items():
             share, name = shares[event.pk, person], rows[0].deputy
             attended = len(self.attended[event.pk].get(person, ()))
-            if share.doubled:
+            if share.owed and self._why_unpaid(event, person) == WITH_WAGE:
+                notes.append(f"{name}（当时{WITH_WAGE}）")
+            elif share.doubled:
                 twice = f"{_days(share.doubled)}与{self._titles(share.lost_to)}"
                 notes.append(f"{name}（{twice}重复发放）")
             elif share.owed or not self.attended[event.pk]:
@@ -306,6 +328,19 @@ def describe_differences(event: Event, rows: Sequence[Subsidy]) -> str:
     others = Q(township=event.township_id, standing=Standing.CONFIRMED, held_on__range=days)
     book = PayBook(Event.objects.filter(Q(pk=event.pk) | others))
     return book.describe_differences(book.by_key[event.pk], book.share_out(book.events))
+
+
+@transaction.atomic
+def record_bounce(*, row: Subsidy, why: str, by: Author) -> Subsidy | None:
+    """Record that the bank bounced a payment, and list again as much of it as the roll gives.
+
+    Returns the new line, or None if nothing is owed. Raises NeedsReason, NotAllowed.
+    """
+    excess = 0
+    if row.event and row.deputy_id:
+        _, event, shares = _open_book(row.event)
+        excess = max(-shares[event.pk, row.deputy_id].owed, 0)
+    return replace_returned_payment(row=row, why=why, excess=excess * HALF, by=by)
 
 
 @contextmanager

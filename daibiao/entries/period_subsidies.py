@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -14,6 +14,7 @@ from django.db import transaction
 from daibiao.entries.attended_days import duration, is_length_assumed
 from daibiao.entries.event_length import hours_of, lasts_several_days, length_of, read_length
 from daibiao.entries.meeting_subsidies import PayBook, Proposal, Shares
+from daibiao.entries.roll_gaps import RollGap, find_roll_gaps
 from daibiao.events.models import Event, Length
 from daibiao.events.presence import halves
 from daibiao.lib.periods import Period
@@ -25,13 +26,14 @@ from daibiao.money.actions import (
     record_differences,
     refuse_while_stranded,
 )
-from daibiao.money.kinds.subsidies import Payer, PayLine
+from daibiao.money.kinds.subsidies import Payer
 from daibiao.money.models import Subsidy
 from daibiao.money.pay_sheets import PaySheet, log_sheet
-from daibiao.money.payments import OwedLine
+from daibiao.money.payments import OwedLine, describe_lines, lines_of
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
+from daibiao.registers.query_helpers import Keys
 from daibiao.registers.standing import Standing
 
 LOOK_BACK = timedelta(days=366)  # for corrections of events that earlier lists have paid
@@ -53,6 +55,7 @@ class EventDues:
     differences: str
     is_included: bool = False
     is_earlier: bool = False
+    roll_gap: RollGap | None = None
 
     @property
     def length(self) -> Length | None:
@@ -119,7 +122,7 @@ class EventDues:
             return bool(self.paid and self.owed)
         is_explained = self.event.allowance or self.overlaps
         is_open = self.is_listed or self.proposal.lines or self.proposal.wage_unknown
-        return bool(self.paid or is_open or is_explained)
+        return bool(self.paid or is_open or is_explained or self.roll_gap)
 
     @property
     def left_out(self) -> int:
@@ -141,6 +144,14 @@ class DeputyDues:
         return sum((line.amount for line in self.lines), Decimal())
 
 
+def by_deputy(lines: Sequence[OwedLine]) -> list[DeputyDues]:
+    """Return each deputy's lines, in the order of the roster."""
+    by_person = defaultdict(list)
+    for line in sorted(lines, key=lambda line: line.person.pk):
+        by_person[line.person].append(line)
+    return [DeputyDues(person, own) for person, own in by_person.items()]
+
+
 @dataclass(frozen=True)
 class PeriodPayList:
     """`events` are those to show. `earlier` are all that lie before the period."""
@@ -151,6 +162,13 @@ class PeriodPayList:
     @property
     def unsettled(self) -> list[EventDues]:
         return [one for one in self.events if one.needs_length]
+
+    @property
+    def roll_gaps(self) -> str:
+        """Counts the events whose roll is missing or short: 1次活动还没有点名."""
+        gaps = [one.roll_gap for one in self.events if one.roll_gap]
+        kinds = Counter("点名不全" if gap.named else "还没有点名" for gap in gaps)
+        return "，".join(f"{count}次活动{kind}" for kind, count in kinds.items())
 
     @property
     def unpaid_earlier(self) -> list[Event]:
@@ -165,11 +183,7 @@ class PeriodPayList:
 
     @property
     def deputies(self) -> list[DeputyDues]:
-        """One for each deputy who is owed something, in the order of the roster."""
-        by_person = defaultdict(list)
-        for line in sorted(self.lines, key=lambda line: line.person.pk):
-            by_person[line.person].append(line)
-        return [DeputyDues(person, lines) for person, lines in by_person.items()]
+        return by_deputy(self.lines)
 
     @property
     def amount(self) -> Decimal:
@@ -187,18 +201,9 @@ class PeriodPayList:
         own = (row for one in self.events if not one.is_earlier for row in one.payments)
         return [*own, *(row for one in self.earlier for row in _later_payments(one.payments))]
 
-    def as_paid_on(self, day: date, keys: Collection[int] = ()) -> PeriodPayList:
-        """Return the list of that day's payments, or of those with `keys`, to print it again."""
-        events, keys = [], keys or {row.pk for row in self.payments}
-        for one in (*self.earlier, *(one for one in self.events if not one.is_earlier)):
-            rows = [row for row in one.payments if row.pk in keys]
-            lines = _lines_of([row for row in rows if row.paid_on == day], one.event)
-            events.append(replace(one, owed=lines, is_included=bool(lines)))
-        return PeriodPayList(events)
-
     @property
     def words(self) -> str:
-        return f"{len(self.deputies)}人，共{self.amount:,.2f}元"
+        return describe_lines(self.lines)
 
     @property
     def digest(self) -> str:
@@ -210,7 +215,7 @@ class PeriodPayList:
 def draw_up_period(
     town: Township, period: Period, switched: Collection[int] = (), skipped: Collection[int] = ()
 ) -> PeriodPayList:
-    """Return the period's events with rolls, and what is owed for them. Nothing is stored.
+    """Return the period's events, and what is owed for them. Nothing is stored.
 
     What corrections have changed in paid events of the year before is owed too. `skipped` events
     are left out. So are `switched` ones that are unpaid, while paid ones are included.
@@ -237,13 +242,24 @@ def draw_up_period(
         return not is_paying, event.held_on, -len(halves(duration(event))), event.pk
 
     shares = book.share_out(sorted(book.events, key=precedence))
+    gaps = _roll_gaps(book, [one for one in book.events if not is_earlier(one)])
     found = [
-        replace(_dues_of(one, book, shares, is_chosen=one.pk in chosen), is_earlier=is_earlier(one))
+        replace(
+            _dues_of(one, book, shares, is_chosen=one.pk in chosen),
+            is_earlier=is_earlier(one),
+            roll_gap=gaps.get(one.pk),
+        )
         for one in book.events
     ]
     return PeriodPayList(
         [one for one in found if one.is_worth_listing], [one for one in found if one.is_earlier]
     )
+
+
+def _roll_gaps(book: PayBook, events: Sequence[Event]) -> dict[int, RollGap]:
+    """Return the gaps of the events that were neither settled nor paid without a roll."""
+    named = {one.pk: len(book.attended[one.pk]) for one in events if not one.allowance}
+    return find_roll_gaps({key: n for key, n in named.items() if n or not book.payments[key]})
 
 
 def _planned(rows: Sequence[Subsidy]) -> list[Subsidy]:
@@ -268,7 +284,7 @@ def _later_payments(rows: Sequence[Subsidy]) -> list[Subsidy]:
 def _dues_of(event: Event, book: PayBook, shares: Shares, *, is_chosen: bool) -> EventDues:
     proposal, rows = book.propose(event, shares), book.payments[event.pk]
     unpaid = _planned(rows)
-    owed = _lines_of(unpaid, event) or [
+    owed = lines_of(unpaid) or [
         *(
             OwedLine(
                 one.payee.person, event, one.payee.days, one.amount, one.deducted or None, one.rate
@@ -287,22 +303,6 @@ def _dues_of(event: Event, book: PayBook, shares: Shares, *, is_chosen: bool) ->
         differences=book.describe_differences(event, shares),
         is_included=is_chosen and bool(owed),
     )
-
-
-def _lines_of(rows: Sequence[Subsidy], event: Event) -> list[OwedLine]:
-    return [
-        OwedLine(
-            row.deputy,
-            event,
-            row.days or Decimal(),
-            row.amount or Decimal(),
-            row.deducted,
-            row.rate,
-            is_difference=row.line == PayLine.DIFFERENCE,
-        )
-        for row in rows
-        if row.deputy
-    ]
 
 
 def count_unplaced_payments(town: Township, since: date) -> int:
@@ -336,8 +336,8 @@ def pay_period(  # noqa: PLR0913 - four of them name the list
     if on < max(line.event.held_on or on for line in pay_list.lines):
         raise Refused("发放日期早于其中的活动，请核对。")
     refuse_while_stranded(town.pk, {line.person.pk for line in pay_list.lines})
-    paid = Subsidy.objects.counted().filter(township=town, paid_on=on).values_list("pk", flat=True)
-    before = {*paid.all()}
+    paid = Subsidy.objects.counted().filter(township=town, paid_on=on)
+    before = [*paid.values_list("pk", flat=True)]
     for one in (one for one in pay_list.events if one.is_included):
         if one.is_listed:
             pay(event=one.event, on=on, by=by)
@@ -353,6 +353,8 @@ def pay_period(  # noqa: PLR0913 - four of them name the list
             )
             differences = [line for line in one.owed if line.is_difference]
             record_differences(lines=differences, on=on, by=by)
-    sheet = PaySheet(period, pay_list.digest, pay_list.words, {*paid.all()} - before)
+    rows = paid.exclude(pk__in=Keys(before)).select_related("event").order_by("pk")
+    days = {row.pk: row.event.day_words for row in rows if row.event}
+    sheet = PaySheet(period, pay_list.digest, pay_list.words, [*days], [*days.values()])
     log_sheet(township=town.pk, sheet=sheet, by=by)
     return pay_list

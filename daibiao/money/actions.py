@@ -253,10 +253,12 @@ def take_off_list(*, row: Subsidy, by: Author) -> None:
 
 
 @transaction.atomic
-def replace_returned_payment(*, row: Subsidy, why: str, by: Author) -> Subsidy:
-    """Cancel a payment that the bank returned, and return its planned replacement.
+def replace_returned_payment(
+    *, row: Subsidy, why: str, by: Author, excess: Decimal = Decimal()
+) -> Subsidy | None:
+    """Cancel a payment that the bank bounced, and return its planned replacement.
 
-    Raises NeedsReason, NotAllowed.
+    That is for `excess` days less, and None if nothing is left. Raises NeedsReason, NotAllowed.
     """
     set_standing(
         row=row,
@@ -276,9 +278,15 @@ def replace_returned_payment(*, row: Subsidy, why: str, by: Author) -> Subsidy:
         deducted=row.deducted,
         line=row.line,
         standing=Standing.PLANNED,
-        remark=f"退回重发：{why.strip()}",
+        remark=f"退票重发：{why.strip()}",
     )
-    save(row=again, township=row.township_id, by=by)
+    if excess and row.days:
+        rate = row.rate or ((row.amount or 0) + (row.deducted or 0)) / row.days
+        again.days = max(row.days - excess, Decimal())
+        again.amount = round(amount_due(again.days, rate, row.deducted), 2)
+        if not again.amount:
+            return None
+    save(row=again, township=row.township_id, by=by.asked_already())
     return again
 
 

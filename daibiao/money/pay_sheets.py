@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -17,12 +17,17 @@ _PRINT, _PAY = "print", "pay"
 
 @dataclass(frozen=True)
 class PaySheet:
-    """`words` give its people and its total. One that was paid has the keys of its `payments`."""
+    """`words` give its people and its total.
+
+    One that was paid has the keys of its `payments`, and for each the day of its event as it was
+    printed. Earlier releases did not log those `event_days`.
+    """
 
     period: Period
     digest: str
     words: str
-    payments: Collection[int] = ()
+    payments: Sequence[int] = ()
+    event_days: Sequence[str] = ()
 
 
 def log_sheet(*, township: int, sheet: PaySheet, by: Author) -> None:
@@ -30,7 +35,7 @@ def log_sheet(*, township: int, sheet: PaySheet, by: Author) -> None:
     change = {
         "opened": f"误工补贴签领表（{sheet.words}）",
         "days": [sheet.period.first, sheet.period.last],
-        "sheet": [sheet.digest, sheet.words, sorted(sheet.payments)],
+        "sheet": [sheet.digest, sheet.words, [*sheet.payments], [*sheet.event_days]],
     }
     verb, table = _PAY if sheet.payments else _PRINT, Subsidy._meta.label
     entry = Note(verb=verb, table=table, row=None, township=township, change=change)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 
 from django.db.models import F, Q, QuerySet, Sum
@@ -14,12 +16,14 @@ from daibiao.money.kinds.subsidies import Payer, PayLine, amount_due
 from daibiao.money.models import BankCard, BudgetLine, Subsidy
 from daibiao.people.models import Person
 from daibiao.places.models import Township
+from daibiao.registers.former_values import FormerWord, parse_former
 from daibiao.registers.standing import Standing
 
 STANDS = (Standing.PLANNED, Standing.CONFIRMED)
 CALLED_OFF = (Standing.VOID, Standing.CANCELLED)
 HALF = Decimal("0.5")
 SUBSIDY = "补贴"  # names the line of the budget
+WAGE = "has_fixed_wage"
 WITH_WAGE = "有固定工资收入"
 WAGE_UNKNOWN = "名册没有写有无固定工资收入"
 
@@ -46,6 +50,7 @@ class OwedLine:
     """What one deputy is owed for one event.
 
     One that `is_difference` follows an earlier payment for it, and is negative if that was more.
+    `printed_day` is the event's day as a paid list gave it.
     """
 
     person: Person
@@ -55,6 +60,7 @@ class OwedLine:
     deducted: Decimal | None = None
     rate: Decimal | None = None
     is_difference: bool = False
+    printed_day: str = ""
 
     @property
     def label(self) -> str:
@@ -66,14 +72,52 @@ class OwedLine:
     def words(self) -> str:
         """The line in a list of days: 4月1日, or 4月1日（退回0.5天）."""
         change = f"（{self.label}{abs(self.days).normalize():f}天）" if self.label else ""
-        return f"{self.event.day_words}{change}"
+        return f"{self.printed_day or self.event.day_words}{change}"
 
 
-def ineligibility_reason(person: Person, *, everybody: bool) -> str:
-    """Return why the local rule does not pay the person, or ""."""
-    if everybody or person.has_fixed_wage is False:
+def lines_of(rows: Sequence[Subsidy]) -> list[OwedLine]:
+    """Return the payments that name a deputy as lines of a list."""
+    return [
+        OwedLine(
+            row.deputy,
+            row.event or Event(title=row.occasion),
+            row.days or Decimal(),
+            row.amount or Decimal(),
+            row.deducted,
+            row.rate,
+            is_difference=row.line == PayLine.DIFFERENCE,
+        )
+        for row in rows
+        if row.deputy
+    ]
+
+
+def describe_lines(lines: Sequence[OwedLine]) -> str:
+    """Return a list's people and total: 9人，共760.00元."""
+    amount = sum((line.amount for line in lines), Decimal())
+    return f"{len({line.person.pk for line in lines})}人，共{amount:,.2f}元"
+
+
+class WageHistory:
+    """Who had a fixed wage on which day, for one town; one query."""
+
+    def __init__(self, township: int) -> None:
+        persons = Person.objects.filter(township=township).values("pk")
+        former = FormerWord.objects.filter(table=Person._meta.label, column=WAGE, row__in=persons)
+        self._former: dict[int, list[FormerWord]] = defaultdict(list)
+        for change in former.exclude(value=""):  # what fills a blank holds for earlier days too
+            self._former[change.row].append(change)
+
+    def had_wage(self, person: Person, day: date) -> bool | None:
+        then = next((change for change in self._former[person.pk] if change.until > day), None)
+        return bool(parse_former(Person, WAGE, then.value)) if then else person.has_fixed_wage
+
+
+def ineligibility_reason(*, has_wage: bool | None, everybody: bool) -> str:
+    """Return why the local rule does not pay a deputy, or ""."""
+    if everybody or has_wage is False:
         return ""
-    return WITH_WAGE if person.has_fixed_wage else WAGE_UNKNOWN
+    return WITH_WAGE if has_wage else WAGE_UNKNOWN
 
 
 def paid_elsewhere(event: Event) -> dict[int, list[Subsidy]]:

@@ -237,7 +237,7 @@ def test_what_the_bank_returned_is_planned_again(event: Event, clerk: Author, na
         == 1
     )
     assert lines("standing", "paid_on") == [("cancelled", PAID), ("planned", None)]
-    assert again.remark == "退回重发：卡号有误"
+    assert again.remark == "退票重发：卡号有误"
 
 
 def test_a_fixed_wage_is_noted_in_the_roster(clerk: Author) -> None:

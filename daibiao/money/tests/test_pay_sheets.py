@@ -10,11 +10,11 @@ from daibiao.reports.periods import quarter
 from tests.support.builders import OPERATOR
 
 SECOND = quarter(2025, 1)
-OLD, SAME = PaySheet(SECOND, "old", "1人", []), PaySheet(SECOND, "now", "2人", [])
+OLD, SAME = PaySheet(SECOND, "old", "1人", [], []), PaySheet(SECOND, "now", "2人", [], [])
 
 
 def of_days(period: Period) -> PaySheet:
-    return PaySheet(period, "other", "3人", [])
+    return PaySheet(period, "other", "3人", [], [])
 
 
 @pytest.mark.django_db
@@ -23,7 +23,7 @@ def of_days(period: Period) -> PaySheet:
     [
         ([SAME, OLD], 1),
         ([OLD, SAME], None),
-        ([OLD, PaySheet(SECOND, "old", "1人", [5])], None),
+        ([OLD, PaySheet(SECOND, "old", "1人", [5], ["4月1日"])], None),
         ([OLD, of_days(quarter(2025, 0)), of_days(quarter(2025, 2))], 0),
         ([of_days(Period(SECOND.first, SECOND.first))], 0),
         ([of_days(Period(SECOND.last, SECOND.last))], 0),

@@ -271,8 +271,8 @@ def test_a_deputy_sees_the_periods_payments_latest_first(town: Township) -> None
     [(False, ["", "有固定工资收入", "名册没有写有无固定工资收入"]), (True, ["", "", ""])],
 )
 def test_deputies_are_paid_unless_they_have_a_wage(reasons: list[str], *, everybody: bool) -> None:
-    persons = [Person(has_fixed_wage=wage) for wage in (False, True, None)]
-    assert [payments.ineligibility_reason(one, everybody=everybody) for one in persons] == reasons
+    for wage, reason in zip((False, True, None), reasons, strict=True):
+        assert payments.ineligibility_reason(has_wage=wage, everybody=everybody) == reason
 
 
 def test_a_meeting_without_a_day_shares_none_with_another_congress(town: Township) -> None:

@@ -140,7 +140,7 @@ class CorrectionForm(PaymentRowForm):
 
 
 class ReturnForm(PaymentRowForm):
-    why = ReasonField("退回原因", widget=forms.TextInput({"placeholder": "原因，如卡号有误"}))
+    why = ReasonField("退票原因", widget=forms.TextInput({"placeholder": "原因，如卡号有误"}))
 
 
 class CardsForm(forms.Form):

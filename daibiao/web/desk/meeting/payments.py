@@ -23,7 +23,7 @@ from daibiao.dossier.records import find_register_row
 from daibiao.entries.attended_days import is_length_assumed
 from daibiao.entries.event_length import length_of
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.meeting_subsidies import describe_differences, propose_payments
+from daibiao.entries.meeting_subsidies import describe_differences, propose_payments, record_bounce
 from daibiao.events.models import Event
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
@@ -36,7 +36,6 @@ from daibiao.money.actions import (
     pay,
     record_wages,
     refuse_while_stranded,
-    replace_returned_payment,
     save_card,
     take_off_list,
 )
@@ -256,18 +255,21 @@ def record_paid(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def record_returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """Remove an unpaid row from the list, or record that the bank returned a payment."""
+    """Remove an unpaid row from the list, or record that the bank bounced a payment."""
     desk, event = get_writable_event(request, pk)
     subsidy = get_object_or_404(Subsidy, event=event, pk=row)
     if subsidy.standing == Standing.PLANNED:
         take_off_list(row=subsidy, by=desk.author)
     elif subsidy.standing == Standing.CONFIRMED:
         form = ReturnForm(subsidy, str(subsidy.deputy or ""), request.POST)
-        if not write_if_valid(
-            form, lambda cleaned: replace_returned_payment(row=subsidy, **cleaned, by=desk.author)
-        ):
+
+        def record(cleaned: dict[str, Any]) -> None:
+            again = record_bounce(row=subsidy, **cleaned, by=desk.author)
+            outcome = f"{describe_payments([again])}重新列入待发放" if again else "按点名不用再发"
+            messages.success(request, f"已登记银行退票，{outcome}。")
+
+        if not write_if_valid(form, record):
             return _render_payments(request, desk, event, form)
-        messages.success(request, "已登记退回，这一笔重新列入待发放。")
     return redirect("meeting-money", pk=pk)
 
 

@@ -27,6 +27,7 @@ from daibiao.entries.period_subsidies import (
     DeputyDues,
     EventDues,
     PeriodPayList,
+    by_deputy,
     count_unplaced_payments,
     draw_up_period,
     pay_period,
@@ -36,9 +37,9 @@ from daibiao.figures.subperiods import Stretch, days_of, is_range_of_months
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.periods import Period
 from daibiao.money.actions import set_allowance
-from daibiao.money.models import Subsidy
-from daibiao.money.pay_sheets import PaySheet, log_sheet, logged_sheets, outdated_print
-from daibiao.money.payments import stranded_payments
+from daibiao.money.paid_lists import find_paid_lists
+from daibiao.money.pay_sheets import PaySheet, log_sheet, outdated_print
+from daibiao.money.payments import OwedLine, stranded_payments
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.form_fields import MIN_YEAR, KeyField
 from daibiao.web.desk.homes.pdf_responses import pdf_response
@@ -75,8 +76,7 @@ class ChoiceForm(forms.Form):
     months = forms.CharField(max_length=5, required=False)
     switch = ListField(KeyField(), required=False)
     skip = ListField(KeyField(), required=False)
-    paid = forms.DateField(required=False)  # asks for the sheet of that day's payment
-    payment = KeyField(required=False)  # and of the list that held this one
+    payment = KeyField(required=False)  # asks for the sheet of the paid list that begins with it
 
 
 class PeriodPaidForm(PaidForm):
@@ -154,46 +154,25 @@ def show_period_payments(request: HttpRequest) -> HttpResponseBase:
 
 
 def download_sheet(request: HttpRequest) -> HttpResponseBase:
-    """Download the signature sheet of what is owed, or of what was paid on a day."""
+    """Download the signature sheet of what is owed, or of a list that was paid."""
     desk = get_reporting_desk(request)
     choice = _choice_of(request, desk)
-    asked = cleaned_or_refused(ChoiceForm(request.GET))
-    sheets = _sheets_by_payment(desk)
-    paid = sheets.get(asked["payment"])
-    period = paid.period if paid else choice.period
-    pay_list = draw_up_period(desk.town, period, choice.switched, choice.skipped)
-    if asked["paid"]:
-        keys = paid.payments if paid else ()
-        if asked["payment"] and not paid:  # paid on an event's page, or by an earlier release
-            keys = {row.pk for row in pay_list.payments} - sheets.keys()
-        pay_list = pay_list.as_paid_on(asked["paid"], keys)
-    if pay_list.lines:
+    pay_list = choice.draw_up(desk)
+    period, lines = choice.period, pay_list.lines
+    if key := cleaned_or_refused(ChoiceForm(request.GET))["payment"]:
+        lists = find_paid_lists(desk.town.pk, period, pay_list.payments)
+        paid = next((one for one in lists if one.key == key), None)
+        period, lines = (paid.period, [*paid.lines]) if paid else (period, [])
+    if lines:
         try:
-            sheet = write_register(_signature_sheet(desk, period, pay_list))
-            if not asked["paid"]:
+            sheet = write_register(_signature_sheet(desk, period, lines))
+            if not key:
                 printed = PaySheet(period, pay_list.digest, pay_list.words)
                 log_sheet(township=desk.town.pk, sheet=printed, by=desk.author)
             return pdf_response(sheet, f"误工补贴签领表 {_days_words(period)}")
         except PdfUnavailable as error:
             messages.error(request, str(error))
     return show_period_payments(request)
-
-
-def _sheets_by_payment(desk: Desk) -> dict[int, PaySheet]:
-    return {key: sheet for sheet in logged_sheets(desk.town.pk) for key in sheet.payments}
-
-
-def _paid_lists(desk: Desk, pay_list: PeriodPayList) -> list[tuple[Subsidy, str]]:
-    """Return one payment of each list that was paid, with the list's total if it was logged."""
-    sheets, lists = _sheets_by_payment(desk), {}
-    for row in sorted(pay_list.payments, key=attrgetter("pk")):
-        if row.paid_on:
-            sheet = sheets.get(row.pk)
-            lists[row.paid_on, min(sheet.payments) if sheet else 0] = (
-                row,
-                sheet.words if sheet else "",
-            )
-    return [lists[key] for key in sorted(lists)]
 
 
 def save_period_wages(request: HttpRequest, desk: Desk) -> HttpResponse:
@@ -297,7 +276,7 @@ def _render(
         "other_years": [_Choice(choice.year + step, WHOLE_YEAR) for step in (-1, 1)],
         "pay_list": pay_list,
         "printed": outdated_print(desk.town.pk, choice.period, pay_list.digest),
-        "paid_lists": _paid_lists(desk, pay_list),
+        "paid_lists": find_paid_lists(desk.town.pk, choice.period, pay_list.payments),
         "events": [(one, choice.switching(one)) for one in pay_list.events],
         "deputies": [(one, known.called(one.person)) for one in pay_list.deputies],
         "lacks_rate": any(one.proposal.rate.value is None for one in pay_list.events),
@@ -315,15 +294,18 @@ def _days_words(period: Period) -> str:
     return f"{format_day(period.first)}至{format_month_day(period.last)}"
 
 
-def _signature_sheet(desk: Desk, period: Period, pay_list: PeriodPayList) -> PrintedRegister:
-    events = [one.event for one in pay_list.events if one.is_included]
-    rates = {one.proposal.rate.words for one in pay_list.events if one.is_included}
+def _signature_sheet(desk: Desk, period: Period, lines: Sequence[OwedLine]) -> PrintedRegister:
+    deputies = by_deputy(lines)
+    events = {line.event.pk or line.event.title for line in lines}
+    rates = sorted({line.rate for line in lines if line.rate})
+    standard = "、".join(f"{format_decimal(rate)}元/天" for rate in rates)
     return PrintedRegister(
         title="误工补贴签领表",
         lines=(
             f"单位：{desk.town}人大",
-            f"事由：{_days_words(period)}的{len(events)}次会议、活动；标准：{'、'.join(sorted(rates))}",
-            f"共{len(pay_list.deputies)}人，合计{pay_list.amount:,.2f}元",
+            f"事由：{_days_words(period)}的{len(events)}次会议、活动"
+            + (f"；标准：{standard}" if rates else ""),
+            f"共{len(deputies)}人，合计{sum(one.amount for one in deputies):,.2f}元",
         ),
         columns=(
             PrintedColumn(heading="序号", is_number=True),
@@ -335,7 +317,7 @@ def _signature_sheet(desk: Desk, period: Period, pay_list: PeriodPayList) -> Pri
             PrintedColumn(heading="本人签字"),
             PrintedColumn(heading="备注"),
         ),
-        rows=tuple(_sheet_row(number, one) for number, one in enumerate(pay_list.deputies, 1)),
+        rows=tuple(_sheet_row(number, one) for number, one in enumerate(deputies, 1)),
         signed=SIGNATURE_FIELDS,
     )
 

@@ -14,11 +14,13 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
+from daibiao.activities.models import Activity, Training
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.meeting_subsidies import propose_payments
 from daibiao.entries.period_subsidies import draw_up_period
+from daibiao.entries.roll_gaps import find_roll_gaps
 from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Event
+from daibiao.events.models import Attendance, Event
 from daibiao.exchange.actions import ImportRequest, confirm
 from daibiao.exports.sheet import export
 from daibiao.lib.periods import Period
@@ -59,6 +61,20 @@ class Office:
     def pay(self) -> int:
         return int(open_form(self.clerk, QUARTER, "shown").send(self.clerk).status_code)
 
+    def reprints(self) -> list[str]:
+        links = re.findall(r'href="([^"]+payment=\d+)"', self.clerk.get(QUARTER).text)
+        sheets = (text_of(self.clerk.get(unescape(link)).getvalue()) for link in links)
+        return ["".join(sheet.split()) for sheet in sheets]
+
+    def set_wage(self, name: str, answer: str, **how: str) -> None:
+        seat = Mandate.objects.get(person=self.deputies[name])
+        form = open_form(self.clerk, f"/registers/deputies/{seat.pk}/edit/", "change_kind")
+        assert form.send(self.clerk, person__has_fixed_wage=answer, **how).status_code == 302
+
+    def bounce(self, name: str) -> None:
+        row = Subsidy.objects.counted().get(deputy=self.deputies[name])
+        self.clerk.post(f"/meetings/{row.event_id}/money/{row.pk}/", {"why": "卡号有误"})
+
 
 @pytest.fixture
 def office() -> Office:
@@ -88,9 +104,7 @@ def test_each_deputy_has_one_line_and_a_day_is_paid_once(office: Office) -> None
     assert sorted(paid.values_list("amount", flat=True)) == [40, 80, 80]
     assert office.owed() == {}
     assert "补打7月3日发放的签领表" in office.clerk.get(QUARTER).text
-    again = "".join(
-        text_of(office.clerk.get(f"{QUARTER}&print=1&paid=2025-07-03").getvalue()).split()
-    )
+    (again,) = office.reprints()
     assert "共2人，合计200.00元" in again
     assert "王建国柳湾村4月1日、6月30日2160" in again
 
@@ -124,9 +138,7 @@ def test_each_list_of_one_day_is_printed_again_as_it_was_paid(office: Office) ->
     office.held(date(2025, 7, 1), "王", hours="上午")
     third = QUARTER.replace("4-6", "7-9")
     open_form(office.clerk, third, "shown").send(office.clerk)
-    links = re.findall(r'href="([^"]+payment=\d+)"', office.clerk.get(QUARTER).text)
-    sheets = (text_of(office.clerk.get(unescape(link)).getvalue()) for link in links)
-    totals = [re.findall(r"共\d人，合计[\d.]+元", "".join(one.split())) for one in sheets]
+    totals = [re.findall(r"共\d人，合计[\d.]+元", one) for one in office.reprints()]
     assert totals == [["共1人，合计80.00元"], ["共2人，合计120.00元"]]
 
 
@@ -397,3 +409,92 @@ def test_a_pasted_account_is_paid_by_its_part_of_the_day(
     assert paste(office.clerk, text).send(office.clerk).status_code == 302
     assert office.owed() == {"王建国": (Decimal(days), Decimal(days) * 80)}
     assert ("待确认" in office.clerk.get(QUARTER).text) is (days == "1")
+
+
+@pytest.mark.slow
+def test_who_is_paid_follows_the_wage_of_the_events_day(office: Office) -> None:
+    office.held(date(2025, 4, 30), "王", "赵")
+    office.held(date(2025, 5, 1), "王", "赵", hours="上午")
+    office.set_wage("王", "yes", change_kind="since", changed_on="2025-05-01")
+    office.set_wage("赵", "no", change_kind="since", changed_on="2025-05-01")
+    assert office.owed() == {"王建国": (1, 80), "赵铁柱": (Decimal("0.5"), 40)}
+    office.pay()
+    assert office.owed() == {}
+
+
+def test_a_paid_deputy_who_had_a_wage_all_along_gives_the_pay_back(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王", "李")
+    office.pay()
+    Person.objects.filter(name="王建国").update(has_fixed_wage=True)
+    assert office.owed() == {"王建国": (-1, -80)}
+    assert "王建国（当时有固定工资收入）" in office.clerk.get(QUARTER).text
+    office.pay()
+    assert office.owed() == {}
+    assert [*Subsidy.objects.counted().values_list("amount", flat=True)] == [80, 80, -80]
+
+
+@pytest.mark.parametrize(
+    ("came", "hours", "owed"),
+    [(["王", "李"], "", (1, 80)), (["王", "李"], "上午", (0.5, 40)), (["李"], "", None)],
+)
+def test_a_bounced_payment_is_listed_again_for_no_more_than_the_roll_gives(
+    office: Office, came: list[str], hours: str, owed: tuple[float, int] | None
+) -> None:
+    office.held(date(2025, 4, 1), "王", "李")
+    office.pay()
+    Event.objects.update(hours=hours)
+    Attendance.objects.exclude(person__in=[office.deputies[name] for name in came]).delete()
+    office.bounce("王")
+    assert Subsidy.objects.filter(standing="cancelled", amount=80).count() == 1
+    assert office.owed().get("王建国") == owed
+
+
+@pytest.mark.parametrize(
+    ("count", "way", "names", "gap"),
+    [
+        (9, "called", ["王", "李"], "9人参加，只点了2人"),
+        (9, "called", [], "9人参加，还没有点名"),
+        (None, "called", [], "还没有点名"),
+        (None, "named", ["王"], "只点了文中提到的1人"),
+        (None, "called", ["王"], ""),
+        (2, "named", ["王", "赵"], ""),
+        (0, "called", [], ""),
+    ],
+)
+def test_a_roll_that_is_missing_or_short_is_found(
+    office: Office, count: int | None, way: str, names: list[str], gap: str
+) -> None:
+    event = office.held(date(2025, 4, 1), *names)
+    Attendance.objects.update(way=way)
+    Training.objects.update(deputies=count)
+    Activity.objects.update(present=count)
+    assert str(find_roll_gaps({event.pk: len(names)}).get(event.pk, "")) == gap
+
+
+@pytest.mark.slow
+def test_the_list_names_the_events_whose_deputies_it_cannot_pay(office: Office) -> None:
+    for name in ("孙大海", "周小兰", "吴长江", "郑红梅", "冯国强", "陈秀英"):
+        a_deputy(office.town, name)
+    text = "调研村卫生室\n2025年4月2日，王建国、李二梅等9名代表到柳湾村调研村卫生室运行情况。"
+    assert paste(office.clerk, text).send(office.clerk).status_code == 302
+    unnamed = office.held(date(2025, 4, 9))
+    page = office.clerk.get(QUARTER).text
+    assert "9人参加，只点了2人" in page
+    assert "1次活动点名不全，1次活动还没有点名" in page
+    office.clerk.post(f"/meetings/{unnamed.pk}/money/allowance/", {"allowance": "none"})
+    assert "还没有点名" not in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_a_reprint_is_the_list_that_was_paid_whatever_has_changed_since(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王", "李")
+    office.held(date(2025, 6, 30), "赵", "王")
+    printed = "".join(text_of(office.clerk.get(f"{QUARTER}&print=1").getvalue()).split())
+    office.pay()
+    Event.objects.filter(held_on=date(2025, 6, 30)).update(held_on=date(2025, 7, 1))
+    LocalValue.objects.update(value=100)
+    office.bounce("李")
+    assert office.reprints() == [printed]
+    Event.objects.update(standing="void")
+    assert office.reprints() == [printed]
+    assert "（2人，共240.00元）" in office.clerk.get(QUARTER).text
