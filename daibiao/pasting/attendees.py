@@ -26,6 +26,7 @@ _NOT_THERE = re.compile(r"(?:代表|等人?)*(?:的|家|[^，。]{0,12}(?:提出
 _AFTER_A_NAME = re.compile(r"\W|$|代表|同志|主[持席任]|带[队领]|请假|[和与及等在向到因就]|[两二三]")
 _AROUND_NAMES = re.compile(r"代表|同志|[和与及]|[^\w？?]")
 _ABSENT = re.compile(r"缺席|未能?(?:参加|到|出席)|没有?[来到去]")
+_KEPT_AWAY = re.compile(r"(?:代表|同志)?(?:因[病事故公]|[生患]病|住院|在外|出差|委托)")
 
 
 def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
@@ -73,13 +74,22 @@ def _from_prose(
             presence = Presence.LEAVE if "请假" in clause[match.end() :] else Presence.PRESENT
             if (presence == Presence.PRESENT and "请假" in clause) or _ABSENT.search(clause):
                 continue
+            if presence == Presence.LEAVE:
+                is_undecided = not _is_plain_leave(clause, pattern)
+            elif is_undecided := _is_kept_away(match, pattern):
+                presence = Presence.LEAVE
             named = [ChainMatch(p, presence) for p in known.persons if p.name == match[0]]
-            is_undecided = presence == Presence.LEAVE and not _is_plain_leave(clause, pattern)
             if len(named) > 1:
                 why = f"名册中有{len(named)}位，是哪一位？"
                 yield ChainQuestion(match[0], why, tuple(named), is_undecided=is_undecided)
             else:
                 yield ask_whether(clause.strip("。"), named[0]) if is_undecided else named[0]
+
+
+def _is_kept_away(match: re.Match[str], names: re.Pattern[str]) -> bool:
+    """Whether a reason for staying away follows the name, or the list that it stands in."""
+    rest = re.sub(f"^(?:[、和与及](?:{names.pattern}))+", "", match.string[match.end() :])
+    return bool(_KEPT_AWAY.match(rest))
 
 
 def _is_plain_leave(clause: str, names: re.Pattern[str]) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, replace
 from datetime import date
 from difflib import SequenceMatcher
@@ -10,7 +11,9 @@ from daibiao.activities.kinds.activities import REPORT_MEETING
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.sign_up_chains import ChainMatch, MatchedChain
+from daibiao.events.bounds import count_in_office
 from daibiao.events.models import Presence
+from daibiao.lib.other_towns import find_other_town
 from daibiao.lib.periods import Period
 from daibiao.pasting.attendees import find_attendees
 from daibiao.pasting.days import Filing, FoundDay, find_day
@@ -30,6 +33,7 @@ from daibiao.pasting.own_news import may_be_copied
 from daibiao.pasting.queries import RecordedEvent, events_holding, events_on, material_of
 from daibiao.pasting.source import Source, split_source
 from daibiao.reading.defaults import propose_values
+from daibiao.registers.rules import describe_excess
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -43,7 +47,8 @@ UNFILED = Filing()
 class Proposal:
     """`alike` are the recorded events of that day, and the `holders`, which keep this very text.
 
-    `same` is the one that fits.
+    `same` is the one that fits. `other_town` is another township whose news it seems to be, and
+    `excess` the question about a count of more deputies than were in office.
     """
 
     text: str
@@ -55,6 +60,8 @@ class Proposal:
     alike: tuple[RecordedEvent, ...] = ()
     holders: tuple[RecordedEvent, ...] = ()
     same: RecordedEvent | None = None
+    other_town: str = ""
+    excess: str = ""
 
     @property
     def is_news(self) -> bool:
@@ -128,6 +135,8 @@ class Proposal:
             offered &= columns_of(kind.event_register).keys()
         no_day = "请选日期。" if self.found.findings else "文中没有写是哪一天。"
         open_points = {
+            f"文中写的是{self.other_town}人大，是不是本单位的活动？": is_new and self.other_town,
+            f"{self.excess}。": self.excess,
             "请选是哪一类活动。": is_new and kind is None,
             "是不是人代会本身？": is_new and self.description.type == SESSION and not self.is_news,
             self.found.doubt or no_day: self.found.day is None,
@@ -155,6 +164,12 @@ def read_text(text: str, known: TownLookups, today: date, filing: Filing = UNFIL
         # Its days and names may be of anything.
         offers = tuple(replace(finding, is_offer=True) for finding in found.findings)
         found, attendees = FoundDay(findings=offers), MatchedChain((), ())
+    other_town = _find_other_host(source, found.sentence, known.township.name)
+    if other_town:  # its kind is only offered, so that nothing is recorded by one press
+        findings = (
+            replace(f, is_offer=f.is_offer or f.field == "type") for f in description.findings
+        )
+        description = replace(description, type="", prose_type="", findings=tuple(findings))
     groups = find_organiser(source, attendees, known)
     description = replace(description, findings=(*description.findings, *groups))
     return Proposal(
@@ -164,7 +179,23 @@ def read_text(text: str, known: TownLookups, today: date, filing: Filing = UNFIL
         found=found,
         attendees=attendees,
         is_planned=found.day is not None and found.day > today,
+        other_town=other_town,
     )
+
+
+def _find_other_host(source: Source, dated_sentence: str, town: str) -> str:
+    """Return another township that opens the headline or the lead, unless ours opens one too."""
+    openings = (source.headline, dated_sentence)
+    others = [other for text in openings if (other := find_other_town(text, town))]
+    ours = re.compile(f"(?:^|[，、和与同合]){re.escape(town)}人大")
+    is_joint = any(map(ours.search, openings))
+    return others[0] if others and not is_joint else ""
+
+
+def _describe_excess(proposal: Proposal, known: TownLookups) -> str:
+    """Return the register's question about the count of deputies, which a command cannot ask."""
+    count, day = proposal.description.deputies, proposal.found.day
+    return describe_excess(count, count_in_office(known.township.pk, day)) if count else ""
 
 
 def propose(text: str, known: TownLookups, today: date, filing: Filing = UNFILED) -> Proposal:
@@ -191,6 +222,7 @@ def propose(text: str, known: TownLookups, today: date, filing: Filing = UNFILED
         proposal,
         alike=tuple(dict.fromkeys([*recorded, *holders])),
         holders=tuple(holders),
+        excess=_describe_excess(proposal, known),
         same=fitting[0] if len(fitting) == 1 else None,
     )
 

@@ -64,6 +64,7 @@ DATE_FLAWS = frozenset(
 # the same word means the same in every row of its column: it is asked about once
 ASKED_ONCE_FLAWS = frozenset({"unknown_word", "says_nothing", "category_ambiguous"})
 
+HIDDEN_ROW = "hidden_row"
 TOTAL_DIFFERS = "total_differs"  # 合计 under a table is not the sum of what was read
 # The row is still imported, with this cell empty and a notice.
 EMPTIED_FLAWS = frozenset(

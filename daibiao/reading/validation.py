@@ -23,6 +23,7 @@ from daibiao.reading.flaws import (
     COPIED_TO_REMARK,
     DATE_FLAWS,
     EMPTIED_FLAWS,
+    HIDDEN_ROW,
     MESSAGES,
     NUMBER_FLAWS,
     WORD_FLAWS,
@@ -125,8 +126,6 @@ class LineValidator:
             ):
                 check_contradictions(self.register, line, self.names)
         self.defaults.fill(line)
-        if line.hidden:
-            line.repair("hidden_row", "这一行在表里被隐藏了，仍是真实的记录，照常登记")
         drop_departed(line, self.lists)
 
     def _set_standing(self, line: Line, evidence: Evidence) -> None:
@@ -140,6 +139,13 @@ class LineValidator:
                 "整行画了删除线，但没有写明原因，可能已作废",
                 suggestion=Standing.VOID,
                 evidence="单元格的删除线",
+            )
+        elif line.hidden and line.standing is Standing.CONFIRMED:
+            line.doubt(
+                HIDDEN_ROW,
+                "这一行在表里被隐藏了，还算不算数？筛选时藏起来的，仍是有效的记录。",
+                suggestion=Standing.CONFIRMED,
+                evidence="没有划掉，也没有注明作废",
             )
 
     def _apply_evidence(self, line: Line, evidence: Evidence) -> None:

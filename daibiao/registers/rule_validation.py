@@ -10,16 +10,19 @@ from django.core.exceptions import ValidationError
 from django.db.models import Model
 
 from daibiao.registers.author import Author
+from daibiao.registers.derived_columns import typed_value
 from daibiao.registers.register import Register
 from daibiao.registers.registry import register_of
 from daibiao.registers.rules import (
     Check,
+    HeadCountRule,
     Level,
     ListLengthRule,
     Question,
     Rule,
     Sum,
     UniqueRule,
+    describe_excess,
     of_level,
     require_confirmation,
 )
@@ -149,12 +152,23 @@ def _questions(
     register: Register, rules: Sequence[Rule], rows: Sequence[Any], township: int
 ) -> Iterator[Question]:
     for rule in rules:
+        if isinstance(rule, HeadCountRule):
+            yield from _ask_about_head_counts(rule, rows)
+            continue
         if isinstance(rule, UniqueRule):
             doubted = list(_find_duplicates(register, rule, rows, township))
         else:
             doubted = [r for r in rows if isinstance(rule, Check | Sum) and not rule.holds(r)]
         for row in doubted:
             yield Question(rule.code, rule.describe(row), rule.fields[0])
+
+
+def _ask_about_head_counts(rule: HeadCountRule, rows: Sequence[Any]) -> Iterator[Question]:
+    """A count that the program took from the roll needs no confirmation."""
+    for row in rows:
+        count = typed_value(row, rule.fields[0])
+        if count and (message := describe_excess(int(count), rule.count_in_office(row))):
+            yield Question(rule.code, message, rule.fields[0])
 
 
 def _find_duplicates(

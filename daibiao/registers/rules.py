@@ -16,6 +16,9 @@ from django.core.exceptions import ValidationError
 
 from daibiao.registers.author import Author
 
+LEFT_EMPTY = "留空"  # as a rule's `advice`, an import offers to leave out the first of its fields
+MIN_ROSTER = 7  # fewer names are a roster that is only begun, and bound nothing
+
 
 class Level(StrEnum):
     REFUSE = "refuse"  # impossible: the write is refused
@@ -106,6 +109,28 @@ class ListLengthRule(Rule):
 
     def holds(self, row: Any, lines: int) -> bool:
         return not lines or (getattr(row, self.number) or 0) <= lines
+
+
+def describe_excess(count: int, in_office: int) -> str:
+    """Return why that many deputies cannot have come, or "" if they can."""
+    if not MIN_ROSTER <= in_office < count:
+        return ""
+    return f"参加的代表写了{count}名，名册里在任的只有{in_office}名；群众、干部不计入代表人数"
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeadCountRule(Rule):
+    """The first of `fields` counts deputies, who cannot be more than were in office.
+
+    `count_in_office` looks that up for a row. An import counts them itself, since their roster may
+    be in the same upload.
+    """
+
+    level: Level = Level.ASK
+    code: str = "more_than_in_office"
+    message: str = ""
+    advice: str = LEFT_EMPTY
+    count_in_office: Callable[[Any], int]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,6 +10,7 @@ from enum import StrEnum
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.events.bounds import no_more_than_in_office
 from daibiao.events.columns import CAMPAIGN, HOURS, INDUSTRY, LENGTH, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
@@ -99,6 +100,7 @@ REGISTER = Register(
     attendance_fields=(("due", "expected"), ("present", "present"), ("leave", "leave")),
     followed_by=("suggestions", "opinions", "materials", "bulletins"),
     rules=(
+        no_more_than_in_office("present"),
         Sum(
             total="due",
             parts=("present", "leave"),

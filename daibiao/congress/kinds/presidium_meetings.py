@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from daibiao.events.bounds import no_more_than_in_office
 from daibiao.events.columns import HOURS, LENGTH, REMARK
 from daibiao.events.models import Event
 from daibiao.lib import numbered_items
@@ -75,6 +76,7 @@ REGISTER = Register(
     attendance_fields=(("due", "expected"), ("present", "present")),
     child_parsers=(("topics", PresidiumTopic.from_text),),
     followed_by=("special-reports", "appraisals", "materials", "bulletins"),
+    rules=(no_more_than_in_office("present"),),
     plan_keywords=("主席团会",),
     columns=(
         Column(field="number", heading="会议次序", kind=Kind.NUMBER, aliases=("会次", "次数")),

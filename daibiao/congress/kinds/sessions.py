@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db import models
 
+from daibiao.events.bounds import no_more_than_in_office
 from daibiao.events.columns import HOURS, LENGTH, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.date_text import format_day
@@ -159,6 +160,7 @@ REGISTER = Register(
     ),
     followed_by=("bills", "suggestions", "mandate-changes", "bulletins"),
     rules=(
+        no_more_than_in_office("present"),
         Sum(
             total="due",
             parts=("present", "leave", "absent"),

@@ -15,6 +15,7 @@ class GuessKind(StrEnum):
 
     OWNER = "table_unconfirmed"
     FOLDER = "guessed_owner"
+    OTHER_TOWN = "other_town"
     COLUMN = "guessed_column"
     UNFIT_COLUMN = "unfit_column"
     UNDECIDED_COLUMN = "undecided_column"

@@ -32,7 +32,7 @@ from daibiao.reading.origins import FROM_ANSWER
 from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.years import to_calendar_date, to_date_or_month
 from daibiao.registers.columns import Kind
-from daibiao.registers.rules import Level
+from daibiao.registers.rules import LEFT_EMPTY, Level
 
 AS_SUGGESTED = "按建议"
 ACCEPT_WORDS = frozenset(
@@ -55,7 +55,7 @@ NO_VALUE = frozenset(
             rule.code
             for register in REGISTERS
             for rule in register.rules
-            if rule.level is Level.ASK
+            if rule.level is Level.ASK and rule.advice != LEFT_EMPTY
         ),
     ]
 )

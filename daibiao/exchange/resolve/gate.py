@@ -16,11 +16,11 @@ from daibiao.reading.origins import FROM_ANSWER, Origin
 from daibiao.reading.outcomes import find_state_evidence
 from daibiao.registers.columns import Kind
 from daibiao.registers.import_defaults import Basis
+from daibiao.registers.rules import LEFT_EMPTY
 
 PART_OF_CELL = "part_of_cell"
 ASSUMED = "assumed"
 OUT_OF_RANGE = "out_of_range"
-LEFT_EMPTY = "留空"
 UNFINISHED = "未完工"
 EMPTY_EFFECTS = (LEFT_EMPTY, UNFINISHED)
 _COMPLETE = 100  # per cent

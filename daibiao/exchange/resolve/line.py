@@ -23,6 +23,7 @@ from daibiao.exchange.plan.guesses import GuessKind
 from daibiao.exchange.plan.weighty_fields import may_stay_unknown
 from daibiao.exchange.resolve.builders import build
 from daibiao.exchange.resolve.builders.common import ResolvedLine, build_row
+from daibiao.exchange.resolve.contrary_words import OTHERS_INCLUDED, ask_about_contrary_words
 from daibiao.exchange.resolve.decisions import Decision, DecisionKind, Decisions, apply_decision
 from daibiao.exchange.resolve.doubted_visitors import apply_to_day, decide_on_visitor, find_visitor
 from daibiao.exchange.resolve.gate import ASSUMED, OUT_OF_RANGE, ask_about_guesses, ask_about_sizes
@@ -31,6 +32,7 @@ from daibiao.exchange.resolve.names import resolve
 from daibiao.exchange.resolve.people import BY_NAME
 from daibiao.exchange.resolve.questions import Questions
 from daibiao.exchange.resolve.verdicts import RowState
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.reading.defaults import cell_defaults
 from daibiao.reading.extra_words import MAX_SINGLE_WORD_LENGTH
 from daibiao.reading.flaws import MESSAGES
@@ -46,9 +48,11 @@ from daibiao.reading.undated_steps import (
     undated_steps,
 )
 from daibiao.registers.columns import Kind
+from daibiao.registers.rules import LEFT_EMPTY, HeadCountRule
 
 _WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
-_ABOUT_ONE_VALUE = frozenset({*MESSAGES, OUT_OF_RANGE})  # every flaw of a single cell
+# every flaw of a single cell
+_ABOUT_ONE_VALUE = frozenset({*MESSAGES, OUT_OF_RANGE, OTHERS_INCLUDED, HeadCountRule.code})
 TOTAL_ATTENDED = "attended"
 
 
@@ -77,9 +81,13 @@ def _leave_unknown(line: Line, problem: Problem) -> None:
     if problem.group:
         line.values.take_back(problem.field)
         return
-    heading = BY_CODE[line.register].column(problem.field).heading
-    text = problem.text or problem.written or line.values.get(problem.field)
-    line.unmapped_cells += (f"{heading}：{text}",)
+    register, value = BY_CODE[line.register], line.values.get(problem.field)
+    text = problem.text or problem.written or format_suggestion(line.register, problem.field, value)
+    if not is_year_only(value):  # no cell gave that
+        line.unmapped_cells += (f"{register.column(problem.field).heading}：{text}",)
+    done = register.completion
+    if done and done.day == problem.field and line.values.get(done.state) == done.done:
+        line.values.remove(done.state)
     if problem.field == TOTAL_ATTENDED and "residents" not in line.columns:
         line.values.remove("residents")  # it was derived from the total
     line.values.remove(problem.field)
@@ -220,7 +228,8 @@ class Examiner:
             if visitor := find_visitor(line, problem):
                 apply_to_day(line, visitor, decision)
                 continue
-            if problem.kind is Severity.DOUBTFUL and decision.way is DecisionKind.WAIT:
+            is_open = problem.kind is Severity.DOUBTFUL and decision.way is DecisionKind.WAIT
+            if is_open or (decision.value == LEFT_EMPTY and not problem.group):
                 _leave_unknown(line, problem)
                 continue
             if decision.way in (DecisionKind.TAKE, DecisionKind.SET):
@@ -247,6 +256,7 @@ class Examiner:
         line.problems += asked
         ask_about_sizes(line)
         line.problems += self.questions.ask(line, resolved)
+        ask_about_contrary_words(line)
         ask_about_guesses(line, self.context.headings)
         self._waive_stored_assumptions(line, resolved)
         return resolved

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 
+from daibiao.reading.flaws import HIDDEN_ROW
 from daibiao.reading.lines import Problem
 
 _WRITTEN = re.compile("写的是“(.*?)”")
@@ -23,5 +24,6 @@ def question_of(register: str, problem: Problem) -> str:
     if problem.key:
         return problem.key
     about = problem.group or written_in(problem) or problem.message
+    register = "" if problem.code == HIDDEN_ROW else register  # the same in any table
     text = repr((register, problem.field, problem.code, about))
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from datetime import date
 from functools import cache
 from typing import Any
 
@@ -22,15 +23,24 @@ from daibiao.exchange.resolve.headcounts import PRESENT_FIELD_BY_SLUG, Headcount
 from daibiao.exchange.resolve.remark_facts import ROSTER_SLUG
 from daibiao.lib.date_text import format_day
 from daibiao.people.kinds.mandates import Level
+from daibiao.reading.flaws import NUMBER_FLAWS
 from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
 from daibiao.reading.lookups.spelling import plain
-from daibiao.reading.origins import FROM_TITLE
-from daibiao.reading.values import as_text
+from daibiao.reading.origins import FROM_ANSWER, FROM_TITLE
+from daibiao.reading.values import as_text, first_of
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 from daibiao.registers.rule_validation import value_at
-from daibiao.registers.rules import Check, ListLengthRule, Rule, UniqueRule
+from daibiao.registers.rules import (
+    Check,
+    HeadCountRule,
+    ListLengthRule,
+    Rule,
+    UniqueRule,
+    describe_excess,
+)
+from daibiao.registers.spans import is_running
 from daibiao.registers.standing import Standing
 
 ROUGH_NUMBER_CODES = ("approximate_number", "not_a_number")
@@ -49,10 +59,14 @@ class Questions:
 
     heads: HeadcountIndex
     known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
+    _in_office: dict[date, int] = field(default_factory=dict)
 
     def ask(self, line: Line, resolved: ResolvedLine) -> list[Problem]:
         """Return further questions, and add other registers' evidence to the line's own."""
         self._suggest_exact_numbers(line, resolved)
+        if resolved.standing == Standing.CONFIRMED:
+            for rule in _head_count_rules(resolved.register):
+                self._ask_about_head_count(rule, line, resolved)
         missing = _check_required(line, resolved)
         if "person__birth" in line.values and is_minor(line, resolved.context.year):
             message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
@@ -70,6 +84,35 @@ class Questions:
             if resolved.standing == Standing.CONFIRMED
             else []
         )
+
+    def _ask_about_head_count(
+        self, rule: HeadCountRule, line: Line, resolved: ResolvedLine
+    ) -> None:
+        """Ask about more deputies than were in office, in place of a doubt that offers as many."""
+        name, days = rule.fields[0], line.values.get("event__held_on")
+        doubts = [p for p in line.problems if p.field == name and p.kind is not Severity.REPAIRED]
+        count = next((p.suggestion for p in doubts if p.suggestion), line.values.get(name))
+        if not isinstance(count, int) or line.values.origin(name) is FROM_ANSWER:
+            return
+        if type(days) is tuple or any(doubt.code not in NUMBER_FLAWS for doubt in doubts):
+            return  # the count of several days is their sum
+        in_office = self._count_in_office(resolved.context, first_of(days))
+        if message := describe_excess(count, in_office):
+            line.problems[:] = [problem for problem in line.problems if problem not in doubts]
+            text = next((doubt.text for doubt in doubts), str(count))
+            line.doubt(rule.code, f"{message}。", field=name, suggestion=rule.advice, text=text)
+
+    def _count_in_office(self, context: ImportContext, day: date | None) -> int:
+        """Count the stored deputies, and those of the upload's rosters, which are read first."""
+        day = day or context.today
+        if day not in self._in_office:
+            seated = {
+                person
+                for (person, _), seats in context.mandates.items()
+                if any(is_running(day, seat.started_on, seat.ended_on) for seat in seats)
+            }
+            self._in_office[day] = len(seated) + len(context.awaited)
+        return self._in_office[day]
 
     def _suggest_exact_numbers(self, line: Line, resolved: ResolvedLine) -> None:
         for problem in line.problems:
@@ -239,6 +282,11 @@ def import_rules(slug: str) -> tuple[Rule, ...]:
         or (isinstance(rule, Check) and rule.in_imports)
         or (isinstance(rule, UniqueRule) and rule.unlike)
     )
+
+
+@cache
+def _head_count_rules(slug: str) -> tuple[HeadCountRule, ...]:
+    return tuple(rule for rule in BY_SLUG[slug].rules if isinstance(rule, HeadCountRule))
 
 
 def _problem_for_rule(rule: Rule, row: Any, line: Line) -> Problem:

@@ -15,6 +15,7 @@ from daibiao.exchange.plan.guesses import Guess, GuessKind, SettledBy, guess_key
 from daibiao.exchange.resolve.plan_year import PLAN_SLUG, find_plan_year
 from daibiao.exchange.resolve.subtotals import find_subtotals
 from daibiao.exchange.resolve.unread_words import find_unread_words
+from daibiao.lib.other_towns import find_other_town
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Page, RowKind, Standing
 from daibiao.reading.origins import FROM_ANSWER
@@ -24,6 +25,8 @@ from daibiao.registers.columns import Kind
 BY_LINES = "已核对，按各行的数写入"
 COUNT_ONCE = "是同一笔，只算一次"
 COUNT_EACH = "各是一笔，都算"
+NOT_OURS = "是别处的，不登记"
+OURS = "是本单位的，照常登记"
 MAX_LISTED_ROWS = 6
 
 _STATED_DEPUTIES = re.compile(r"共计?\s*(\d{1,4})\s*[名人]")
@@ -59,6 +62,19 @@ def check_page(page: Page, year: int) -> Iterator[Guess]:
             (BY_LINES,),
             differing[0].cell,
             holds=False,
+        )
+
+
+def ask_about_other_town(page: Page, title: str, town: str) -> Iterator[Guess]:
+    """Yield a guess that holds all the page's lines if its title names another township."""
+    if other := find_other_town(title, town):
+        yield Guess(
+            GuessKind.OTHER_TOWN,
+            guess_key(GuessKind.OTHER_TOWN, page.register, title),
+            f"表名写的是“{other}”，不是{town}。这张表要登记吗？",
+            (NOT_OURS, OURS),
+            "A1",
+            leaves_out={NOT_OURS: [line.row for line in page.lines]},
         )
 
 

@@ -148,11 +148,12 @@ def test_struck_row_is_asked_about_unless_its_remark_voids_it() -> None:
     assert (void.standing, void.problems) == (Standing.VOID, [])
 
 
-def test_a_hidden_row_is_real_and_shown() -> None:
+def test_a_hidden_row_is_asked_about_and_offered_as_real() -> None:
     line = activity_line(
         "5月3日", "植树", "志愿服务", "松坪村", 9, 9, "", hidden_rows=frozenset({2})
     )
-    assert (asked(line).kind, asked(line).code) == (Severity.REPAIRED, "hidden_row")
+    assert (asked(line).kind, asked(line).code) == (Severity.DOUBTFUL, "hidden_row")
+    assert asked(line).suggestion is Standing.CONFIRMED
 
 
 def test_several_days_on_one_line_are_several_sessions() -> None:

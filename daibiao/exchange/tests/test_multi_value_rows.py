@@ -197,7 +197,8 @@ def test_two_deputies_of_a_household_are_both_in_charge(tmp_path: Path) -> None:
     since = dt.date(2022, 3, 1)
     assert [*pairings] == [("王春生", False, since, None), ("李二梅", True, since, None)]
     export(BY_SLUG["households"], here, 2025, tmp_path / "out.xlsx")
-    there = Township.objects.create(code="new", name="水源镇")
+    Township.objects.update(name="从前的镇")
+    there = Township.objects.create(code="new", name=here.name)
     desk.imported(there, tmp_path / "out.xlsx", accept=True)
     assert [*pairings.filter(household__township=there)] == [
         *pairings.filter(household__township=here)

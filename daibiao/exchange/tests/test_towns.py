@@ -25,8 +25,10 @@ def test_every_figure_is_true_after_one_import(
 
 @EVERY_TOWN
 def test_repaired_values_are_reported(town: str, sample_towns: dict[str, Imported]) -> None:
-    shown = towns.problems_by_place(sample_towns[town].verdict, Severity.REPAIRED)
+    repaired = towns.problems_by_place(sample_towns[town].verdict, Severity.REPAIRED)
+    asked = towns.problems_by_place(sample_towns[town].verdict, Severity.DOUBTFUL)
     for entry in towns.truth_entries(town, "confirm"):
+        shown = asked if entry["reason"] == "hidden_row" else repaired
         assert any(place in shown for place in towns.places(entry)), entry
 
 

@@ -32,7 +32,7 @@ from daibiao.exchange.resolve.page_state import PageState
 from daibiao.exchange.resolve.register_doubts import doubt_register
 from daibiao.exchange.resolve.remark_facts import ROSTER_SLUG
 from daibiao.exchange.resolve.roster_offers import find_offers
-from daibiao.exchange.resolve.sheet_checks import check_page
+from daibiao.exchange.resolve.sheet_checks import ask_about_other_town, check_page
 from daibiao.exchange.resolve.verdicts import FileVerdict, RowProblem, SheetVerdict
 from daibiao.exchange.write.guess_answers import settle_guesses
 from daibiao.reading.lines import Page
@@ -107,8 +107,12 @@ def screen(
                 for guess in table.guesses
                 if guess.kind is not GuessKind.HELD or not _lies_ahead(table, context)
             ]
+            title, town = table.plan.fingerprint.title, context.township.name
             checks |= {
-                id(page): list(check_page(page, context.year))
+                id(page): [
+                    *ask_about_other_town(page, title, town),
+                    *check_page(page, context.year),
+                ]
                 for page in table.pages
                 if page.register
             }

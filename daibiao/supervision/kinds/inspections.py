@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.events.bounds import no_more_than_in_office
 from daibiao.events.columns import CAMPAIGN, HOURS, INDUSTRY, LENGTH, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
@@ -96,6 +97,7 @@ REGISTER = Register(
         "materials",
         "bulletins",
     ),
+    rules=(no_more_than_in_office("deputies"),),
     plan_keywords=("视察", "调研", "执法检查"),
     columns=(
         Column(

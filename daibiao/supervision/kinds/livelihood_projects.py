@@ -19,7 +19,7 @@ from daibiao.registers.import_defaults import OTHER_COLUMNS, Basis, ImportDefaul
 from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.past_view import PastView
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Advice, Check, Level
+from daibiao.registers.rules import LEFT_EMPTY, Advice, Check, Level
 from daibiao.registers.standing import Row
 
 COMPLETE = 100  # per cent
@@ -261,6 +261,14 @@ REGISTER = Register(
             fields=("dropped_on", "replaced_on", "carried_on", "voted_on"),
             holds=_is_changed_after_vote,
             message="终止、替换、结转的日期不能早于票决日期",
+        ),
+        Check(
+            level=Level.ASK,
+            code="completed_while_unfinished",
+            fields=("completed_on",),
+            holds=lambda row: not row.completed_on or row.progress in {None, COMPLETE},
+            message="写了“竣工时间”，“工程进度”却只有{row.progress}%；还没有竣工的，竣工时间请留空",
+            advice=LEFT_EMPTY,
         ),
         Advice(code="vote_undated", fields=("voted_on",), warn=_warn_of_undated_vote),
     ),

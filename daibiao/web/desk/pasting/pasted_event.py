@@ -138,6 +138,8 @@ class PastedEvent:
             return proposal.found.doubt or "没有写明是哪一天。"
         is_own = tells_of_own_work(proposal.source, proposal.found.sentence, self.known)
         reasons = {
+            f"文中写的是{proposal.other_town}人大。": bool(proposal.other_town),
+            f"{proposal.excess}。": bool(proposal.excess),
             f"文中写的是{day.year}年。": day.year != self.form.pasted.year,
             "这一天已有别的记录，可能是同一件事。": bool(proposal.alike),
             "标题没有写明是哪一类活动。": not self.kind,
