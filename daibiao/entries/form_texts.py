@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Collection
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -15,6 +16,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.exports.cell_formatter import day, format_iso_dates, numbered
 from daibiao.lib.date_text import format_day
+from daibiao.matters.round_cells import with_current_cells
 from daibiao.people.models import Person
 from daibiao.registers.columns import Kind
 
@@ -25,7 +27,7 @@ def build_form_texts(
     """Return the text of each form field, or of the named ones; parsing it gives the value back."""
     form_fields = [one for one in get_form_fields(entry.slug) if names is None or one.name in names]
     joined = joined_values(entry) if any(one.together for one in form_fields) else {}
-    texts = {}
+    entry, texts = replace(entry, row=with_current_cells(entry.row)), {}
     for form_field in form_fields:
         value = (
             joined[form_field.name]

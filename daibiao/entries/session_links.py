@@ -1,7 +1,7 @@
 """Link each suggestion to its session, from which it takes 会上 and a day that it lacks.
 
 Saving a suggestion applies `FROM_SESSION`. After an import or a change of the sessions the same
-rules run in bulk, and the log holds only the write that caused it.
+rules run in bulk. The log then has one entry without a row, by which kept counts are renewed.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db.models import Q
 
+from daibiao.audit.actions import Note, note
 from daibiao.congress.models import Session
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.date_ranges import YearOnly, is_before, is_month_only, is_year_only
@@ -23,7 +24,13 @@ from daibiao.matters.session_suggestions import ACTIVE_STANDINGS
 from daibiao.places.models import Township
 from daibiao.reading.lookups.events import session_number
 from daibiao.registers.author import Author
-from daibiao.registers.derived_columns import Derived, apply_rules, is_filled, typed_value
+from daibiao.registers.derived_columns import (
+    Derived,
+    apply_rules,
+    is_filled,
+    note_filled,
+    typed_value,
+)
 from daibiao.registers.query_helpers import Keys
 from daibiao.registers.standing import Standing
 
@@ -135,14 +142,24 @@ def follow_suggestion(row: Suggestion, before: Mapping[str, Any], _: Author) -> 
     """Link a suggestion that an import wrote; any other save has done so itself."""
     is_changed = any(before.get(name) != getattr(row, name) for name in SUGGESTION_COLUMNS)
     if is_changed and not is_filled(row, "session_id"):
-        link_to_sessions([row], row.township_id)
+        _store_links([row], row.township_id)
 
 
 def follow_session(row: Event, before: Mapping[str, Any], _: Author) -> None:
-    """A new, moved, renamed or voided session takes or gives up suggestions."""
+    """A new, renamed or voided session takes or gives up suggestions; a moved one keeps its own."""
     is_changed = any(before.get(name) != getattr(row, name) for name in EVENT_COLUMNS)
     if row.kind == EventKind.SESSION and is_changed:
+        if before and row.standing in ACTIVE_STANDINGS:
+            _keep_suggestions(row)
         _link_around([row], row.township_id)
+
+
+def _keep_suggestions(session: Event) -> None:
+    """Make 会上 their own word in those that only its former days tied to the session."""
+    for paper in Suggestion.objects.filter(session=session):
+        if is_filled(paper, "in_session") and find_session(paper, [session]) is None:
+            note_filled(paper, "in_session", None)
+            Suggestion.objects.filter(pk=paper.pk).update(filled=paper.filled)
 
 
 def follow_new_sessions(rows: Sequence[Session], township: int) -> None:
@@ -157,6 +174,13 @@ def _link_around(events: Sequence[Event], township: int) -> None:
 
 def link_to_sessions(rows: Iterable[Suggestion], township: int) -> None:
     """Store the session of each of these stored suggestions, and what they take from it."""
+    if _store_links(rows, township):
+        entry = Note(verb="follow", table=Suggestion._meta.label, row=None, township=township)
+        note(actor=None, actor_name="", notes=[entry])
+
+
+def _store_links(rows: Iterable[Suggestion], township: int) -> bool:
+    """Return whether any row changed."""
     sessions = _sessions_of(township)
     columns, changed = _from_session(lambda _: sessions), defaultdict(list)
     for row in rows:
@@ -170,3 +194,4 @@ def link_to_sessions(rows: Iterable[Suggestion], township: int) -> None:
     for alike in changed.values():
         values = {name: getattr(alike[0], name) for name in _FOLLOWING}
         Suggestion.objects.filter(pk__in=Keys(row.pk for row in alike)).update(**values)
+    return bool(changed)

@@ -9,6 +9,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from daibiao.lib.date_ranges import known_day
 from daibiao.lib.date_text import format_day
 from daibiao.lib.months import months_after
 from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
@@ -111,6 +112,26 @@ def follow_corrected_units(*, paper: Suggestion, on: date, by: Author) -> None:
         _leave_merged_case(paper, by)
         save(row=paper, township=paper.township_id, by=by)
     _answer_requests(paper, Wish.RETURN, PresidiumAnswer(on), by)
+
+
+def follow_corrected_hand_over(*, paper: Suggestion, former: date | None, by: Author) -> None:
+    """Move what was reckoned from the `former` 交办日期. The caller saves the suggestion.
+
+    A deadline that is neither of the legal terms was set or extended to its day, and stays.
+    """
+    old, new = known_day(former), known_day(paper.handed_over_on)
+    if old is None:
+        return
+    terms = {
+        months_after(old, limits_of(paper.township, old)[code].number): code
+        for code in (DIFFICULT_MONTHS, REPLY_MONTHS)
+    }
+    if paper.due_on in terms:
+        code = terms[paper.due_on]
+        paper.due_on = new and months_after(new, limits_of(paper.township, new)[code].number)
+    for handling in paper.handlings.filter(handed_over_on=old):
+        handling.handed_over_on = new
+        save(row=handling, township=paper.township_id, by=by)
 
 
 def _update_handlings(paper: Suggestion, assignment: Assignment, on: date, by: Author) -> None:

@@ -108,7 +108,7 @@ def test_a_suggestion_takes_its_day_and_its_mark_from_its_session(clerk: Clerk) 
     assert [*stored.all()] == [(date(2025, 3, 20), True, None)] * 2
     session.held_on = session.ended_on = date(2025, 3, 25)
     save(row=session, township=clerk.town.pk, by=OPERATOR)
-    assert [*stored.all()] == [(date(2025, 3, 25), True, None), (date(2025, 3, 20), None, None)]
+    assert [*stored.all()] == [(date(2025, 3, 25), True, None), (date(2025, 3, 20), True, None)]
     clerk.edit("suggestions", {"in_session": "no"}, listed.pk)
     clerk.edit("suggestions", {"received_on": "3月25日"}, typed)
     assert [*stored.all()] == [(date(2025, 1, 1), False, True), (date(2025, 3, 25), True, None)]

@@ -12,7 +12,10 @@ from django.apps import apps
 
 from daibiao.entries.session_links import find_session
 from daibiao.events.models import Event, EventKind
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import count
 from daibiao.lib.date_ranges import YearOnly
+from daibiao.lib.periods import Period
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.models import Suggestion
 from daibiao.matters.session_suggestions import suggestions_of_session
@@ -83,7 +86,27 @@ def test_link_follows_a_corrected_day_and_is_filled_in_by_the_upgrade() -> None:
     assert list(suggestions_of_session(session)) == [paper]
     session.held_on = JULY
     save(row=session, township=town.pk, by=OPERATOR)
-    assert not suggestions_of_session(session)
-    paper.received_on = JULY
-    save(row=paper, township=town.pk, by=OPERATOR)
     assert list(suggestions_of_session(session)) == [paper]
+
+
+@pytest.mark.django_db
+def test_a_kept_count_follows_the_suggestions_of_a_session() -> None:
+    town = a_township()
+
+    def counted() -> object:
+        figure = BY_CODE["suggestions.in_session"]
+        return count(Township.objects.all(), Period.year(2025), [figure])[figure.code].value
+
+    for title, in_session in (("关于加装路灯的建议", None), ("关于修桥的建议", False)):
+        paper = Suggestion(township=town, title=title, received_on=MARCH, in_session=in_session)
+        save(row=paper, township=town.pk, by=OPERATOR)
+    assert not counted()
+    session = hold(town, SEVENTH, MARCH)
+    hold(town, EIGHTH, JULY)
+    assert counted() == 1
+    session.held_on = date(2025, 3, 10)
+    save(row=session, township=town.pk, by=OPERATOR)
+    assert (counted(), suggestions_of_session(session).count()) == (1, 1)
+    session.standing = "void"
+    save(row=session, township=town.pk, by=OPERATOR)
+    assert not suggestions_of_session(session)

@@ -32,6 +32,7 @@ from daibiao.registers.former_values import FormerWord
 def rated(*accepted: str) -> PeriodCondition:
     """Match suggestions whose rating on the cut-off day is among `accepted`; "" is unrated."""
     ratings = Rating.objects.filter(suggestion=OuterRef("pk")).order_by("-round")
+    reworks = Round.objects.filter(suggestion=OuterRef("pk"), handed_over_on__isnull=False)
     # Rework implies a 不满意, even if the date of that rating was not recorded.
     first = Case(
         Where(Exists(ratings.filter(round=FIRST_ROUND)), then=Value("")),
@@ -45,7 +46,10 @@ def rated(*accepted: str) -> PeriodCondition:
         then = ratings.filter(by_then | Q(first_said_on__lte=counted_until(period))).values(
             word=value
         )
-        return _latest_value_in(accepted, "satisfaction", ratings.exclude(by_then), then, first)
+        # A typed rating has no record, but comes after the reply of its round.
+        replies = reworks.filter(replied_on__gt=counted_until(period))
+        later = Q(Exists(ratings.exclude(by_then))) | Q(Exists(replies))
+        return _latest_value_in(accepted, "satisfaction", later, then, first)
 
     return PeriodCondition(condition)
 
@@ -57,7 +61,7 @@ def with_result(*classes: str) -> PeriodCondition:
     first = Coalesce(NullIf(F("first_result_class"), Value("")), F("result_class"))
 
     def condition(period: Period) -> Q:
-        later = rounds.filter(replied_on__gt=counted_until(period))
+        later = Q(Exists(rounds.filter(replied_on__gt=counted_until(period))))
         then = rounds.filter(replied_on__lte=counted_until(period))
         return _latest_value_in(classes, "result_class", later, then.values("result_class"), first)
 
@@ -77,11 +81,11 @@ def value_at_cut_off(
 def _latest_value_in(
     accepted: tuple[str, ...],
     column: str,
-    later: QuerySet[Any],
+    later: Q,
     then: QuerySet[Any, Any],
     first: Combinable,
 ) -> Q:
-    """Test the value on the cut-off day: the column, or the history if there are `later` rows."""
+    """Test the value on the cut-off day: the column, or the history if `later` holds."""
     by_then = Coalesce(Subquery(then[:1]), first)
-    value = Case(Where(Exists(later), then=by_then), default=F(column), output_field=CharField())
+    value = Case(Where(later, then=by_then), default=F(column), output_field=CharField())
     return Q(In(value, list(accepted)))

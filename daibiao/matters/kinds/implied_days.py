@@ -29,8 +29,11 @@ def _handed_over_on(row: Any) -> date | None:
 def _concluded_on(row: Any) -> date | None:
     if not row.is_closed_by_rating():
         return None
-    rating = row.ratings.last() if row.pk else None
-    return rating.said_on if rating else _year_of((row.last_round() or row).replied_on)
+    rating, last = row.ratings.last() if row.pk else None, row.last_round()
+    if rating and (last is None or rating.round == last.number):
+        said_on: date = rating.said_on
+        return said_on
+    return _year_of((last or row).replied_on)
 
 
 def _resulted_on(row: Any) -> date | None:

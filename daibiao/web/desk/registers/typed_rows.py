@@ -20,6 +20,7 @@ from daibiao.households.models import Visit
 from daibiao.matters.kinds.opinions import ROUND_FIELDS
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.pending_feedback import awaits_rework
+from daibiao.matters.round_cells import with_current_cells
 from daibiao.matters.status import REOPENED
 from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
@@ -155,7 +156,8 @@ def _line(
         for one in columns
         if one.form_field and standing != Standing.VOID and one.column.field not in closed
     }
-    texts = [_text_of(row, one.column, year) for one in columns]
+    shown = with_current_cells(row)
+    texts = [_text_of(shown, one.column, year) for one in columns]
     cells = (
         _render_cell(row, text, one, is_open=one.column.field in names)
         for text, one in zip(texts, columns, strict=True)

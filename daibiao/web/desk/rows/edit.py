@@ -336,12 +336,14 @@ def edit_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 def _handle_edit(
     request: HttpRequest, desk: Desk, shown: RowFormState, known: TownLookups
 ) -> HttpResponse:
-    stored, by = shown.register_row, author_of(request.user)
+    stored, posted = shown.register_row, RowForm(request.POST, shown.register.slug)
     assert stored is not None  # noqa: S101 - the form of a stored row
-    posted = RowForm(request.POST, stored.slug)
     cleaned, form = posted.cleaned_data, posted.submitted(shown.sheet.hidden)
-    texts = {**shown.texts, **form.texts}
-    shown = replace(shown, texts=texts, seen=form.seen, entry=cleaned.get("entry") or 0)
+    texts, signer = {**shown.texts, **form.texts}, cleaned.get("decided_by", "")
+    by = desk.author.on_paper(desk.town.pk, signer) if signer else desk.author
+    shown = replace(
+        shown, texts=texts, seen=form.seen, entry=cleaned.get("entry") or 0, decided_by=signer
+    )
     if not posted.is_valid():
         return render_malformed(request, desk, shown, known)
     if shown.change:

@@ -28,6 +28,7 @@ from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import presences
 from daibiao.entries.sealed_numbers import unsealed_texts
 from daibiao.events.models import ON_LEAVE
+from daibiao.matters.models import Suggestion
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
@@ -55,6 +56,7 @@ from daibiao.web.form_input import (
 from daibiao.web.handling.spoken_suggestion import SpokenSuggestionForm
 
 COMPOSED_FIELDS = ("title", "content")
+MAX_DECIDER_LENGTH = 30
 TICKET_LENGTH = 32
 CLEAR_MARK = "—"  # typed into a masked field to clear it
 
@@ -77,6 +79,7 @@ class RowFormState:
     spoken: SpokenSuggestionForm | None = None  # only on a new suggestion
     change: ChangeForm | None = None  # only on an older row with counted cells
     omitted: frozenset[str] = frozenset()  # fields that the page asks for in another way
+    decided_by: str = ""  # who signed a correction of what the presidium decided
 
 
 def new_ticket() -> str:
@@ -143,6 +146,7 @@ class RowForm(forms.Form):
     row = KeyField(required=False)
     entry = KeyField(required=False)  # the newest audit entry when the form was drawn
     household = KeyField(required=False)  # picked for a visit or a plan
+    decided_by = forms.CharField(required=False, max_length=MAX_DECIDER_LENGTH)
     use = forms.Field(required=False)  # a proposed correction, as "column=text"
     look = PresenceField()
     again = PresenceField()
@@ -288,7 +292,10 @@ def form_context(
     """Return what `form.html` takes, and with it `form_problems.html` and `form_fields.html`."""
     widgets = register_widgets(shown.register.slug, shown.texts, known, shown.sheet)
     widgets = [w for w in widgets if w.wrong or w.name not in shown.omitted]
-    if not desk.decides:
+    # The office may correct a hand-over as the paper has it, and names who signed that.
+    stored = shown.register_row.row if shown.register_row else None
+    asks_decider = isinstance(stored, Suggestion) and stored.handed_over_on and not desk.decides
+    if not (desk.decides or asks_decider):
         widgets = [w for w in widgets if w.wrong or not w.blank.column.presidium_only]
     focus_field = request.GET.get("at", "")
     if workflow := ALL_WORKFLOWS.get(shown.register.slug):
@@ -317,6 +324,7 @@ def form_context(
         "has_come": shown.register_row is not None
         and is_day_reached(shown.register_row, timezone.localdate()),
         "first": first,
+        "asks_decider": asks_decider,
         "composed": composed,
         "rest": rest,
         "is_folded": bool(shown.register.primary_fields)

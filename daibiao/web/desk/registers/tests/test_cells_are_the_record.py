@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from itertools import permutations
 from typing import Any
 
 import pytest
 
+from daibiao.entries.next_records import link_next_record
 from daibiao.events.models import Event
 from daibiao.homes.reception_days import arrange_rota
-from daibiao.matters.models import Opinion
+from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Home, Village
+from daibiao.registers.row_creation import record
 from daibiao.reminders.queries import dues_on
 from daibiao.web.desk.registers.tests.test_typed_rows import ROWS, Table, marks_in, table_of
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_unit, a_village
@@ -112,3 +115,16 @@ def test_an_opinions_home_follows_the_reception_and_then_the_village(table: Tabl
     type_cells(table, "receptions", "", ROWS["receptions"] | {"received_by": "王建国"})
     type_cells(table, "opinions", row, {"deputy": "王建国"})
     assert Opinion.objects.get().home == Home.objects.get()
+
+
+def test_undo_spares_the_suggestion_that_was_made_of_a_typed_opinion(table: Table) -> None:
+    row = type_cells(table, "opinions", "", ROWS["opinions"])
+    opinion, (act,) = Opinion.objects.get(), re.findall(r'data-act="([^"]+)"', row)
+    paper = Suggestion(township=table.town, title="修路的建议", received_on=date(2025, 11, 20))
+    link_next_record(
+        source=opinion, record=record(row=paper, by=OPERATOR), by=OPERATOR, is_made=True
+    )
+    sent = {"town": table.town.pk, "row": opinion.pk, "act": act, "undo": "1"}
+    answer = table.client.post("/registers/opinions/typed/", sent)
+    assert (answer.status_code, "没有撤销：此后已有" in answer.text) == (409, True)
+    assert Suggestion.objects.get().standing == Opinion.objects.get().standing == "confirmed"

@@ -210,3 +210,57 @@ def test_a_converted_bill_gets_its_suggestion(client: Client, town: Township) ->
     cells = {"title": "关于修桥的议案", "received_on": "1月16日", "decision": "converted"}
     confirm_questions(client, form, lead=a_deputy(town).name, **cells)
     assert (Bill.objects.count(), Suggestion.objects.count()) == (1, 1)
+
+
+@pytest.mark.slow
+def test_cells_in_rework_belong_to_the_current_round(clerk: Client, paper: Suggestion) -> None:
+    reject(paper)
+    open_next_round(paper=paper, on=RATED, by=OPERATOR)
+    form = edit_form(clerk, paper)
+    assert form.value("replied_on") == ""
+    assert "5月6日" not in clerk.get("/registers/suggestions/").text
+    assert "请填第2次办理的“答复时间”" in form.send(clerk, result_class="B").text
+    assert "不能早于2025年5月8日" in form.send(clerk, replied_on="2025-05-07").text
+    edit(clerk, paper, replied_on="2025-06-09", result_class="B", reply="已列入计划")
+    second = paper.rounds.get()
+    assert (second.replied_on, second.result_class) == (date(2025, 6, 9), "B")
+    assert (paper.replied_on, paper.first_result_class, paper.result_class) == (REPLIED, "A", "B")
+    assert [*paper.letters.values_list("round", "words")] == [(1, ""), (2, "已列入计划")]
+    assert state_of_suggestion(paper) is SuggestionState.REPLIED
+    assert "6月9日" in clerk.get("/registers/suggestions/").text
+    assert "写明日期和理由" in edit_form(clerk, paper).send(clerk, satisfaction="dissatisfied").text
+    edit(clerk, paper, replied_on="", result_class="", reply="")
+    assert (paper.replied_on, paper.first_result_class, paper.result_class) == (REPLIED, "", "A")
+    assert state_of_suggestion(paper) is SuggestionState.AGAIN
+
+
+@pytest.mark.today("2026-01-20")
+def test_a_second_reply_is_closed_in_its_own_year(clerk: Client, paper: Suggestion) -> None:
+    reject(paper)
+    open_next_round(paper=paper, on=RATED, by=OPERATOR)
+    reply(paper, "A", date(2026, 1, 9))
+    edit(clerk, paper, satisfaction="satisfied")
+    assert (paper.concluded_on.year, is_year_only(paper.concluded_on)) == (2026, True)
+    figures = [BY_CODE["suggestions.concluded"], BY_CODE["suggestions.content"]]
+    counted = count(Township.objects.all(), Period.year(2025), figures)
+    assert [counted[figure.code].value for figure in figures] == [0, 0]
+    edit(clerk, paper, satisfaction="")
+    assert (paper.satisfaction, paper.concluded_on) == ("dissatisfied", None)
+    assert paper.ratings.get().said_on == RATED
+
+
+@pytest.mark.parametrize(
+    ("due", "follows"),
+    [
+        (date(2025, 6, 4), date(2025, 7, 20)),
+        (date(2025, 9, 4), date(2025, 10, 20)),
+        (date(2025, 8, 15), date(2025, 8, 15)),
+    ],
+)
+def test_a_legal_deadline_follows_a_corrected_hand_over(
+    clerk: Client, paper: Suggestion, due: date, follows: date
+) -> None:
+    Suggestion.objects.update(due_on=due)
+    assert edit_form(clerk, paper).send(clerk, handed_over_on="2025-04-20").status_code == 422
+    edit(clerk, paper, handed_over_on="2025-04-20", decided_by="苏文海主席")
+    assert (paper.due_on, paper.handlings.get().handed_over_on) == (follows, date(2025, 4, 20))
