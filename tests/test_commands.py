@@ -170,7 +170,7 @@ def test_town(readme: Walkthrough) -> None:
 
 @pytest.mark.slow
 def test_import(readme: Walkthrough) -> None:
-    assert "存疑25，有错1" in readme.output_of("--problems")
+    assert "存疑29，有错1" in readme.output_of("--problems")
     assert "存疑0，有错1" in readme.output_of("--commit")
 
 

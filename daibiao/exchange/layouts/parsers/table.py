@@ -484,7 +484,9 @@ class Table:
         odd = self.outliers.get(at)
         if odd and not any(flaw.field == odd.field for flaw in flaws):
             note = cells.as_text(self.sheet.rows[at][self.match.columns[odd.field]])
-            # Its neighbours' size is no evidence: what multiplies money is never taken in bulk.
-            flaws.append(Flaw(odd.field, "unit_suspect", note, odd.likely))
+            # Evidence lets it be taken in bulk, which a guess that multiplies money never is.
+            is_less = odd.likely and abs(odd.likely) < abs(line.values.get(odd.field) or 0)
+            why = "换成同列的单位就和其他各行相近" if is_less else ""
+            flaws.append(Flaw(odd.field, "unit_suspect", note, odd.likely, why))
         if self.is_marked:
             flaws += uncertain_cell_flaws(self.sheet, at, self.by_index)
