@@ -87,14 +87,15 @@ def _is_open(line: Line, name: str) -> bool:
 
 
 def _ask_whether_done(line: Line, register: Register, notes: list[tuple[str, str]]) -> None:
-    if register.completion:
-        name, offer = register.completion.day, LEFT_EMPTY
-        if name not in line.values and line.values.get(register.state) == register.completion.done:
-            name, offer = register.state, None
-    elif line.values.get(register.state) in _DONE_STATES.get(register.slug, ()):
-        name, offer = register.state, None
+    completion = register.completion
+    done_states = {completion.done} if completion else _DONE_STATES.get(register.slug, ())
+    if completion and completion.day in line.values:
+        name = completion.day
+    elif line.values.get(register.state) in done_states:
+        name = register.state
     else:
         return
+    offer = None if name == register.state else LEFT_EMPTY
     for where, text in notes:
         words = CONTRARY_WORDS[Contrary.UNFINISHED].search(text)
         if words and _is_open(line, name) and not _DONE_SINCE.search(text, words.end()):
