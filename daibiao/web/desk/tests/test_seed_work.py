@@ -130,8 +130,8 @@ def test_opinion_gets_its_record_in_the_step_or_from_the_desk(
     assert open_form(office.clerk, step, "seen").send(office.clerk).status_code == 422
     office.send(step, **{"next-title": "安装路灯"})
     assert str(table.objects.get(opinion=first)) == "安装路灯"
-    released = open_form(office.clerk, f"/registers/opinions/{second.pk}/step/{verb}/", "seen")
-    office.clerk.post(released.action, {"seen": released.value("seen")})
+    # as an import leaves it: decided, and without its record
+    Opinion.objects.filter(pk=second.pk).update(route=Opinion.objects.get(pk=first.pk).route)
     missing = f"/registers/opinions/{second.pk}/next/"
     assert missing in office.page("/due/")
     office.send(missing, "next-title", **{"next-title": "更换灯杆"})

@@ -274,7 +274,7 @@ def test_a_word_file_is_handed_out_searched_and_withdrawn(roles: Roles) -> None:
 
 
 @pytest.mark.parametrize(
-    ("form", "field"), [("opinions", "content"), ("visits", "matter"), ("activities", "title")]
+    ("form", "field"), [("opinions", "content"), ("visits", "matter"), ("activities", "matter")]
 )
 def test_a_deputy_corrects_and_withdraws_an_entry(roles: Roles, form: str, field: str) -> None:
     roles.deputy.post(
@@ -288,9 +288,8 @@ def test_a_deputy_corrects_and_withdraws_an_entry(roles: Roles, form: str, field
         },
     )
     page = f"/m/entries/{Jotting.objects.get().pk}/"
-    days = dict.fromkeys(("received_on", "visited_on", "held_on"), TODAY)
     assert "改过的内容" in submit(
-        roles.deputy, page, **days, head="赵金锁", **{field: "改过的内容"}
+        roles.deputy, page, received_on=TODAY, when="today", head="赵金锁", **{field: "改过的内容"}
     )
     assert "改过的内容" not in submit(roles.deputy, page, withdraw="")
 

@@ -136,7 +136,7 @@ class Handling(RuleBasedStateMachine):
             submit(
                 self.roles.chair,
                 reverse("row-step", args=[self.book, row.pk, verb]),
-                **self.values(verb, rating),
+                **self.values(verb, rating) | {"next-title": f"第{self.taken}件"},
             )
 
     def is_possible(self, verb: str) -> bool:

@@ -112,12 +112,11 @@ def test_undo_after_seven_days_is_refused_with_a_reason(clerk: Client, tmp_path:
     assert Opinion.objects.count() == 1
 
 
-@pytest.mark.parametrize("press", ["write", "aside"])
-def test_wrong_rows_need_no_second_press(clerk: Client, tmp_path: Path, press: str) -> None:
+def test_wrong_rows_need_no_second_press(clerk: Client, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD)
     job.sheets.update(counts={"new": 1, "wrong": 1})
     assert "1 行有错" in clerk.get(f"/import/{job.pk}/").content.decode()
-    clerk.post(f"/import/{job.pk}/{press}/")
+    clerk.post(f"/import/{job.pk}/write/")
     stored = ImportJob.objects.get()
     assert (stored.state, stored.set_aside) == (JobState.DONE, 1)
 
@@ -191,7 +190,7 @@ def test_only_town_writers_see_an_import(clerk: Client, town: Township, tmp_path
         assert other.get(address).status_code == 404
         assert reader.get(address, {"town": town.code}).status_code == 403
         assert Client().get(address).status_code == 302
-    for part in ("write/", "stop/", "aside/", "answers/"):
+    for part in ("write/", "stop/", "answers/"):
         assert other.post(f"/import/{job.pk}/{part}").status_code == 404
         assert reader.post(f"/import/{job.pk}/{part}").status_code == 403
     assert not Opinion.objects.exists()
@@ -487,12 +486,12 @@ def test_a_step_known_by_its_month_is_shown_so_and_can_be_given(clerk: Client) -
 @pytest.mark.parametrize(
     ("form", "message"),
     [
-        ("do=frame&layout=table&register=G13&first_row=900", "没有内容"),
-        ("do=frame&layout=table&register=G13&first_row=3&last_row=2", "范围有误"),
-        ("do=frame&layout=table&register=G13&first_column=7", "列请填字母"),
-        ("do=frame&layout=table&register=G99", "请先选"),
-        ("do=add_step&op=unpivot", "至少要选 1 列"),
-        ("do=constant&field=received_on&text=某天", "不能填入"),
+        ("first_row=900", "没有内容"),
+        ("first_row=3&last_row=2", "范围有误"),
+        ("first_column=7", "列请填字母"),
+        ("register=G99", "请先选"),
+        ("step-op=unpivot&step-text=逗号", "至少要选 1 列"),
+        ("fill-field=received_on&fill-text=某天", "不能填入"),
         ("do=cell&row=900&column=1", "没有这一格"),
         ("do=other", "请刷新"),
     ],
@@ -501,7 +500,8 @@ def test_an_impossible_change_leaves_the_plan(
     clerk: Client, tmp_path: Path, form: str, message: str
 ) -> None:
     job = upload(clerk, tmp_path, GOOD)
-    assert message in clerk.post(grid_of(job), QueryDict(form).dict()).content.decode()
+    drawn = open_form(clerk, grid_of(job), "first_row")
+    assert message in drawn.send(clerk, **{"do": "reading"} | QueryDict(form).dict()).text
     assert ImportJob.objects.get().plans == []
 
 

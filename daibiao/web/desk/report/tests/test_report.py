@@ -213,20 +213,6 @@ def test_another_figure_or_none_takes_the_place(clerk: Client, report: Report) -
     assert "待核" in press(clerk, report, "unbind", start=place, end=place + 1)
     assert "编发简报1期【待核】" in text(report)
     assert "不在正文里" in press(clerk, report, "bind", start=0, end=1, code="training.sessions")
-    assert clerk.get(at(report, "place/"), {"start": "1"})["Location"] == at(report, "values/")
-
-
-def test_typed_text_fills_an_open_blank(clerk: Client, town: Township) -> None:
-    report = a_report(town, "青山镇2024年工作总结\n专题学习3次。\n村\t修路（米）\n柳湾村\t300")
-    rows = [row for row, *_ in clerk.get(at(report, "values/")).context["rows"] if row.is_marked]
-    assert [row.words for row in rows] == ["3次", "300"]
-    start, end = rows[0].start, rows[0].end
-    blank = {"version": report.version, "start": start, "end": end, "said": "  "}
-    refused = clerk.post(at(report, "fill/"), blank)
-    assert (refused.status_code, "还没有写上" in refused.text) == (422, True)
-    assert "已填上“4次”" in press(clerk, report, "fill", start=start, end=end, said="4")
-    assert "专题学习4次。" in text(report)
-    assert "不在正文里" in press(clerk, report, "fill", start=start, end=end, said="5次")
 
 
 def test_a_part_of_a_figure_is_chosen_in_the_drawer(
@@ -288,7 +274,7 @@ def test_report_of_another_town_is_not_found(report: Report) -> None:
     other = a_township("bieshan", "别山镇")
     stranger = Client()
     stranger.force_login(an_account(Role.CLERK, other, "linzhen"))
-    for path in ("", "side/", "text/", "place/", "export/txt/"):
+    for path in ("", "side/", "text/", "export/txt/"):
         assert stranger.get(at(report, path)).status_code == 403
     asked = {"report": str(report.pk)}
     assert stranger.get("/evidence/training.sessions/", asked).status_code == 403

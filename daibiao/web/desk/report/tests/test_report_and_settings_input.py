@@ -21,13 +21,12 @@ SPAN = {"start": 0, "end": 2}
 @pytest.mark.parametrize(
     ("path", "sent", "field", "kept"),
     [
-        ("fill/", {**SPAN, "said": "长" * 61}, "said", "长" * 61),
         ("keep/", {"identity": "x", "reason": "长" * 201}, "reason", "长" * 201),
         ("rewrite/", {"index": 0, "text": "长" * 60_001}, "text", "长" * 60_001),
         ("chart/", {"words": "代表接待选民", "after": "末尾"}, "after", "代表接待选民"),
         ("chart/", {"words": "长" * 61}, "words", "长" * 61),
     ],
-    ids=["fill", "keep", "rewrite", "section", "caption"],
+    ids=["keep", "rewrite", "section", "caption"],
 )
 def test_typed_input_of_a_report_comes_back(
     clerk: Client, town: Township, path: str, sent: dict[str, Any], field: str, kept: str
