@@ -11,10 +11,12 @@ from __future__ import annotations
 import base64
 import hashlib
 import hmac
+import json
 import logging
 import re
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from smtplib import SMTPException, SMTPRecipientsRefused, SMTPResponseException
 from typing import Any
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit, urlunsplit
@@ -91,9 +93,8 @@ def is_accepted(reply: str, mark: str) -> bool:
     A bare number must lead the reply or be its status field, because refusals contain zeros too.
     A bare word may be any whole value.
     """
-    reply, mark = reply[:MAX_REPLY_LENGTH].lstrip("\ufeff").strip(), mark.strip()
-    # The first field of a name wins.
-    fields = {name.lower(): value for name, value in reversed(FIELD.findall(reply))}
+    reply, mark = reply.lstrip("\ufeff").strip(), mark.strip()
+    fields, reply = _fields_of(reply), reply[:MAX_REPLY_LENGTH]
     if wanted := FIELD.findall(mark):
         return all(fields.get(name.lower()) == value for name, value in wanted)
     if re.match(rf'"?{re.escape(mark)}"?(?:$|{SEPARATOR})', reply):
@@ -101,6 +102,18 @@ def is_accepted(reply: str, mark: str) -> bool:
     if mark.lstrip("-").isdecimal():
         return mark == next((fields[name] for name in STATUS_FIELDS if name in fields), None)
     return mark in (fields.values() if fields else re.split(r"\s*[,;|，\n]\s*", reply))
+
+
+def _fields_of(reply: str) -> dict[str, str]:
+    """Return the values by name: of a JSON object only its own, else the first of each name."""
+    with suppress(ValueError, RecursionError):
+        if _is_object(answer := json.loads(reply)):
+            return {
+                name.lower(): value if isinstance(value, str) else json.dumps(value)
+                for name, value in answer.items()
+            }
+    pairs = FIELD.findall(reply[:MAX_REPLY_LENGTH])
+    return {name.lower(): value for name, value in reversed(pairs)}
 
 
 # Sending.
