@@ -16,6 +16,7 @@ from django.db import transaction
 from django.test import Client
 
 from daibiao.documents.reader import parse_document, read
+from daibiao.documents.word_cleaning import without_hidden_content
 from daibiao.dossier import counts
 from daibiao.dossier.queries import dossier_of, mandates_of
 from daibiao.ops.commands import report as command
@@ -105,7 +106,8 @@ def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
     assert "组织4名代表" in text
     assert "茶山村代表之家\t2\t22\t4\n合计\t6\t66\t12\n" in text
     assert "□是　□否" in text
-    assert canonical(signed, with_words=False) == canonical(given, with_words=False)
+    cleaned = without_hidden_content(given).package
+    assert canonical(signed, with_words=False) == canonical(cleaned, with_words=False)
     assert not [*schema_faults(signed)]
 
     draft = draft_of_report(report).spliced(3, 3, [Paragraph(BODY, ("定稿以后另写的一段。",))])
@@ -187,6 +189,7 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
 
     files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/each/files/")))
     period = period_of(town, 2026)
+    template = without_hidden_content(a_word_template()).package
     for paper, file in zip((first, *others), files.values(), strict=True):
         person = Person.objects.get(pk=paper.subject.row)
         record, text = dossier_of(person, period, mandates_of(person, period.last)), read(file)
@@ -194,7 +197,7 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
         for words, count in COUNTED.items():
             assert f"{words}{count.of(record)}" in text or f"{words}XX" in text
         assert f"领衔提出建议{counts.LED.of(record)}件" in text
-        assert canonical(file, with_words=False) == canonical(a_word_template(), with_words=False)
+        assert canonical(file, with_words=False) == canonical(template, with_words=False)
 
 
 @pytest.mark.parametrize(("kind", "name"), [("home", "XX代表之家"), ("group", "第X代表小组")])

@@ -145,13 +145,14 @@ def all_words(data: bytes) -> str | None:
     return "\n".join("".join(_texts_in(block)) for block in blocks)
 
 
-def author_of(data: bytes) -> str:
-    """Return the author in a file's properties; "" if it has none that can be read."""
+def parts_named(data: bytes, pattern: str) -> dict[str, Node]:
+    """Return the XML parts whose names match. Raises UnreadableDocument if one is damaged."""
     try:
         with zipfile.ZipFile(BytesIO(data)) as archive:
-            return (_parse_xml(archive, "docProps/core.xml").findtext("{*}creator") or "").strip()
-    except (KeyError, UnreadableDocument, zipfile.BadZipFile, zlib.error, etree.XMLSyntaxError):
-        return ""
+            names = (name for name in archive.namelist() if re.fullmatch(pattern, name))
+            return {name: _parse_xml(archive, name) for name in names}
+    except (zipfile.BadZipFile, zlib.error, etree.XMLSyntaxError, EOFError, OSError) as error:
+        raise UnreadableDocument(_DAMAGED) from error
 
 
 def _texts_in(block: Node) -> Iterator[str]:

@@ -81,7 +81,7 @@ def replace_words(package: bytes, replacements: Sequence[Replacement]) -> bytes:
         _remove_line(line)
     for box in boxes:
         _copy_to_fallback(box)
-    filled = _pack(package, {name: root for name, root in collector.roots.items() if root in roots})
+    filled = pack(package, {name: root for name, root in collector.roots.items() if root in roots})
     read_again = document_from_lines(*docx_lines(filled, with_blanks=True)).text
     if _bare(read_again) != _bare(_replaced(text, replacements)):
         raise NotFillable
@@ -267,7 +267,7 @@ def _copy_to_fallback(alternatives: Node) -> None:
         older[:] = [deepcopy(block) for block in shown]
 
 
-def _pack(package: bytes, changed: dict[str, Node]) -> bytes:
+def pack(package: bytes, changed: dict[str, Node]) -> bytes:
     """Return the package with these parts written anew, and the others byte for byte."""
     file = BytesIO()
     try:

@@ -5,11 +5,13 @@ from __future__ import annotations
 from django.contrib import messages
 from django.http import HttpRequest
 
+from daibiao.documents.reader_runs import HIDDEN
 from daibiao.proofreading.facts import HouseStyle
 from daibiao.proofreading.run import find_debris
 from daibiao.prose.normalization.tidy import tidy_text
 from daibiao.reports.checking.house_style import house_style
 from daibiao.reports.creation import Start
+from daibiao.reports.paper.own_file import hidden_content_notice
 from daibiao.reports.queries import period_of
 from daibiao.reports.renewing.cleanup import is_cut_out
 from daibiao.reports.uploads.reader import UploadedReport
@@ -33,10 +35,13 @@ def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedR
         messages.warning(request, past.notice)
     if past.is_word_file and not start.word_file:
         messages.warning(request, "这个文件带有宏等内容，不能填回原文件。请另存为 .docx 后再试。")
-    if start.word_file and (left_out := past.left_out):
-        messages.info(
-            request, f"原文件中的{'、'.join(left_out)}不在正文里显示，导出 Word 时仍在原处。"
-        )
+    if start.word_file:
+        if kept := [thing for thing in past.left_out if not thing.startswith(HIDDEN)]:
+            messages.info(
+                request, f"原文件中的{'、'.join(kept)}不在正文里显示，导出 Word 时仍在原处。"
+            )
+        if notice := hidden_content_notice(past.package):
+            messages.info(request, notice)
     elif left_out := past.left_out:
         messages.warning(request, f"原文件中有{'、'.join(left_out)}没有带过来，需要的请自行补上。")
 

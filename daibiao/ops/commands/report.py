@@ -50,7 +50,7 @@ from daibiao.reports.linking.answer import LinkAnswer
 from daibiao.reports.linking.unstored import UnstoredLinking
 from daibiao.reports.links import NO_LINKS
 from daibiao.reports.paper.exporting import export, writer_for
-from daibiao.reports.paper.own_file import CannotCarry, Spans, fill_own_file
+from daibiao.reports.paper.own_file import CannotCarry, Spans, fill_own_file, hidden_content_notice
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewing.compose import Composed
 from daibiao.reports.renewing.report_context import ReportContext
@@ -166,6 +166,7 @@ def _fill(
     job = replace(job, labelled=SubjectColumns(Facts(chosen.scope), Author.operator()).edits)
     report, context = renew_for(chosen.scope, args.year, past.text, past.carried.pictures, job)
     notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
+    notices += filter(None, [hidden_content_notice(past.package)]) if past.is_word_file else ()
     if job.renews is False and not any(piece.edit for piece in report.edited.pieces):
         notices.append("文件里没有要填的空，没有改动。要按台账更新写好的数字，请加 --renew。")
     return report, context, notices

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from daibiao.documents.errors import UnreadableDocument
+from daibiao.documents.word_cleaning import without_hidden_content
 from daibiao.documents.word_filling import NotFillable, Replacement, replace_words
 from daibiao.lib.refusal import Refused
 from daibiao.lib.word_changes import find_changes, pair_lines, starts_of
@@ -27,16 +28,27 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
     """Return the file with the draft's words wherever they differ from its own. Raises CannotCarry.
 
     What was only tidied on reading, such as indents and the width of a comma, stays as it was.
-    What is new within the `highlighted` spans of the draft is marked in yellow.
+    What is new within the `highlighted` spans of the draft is marked in yellow. What its pages do
+    not show is left out.
     """
     try:
         given = read_template(package)
         pictures = [inset.key for inset in given.carried.held if inset.key]
         if pictures != [inset.key for _, inset in draft.insets if inset.key]:
             raise CannotCarry("正文里增删了图片")
-        return replace_words(package, [*_replacements(given.text, draft, highlighted)])
+        filled = replace_words(package, [*_replacements(given.text, draft, highlighted)])
+        return without_hidden_content(filled).package
     except (NotFillable, UnreadableDocument) as error:
         raise CannotCarry("正文改到了自动编号或原文件里不能改的地方") from error
+
+
+def hidden_content_notice(package: bytes) -> str:
+    """Return a sentence on what filled copies of the file leave out; "" if it hides nothing."""
+    try:
+        removed = without_hidden_content(package).removed
+    except (NotFillable, UnreadableDocument):
+        return ""  # nothing is filled into such a file
+    return f"原文件里的{'、'.join(removed)}和作者姓名不带进填好的文件。" if removed else ""
 
 
 def _replacements(text: str, draft: Draft, highlighted: Spans) -> Iterator[Replacement]:

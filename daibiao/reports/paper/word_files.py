@@ -8,7 +8,7 @@ from django.db.models import Model
 
 from daibiao.catalogue.reader import Reader
 from daibiao.documents.errors import UnreadableDocument
-from daibiao.documents.reader_docx import all_words, author_of
+from daibiao.documents.reader_docx import all_words
 from daibiao.documents.word_filling import NotFillable
 from daibiao.files.actions import IncomingFile, store_file
 from daibiao.files.models import Attachment
@@ -72,14 +72,6 @@ def layout_notice(report: Report, draft: Draft) -> str:
         filled_file(report, draft)
     except CannotCarry as error:
         return str(error)
-    return ""
-
-
-def author_in_file(report: Report) -> str:
-    """Return the author that the properties of its own file name, which filling leaves alone."""
-    with suppress(CannotCarry):
-        if package := read_word_file(report):
-            return author_of(package)
     return ""
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from hypothesis import given
@@ -12,13 +13,14 @@ from hypothesis import strategies as st
 
 from daibiao.documents.blanks import find_blank_cells
 from daibiao.documents.reader import read
+from daibiao.documents.word_cleaning import without_hidden_content
 from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.prose.quantities.blanks import find_name_blanks, with_whole_days
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.drafts.conversion import draft_as_written
 from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.reports.drafts.review import open_places
-from daibiao.reports.paper.own_file import CannotCarry, fill_own_file
+from daibiao.reports.paper.own_file import CannotCarry, fill_own_file, hidden_content_notice
 from daibiao.reports.tests.word_files import document_of
 from daibiao.reports.uploads.reader import read_template
 from daibiao.reports.values import with_typed_number
@@ -37,6 +39,10 @@ SAMPLES = Path(__file__).parents[3] / "tests/samples"
 def draft_in(file: bytes) -> Draft:
     upload = read_template(file)
     return draft_as_written(upload.text, upload.carried, str)
+
+
+def cleaned(file: bytes) -> bytes:
+    return without_hidden_content(file).package
 
 
 def edited(draft: Draft, old: str, new: str) -> Draft:
@@ -58,14 +64,14 @@ def test_only_the_blanks_change_each_in_its_own_format(
     for place, value in reversed([*zip(open_places(draft), values, strict=True)]):
         draft = draft.changed(place.start, place.end, [with_typed_number(place.text, value)])
     filled = fill_own_file(template, draft)
-    assert canonical(filled) == canonical(expected)
+    assert canonical(filled) == canonical(cleaned(expected))
     assert not [*schema_faults(filled)]
 
 
 @pytest.mark.slow
 @given(templates())
 def test_a_blank_that_is_not_filled_stays_as_it_was(case: tuple[bytes, bytes, list[str]]) -> None:
-    assert fill_own_file(case[0], draft_in(case[0])) == case[0]
+    assert fill_own_file(case[0], draft_in(case[0])) == cleaned(case[0])
 
 
 @pytest.mark.slow
@@ -78,7 +84,7 @@ def test_every_number_of_a_past_report_can_be_renewed_in_its_file(name: str) -> 
     filled = fill_own_file(file, draft)
     assert "777" in draft.text
     assert draft_in(filled).text == draft.text
-    assert canonical(filled, with_words=False) == canonical(file, with_words=False)
+    assert canonical(filled, with_words=False) == canonical(cleaned(file), with_words=False)
 
 
 def test_a_deleted_paragraph_goes_and_an_added_one_is_refused() -> None:
@@ -169,3 +175,15 @@ def test_the_changes_turn_one_text_into_the_other(old: str, new: str) -> None:
     for at, sign in enumerate(old):
         if not any(change.start <= at < change.end for change in changes):
             assert (new + "\n")[slice(*follow_span(at, at + 1, changes))] == sign
+
+
+def test_a_filled_copy_has_no_hidden_text_or_deletion_and_the_clerk_is_told() -> None:
+    hidden = "<w:r><w:rPr><w:vanish/></w:rPr><w:t>低保户孙有才患癌</w:t></w:r>"
+    deleted = '<w:del w:id="9" w:author="王秘书"><w:r><w:delText>周满仓</w:delText></w:r></w:del>'
+    file = package(f"<w:p>{run('我参加视察调研XX次。')}{hidden}{deleted}</w:p>")
+    filled = fill_own_file(file, edited(draft_in(file), "XX次", "3次"))
+    with ZipFile(BytesIO(filled)) as archive:
+        parts = "".join(archive.read(name).decode(errors="ignore") for name in archive.namelist())
+    assert [words for words in ("孙有才", "周满仓", "王秘书") if words in parts] == []
+    assert "视察调研3次" in read_template(filled).text
+    assert "修订记录、隐藏文字" in hidden_content_notice(file)

@@ -38,7 +38,6 @@ from daibiao.reports.paper.masking import hide_in_draft
 from daibiao.reports.paper.pictures import pictures_of
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.paper.word_files import (
-    author_in_file,
     layout_notice,
     read_word_file,
     word_file_of,
@@ -360,7 +359,6 @@ def _page(request: HttpRequest, desk: Desk, report: Report, form: SignOffForm) -
         "authors": authors_of(reviewed),
         "reading": request_of(report, RequestPurpose.READING, desk.author),
         "layout_notice": layout_notice(report, reviewed.draft),
-        "borrowed_author": author_in_file(report) if source.is_borrowed else "",
         "missing": missing_parts(report, reviewed.draft),
         "cases": shown_cases(reviewed, facts),
         "takes_cases": takes_cases(report),

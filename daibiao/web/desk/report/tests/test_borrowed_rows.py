@@ -73,14 +73,12 @@ def test_each_sentence_takes_an_answer_and_her_file_follows(clerk: Client) -> No
 
 def test_signing_tells_what_came_with_the_template(clerk: Client) -> None:
     document, file = docx.Document(), io.BytesIO()
-    document.core_properties.author = "双河镇 贺志远"
     document.add_paragraph("双河镇人大工作汇报")
     document.add_paragraph("代表们为修桥捐款10万元。")
     document.save(file)
     report = start(clerk, file=SimpleUploadedFile("借.docx", file.getvalue()))
     url = f"/report/{report.pk}/sign-off/"
     page = clerk.get(url)
-    assert "作者是“双河镇 贺志远”" in page.text
     assert (page.context["typed_count"], page.context["lent_count"]) == (0, 1)
     sent = {"version": report.version, "accepted": [c.identity for c in page.context["caveats"]]}
     assert "模板里原有的数，请改掉" in clerk.post(url, sent | {"source": "财政所"}).text
