@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Sequence
 
 from daibiao.binder.assembly import Progress, assemble_volume
 from daibiao.binder.evidence import Evidence, Scope
 from daibiao.binder.news import mask_for_events, unbound_account
 from daibiao.binder.sheets import build_record_sheet
+from daibiao.binder.story_names import mask_for_stories
 from daibiao.documents import volume_docx, volume_pdf
 from daibiao.documents.record_sheet import RecordSheet
 from daibiao.documents.volume import Leaf, Volume
@@ -39,7 +40,9 @@ def write_volume(
         raise NothingToBind(scope)
     years = (scope.period.first.year, scope.period.last.year)
     events = Event.objects.filter(township=scope.township, held_on__year__range=years)
-    return _write(volume, scope.township, ending, events.values_list("pk", flat=True))
+    of_events = mask_for_events(scope.township, events.values_list("pk", flat=True))
+    of_stories = mask_for_stories(scope, evidence)
+    return _write(volume, ending, lambda text: of_events(of_stories(text)))
 
 
 def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:
@@ -50,15 +53,14 @@ def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = 
     showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
     sheet = build_record_sheet(entry, showing, unbound_account(entry, viewer) if viewer else ())
     volume = Volume(entry.shared.title, (Leaf(sheet),))
-    return _write(volume, entry.township, ending, [entry.shared.pk])
+    return _write(volume, ending, mask_for_events(entry.township, [entry.shared.pk]))
 
 
 def write_sheet(sheet: RecordSheet, town: Township, ending: str) -> bytes:
     """Return any one record sheet as a file. Raises PdfUnavailable."""
-    return _write(Volume(sheet.title, (Leaf(sheet),)), town, ending)
+    return _write(Volume(sheet.title, (Leaf(sheet),)), ending, mask_for_events(town, ()))
 
 
-def _write(volume: Volume, town: Township, ending: str, events: Iterable[int] = ()) -> bytes:
-    mask = mask_for_events(town, events)
+def _write(volume: Volume, ending: str, mask: Callable[[str], str]) -> bytes:
     with filtering_text(lambda: mask):
         return WRITERS[ending](volume)

@@ -25,7 +25,6 @@ from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.reports.linking.queries import offers_of
 from daibiao.reports.linking.typed_words import NO_CHOICE, LinkChoice, TypedWords
-from daibiao.reports.sheet.cleared_news import without_numbers
 from daibiao.reports.sheet.outgoing import LEFT_OUT, Outgoing
 
 MAX_REQUEST_CHARS = 20_000
@@ -224,7 +223,7 @@ def _asked_places(
 def _askable(reader: PaperReader, sentence: DraftSentence, gate: Outgoing) -> Iterator[ValueSpan]:
     """Yield its blanks, numbers and days, less those in words that may not leave."""
     places = reader.places_in(sentence)
-    held = gate.quotations(sentence.text) if places else ()
+    held = gate.held_spans(sentence.text) if places else ()
     for place in places:
         mention = place.mention
         is_held = any(start < mention.end and mention.start < end for start, end in held)
@@ -254,7 +253,7 @@ def _questions(
 def _blanked(
     sentence: DraftSentence, places: Sequence[ValueSpan], numbers: dict[str, int], gate: Outgoing
 ) -> str:
-    changes = [(start, end, LEFT_OUT) for start, end in gate.quotations(sentence.text)]
+    changes = [(start, end, LEFT_OUT) for start, end in gate.held_spans(sentence.text)]
     for place in places:
         mention = place.mention
         start, end = mention.amount.number if mention.amount else (mention.start, mention.end)
@@ -263,7 +262,7 @@ def _blanked(
     text = sentence.text.translate(_OWN_BRACKETS)
     for start, end, words in sorted(changes, reverse=True):
         text = text[:start] + words + text[end:]
-    return gate.book.facts.outsider.clear(without_numbers(text))
+    return gate.without_people(text, sentence.text)
 
 
 def _fact_lines(

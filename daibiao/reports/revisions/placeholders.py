@@ -60,12 +60,13 @@ def with_placeholders(text: str, outgoing: Outgoing) -> tuple[str, list[str]]:
     """Return the text as it may leave, and the words that its placeholders stand for."""
     spans = [(edit.start, edit.end) for edit in edits_between(text, outgoing.clear(text))]
     # Whole clauses, because a model that rewords around half a word garbles it.
-    quoted = outgoing.quotations(text)
+    quoted = outgoing.held_spans(text)
     clauses = (match.span() for match in re.finditer(r"[\w.%、]+", text))
     spans += ((a, b) for a, b in clauses if any(a < end and start < b for start, end in quoted))
     # A masked name keeps its first character, and a masked number some digits.
     whole = [
         *outgoing.book.facts.residents.named_in(text),
+        *outgoing.doubtful_names(text),
         *(n.written for n in find_numbers(text)),
     ]
     spans += (match.span() for words in whole for match in re.finditer(re.escape(words), text))

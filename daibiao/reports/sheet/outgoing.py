@@ -1,7 +1,8 @@
 """The one gate: say whether and how a fact or a sentence leaves the office for a model.
 
 A fact's `text` is what the office checks against, and never what is sent. `cases.py` splits it, and
-its case leaves only if the clerk has chosen it. A sentence leaves without what its facts hold back.
+its case leaves only if the clerk has chosen it. A sentence leaves without what its facts hold back,
+and without the names and private matters that a news item would lose (`cleared_news.py`).
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from functools import cached_property
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.name_finder import Span, replace_spans
+from daibiao.lib.private_matters import is_private_matter
 from daibiao.prose.clauses import blanked
 from daibiao.prose.name_tagger.names import load_weights
 from daibiao.prose.quantities.amounts import find_amounts
@@ -23,7 +25,7 @@ from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.details import Quoting
 from daibiao.reports.facts.store import STATED, Record, quoting_of
 from daibiao.reports.sheet.cases import Case, QuotedLines
-from daibiao.reports.sheet.cleared_news import without_numbers
+from daibiao.reports.sheet.cleared_news import ClearedNews, without_numbers
 from daibiao.reports.sheet.contents import contents
 from daibiao.reports.sheet.entries import DECLINED, Entry
 from daibiao.reports.sheet.fact_book import NEWS, WHOLE, FactBook, is_item_key
@@ -33,6 +35,7 @@ from daibiao.reports.stories.repeats import COPY, QUOTATION, Repeats, merge_span
 
 LEFT_OUT = "（略）"
 _FROM_THE_RECORD = "台账另记："
+_CLAUSE_WITH_NUMBERS = lazy_re(r"[\w.%、]+")
 _CLAUSE = lazy_re(r"(?:[一二三四五六七八九十]是)?(\w+)")
 
 
@@ -59,6 +62,7 @@ class Outgoing:
         for entry in self._entries:
             self._by_record.setdefault(_record_key(entry.key), []).append(entry)
         self._texts: dict[str, str] = {}
+        self._readings: dict[str, ClearedNews] = {}
 
     def with_draft(self, draft: Draft, notes: Sequence[MarginNote] = ()) -> Outgoing:
         """Return the same gate for the sentences of this draft."""
@@ -157,13 +161,49 @@ class Outgoing:
     # Sentences.
 
     def clear(self, text: str) -> str:
-        """Return a sentence or an instruction without residents, numbers and what is held back."""
-        text = _left_out(text, self.quotations(text))
+        """Return a sentence or an instruction without people, numbers and what is held back."""
+        return self.without_people(_left_out(text, self.held_spans(text)), text)
+
+    def clear_reviewed(self, text: str) -> str:
+        """Like `clear`, for a text on whose names and sentences the clerk has answered."""
+        text = _left_out(text, merge_spans(self._held.spans(text)))
         return self.book.facts.outsider.clear(without_numbers(text))
 
-    def quotations(self, text: str) -> list[Span]:
-        """Return where the text has words of a record that may not leave."""
-        return merge_spans([*self._held_in_draft.get(text, ()), *self._held.spans(text)])
+    def without_people(self, text: str, original: str) -> str:
+        """Mask the numbers, residents and doubtful names in what is left of an `original` text."""
+        text = self.book.facts.outsider.clear(without_numbers(text))
+        return self._read(original).mask(self._paper.mask(text))
+
+    def doubtful_names(self, text: str) -> set[str]:
+        """Return the possible names of the text and of the draft that the clerk has not cleared."""
+        return {one.text for one in (*self._paper.names, *self._read(text).names) if one.is_held}
+
+    def held_spans(self, text: str) -> list[Span]:
+        """Return where the text has words of a record that may not leave, or a private matter."""
+        quoted = [*self._held_in_draft.get(text, ()), *self._held.spans(text)]
+        return merge_spans([*quoted, *self._private_clauses(text)])
+
+    def _private_clauses(self, text: str) -> Iterator[Span]:
+        """All of a sentence on one household is private; of any other, the clause that tells."""
+        for sentence in (one for one in self._read(text).sentences if one.is_held):
+            words, at = sentence.text, self._read(text).original.find(sentence.text)
+            names = self.doubtful_names(text)
+            is_of_household = not is_private_matter(words) or any(name in words for name in names)
+            for clause in _CLAUSE_WITH_NUMBERS.finditer(words):
+                is_private = is_of_household or is_private_matter(clause[0])
+                if is_private and clause[0] not in self._leaving_anyway:
+                    yield at + clause.start(), at + clause.end()
+
+    def _read(self, text: str) -> ClearedNews:
+        if text not in self._readings:
+            # Line breaks would be closed up, and offsets lost.
+            self._readings[text] = ClearedNews(text.replace("\n", "。"), self.book.facts.residents)
+        return self._readings[text]
+
+    @cached_property
+    def _paper(self) -> ClearedNews:
+        """A name that is recognised once is masked throughout."""
+        return self._read(self._draft.text)
 
     def clear_pieces(self, pieces: Sequence[Piece]) -> str:
         """Like `clear`, for a line that the program has just written and nobody has typed."""
@@ -222,28 +262,37 @@ class Outgoing:
 
     @cached_property
     def _held(self) -> Repeats:
-        """Words that leave anyway, such as a unit's name or a chosen case, are no secret."""
-        book, held = self.book, held_texts(self.book)
+        held = held_texts(self.book)
         # A sentence that was reworded has lost its chips. The one that it replaced is kept.
         originals = (read_line(n.text) for n in self._notes if n.kind == NoteKind.ORIGINAL)
         chips = [chip for pieces in originals for chip in chips_of(pieces)]
         for chip in (*chips, *(placed.chip for placed in self._draft.chips)):
             held.add((chip.text[start:end] for start, end in self._held_of_chip(chip)), QUOTATION)
-        titles, visits = [], visit_titles(book.facts)
-        held.add(visits, COPY)
-        for title in set(declared_titles(book.facts)):
+        held.add(self._visits, COPY)
+        for title in self._titles:
             if not self.lines.is_public_title(title):
                 held.add([title], QUOTATION)
                 names = self.lines.cleared(None, title).names
                 held.add_phrases(name.text for name in names if name.is_held)
-            elif title not in visits:
-                titles.append(title)
+        held.allow(self._leaving_anyway)
+        return held
+
+    @cached_property
+    def _leaving_anyway(self) -> str:
+        """Words such as a unit's name or a chosen case, which are therefore no secret."""
+        book = self.book
+        titles = filter(self.lines.is_public_title, self._titles - self._visits)
         book.load(self.sent_keys)
         sent = (self.text_of(fact) for fact in book.facts_of(self.sent_keys))
-        held.allow(
-            "\n".join([*sent, *titles, *book.facts.public_names, *contents().totals.values()])
-        )
-        return held
+        return "\n".join([*sent, *titles, *book.facts.public_names, *contents().totals.values()])
+
+    @cached_property
+    def _visits(self) -> set[str]:
+        return visit_titles(self.book.facts)
+
+    @cached_property
+    def _titles(self) -> set[str]:
+        return set(declared_titles(self.book.facts))
 
 
 def _label(in_file_name: str, recorded: str) -> str:

@@ -43,7 +43,7 @@ class PastReport:
 
     def cleared(self, outgoing: Outgoing) -> list[str]:
         """Return its lines without names, households' affairs and the words that are held back."""
-        return [*map(outgoing.clear, self.news(outgoing).text.splitlines())]
+        return [*map(outgoing.clear_reviewed, self.news(outgoing).text.splitlines())]
 
 
 def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:

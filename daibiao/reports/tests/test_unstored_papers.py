@@ -10,11 +10,15 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.reports.drafts.conversion import draft_of
+from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.filling.renewal import renew_for, template_job, with_links
 from daibiao.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
 from daibiao.reports.linking.unstored import UnstoredLinking
+from daibiao.reports.revisions.placeholders import with_placeholders
+from daibiao.reports.sheet.fact_book import FactBook
+from daibiao.reports.sheet.outgoing import Outgoing
 from daibiao.reports.tests.small_town import TITLE, YEAR, recorded_town
 from daibiao.reports.uploads.reader import UploadedReport
 from tests.support.link_answers import answer_to
@@ -29,6 +33,26 @@ OTHER_TOWN = "稿子里没有写到青山镇，请看是不是别处的稿子"
 @pytest.fixture(scope="module")
 def facts(recorded_town: Township) -> Facts:
     return Facts(Scope(recorded_town, YEAR))
+
+
+@pytest.mark.parametrize(
+    ("sentence", "held", "sent"),
+    [
+        ("代表走访了河湾村的赵德柱，他患尿毒症，儿子赵小军正在服刑。", "德柱 尿毒症 小军 服刑", ""),
+        ("石桥村钱桂花向代表举报了村会计。", "桂花 会计", ""),
+        ("县人大常委会副主任韩德才到我镇调研2次。", "德才", "到我镇调研〔"),
+        ("受理举报3件，开展视察2次。", "举报", "开展视察〔"),
+    ],
+)
+def test_a_papers_own_body_passes_the_gate(
+    facts: Facts, sentence: str, held: str, sent: str
+) -> None:
+    draft = Draft(tuple(Paragraph(BODY, (line,)) for line in (TITLE, f"召开会议4次。{sentence}")))
+    body = UnstoredLinking(draft, facts).request().text.partition("【稿子】")[2]
+    for_revision, _ = with_placeholders(sentence, Outgoing(FactBook(facts), draft=draft))
+    assert [words for words in held.split() if words in body + for_revision] == []
+    assert "召开会议〔" in body
+    assert sent in body
 
 
 def states(paper: VerifiedPaper) -> list[tuple[str, str]]:

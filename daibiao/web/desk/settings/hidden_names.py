@@ -14,15 +14,21 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue.reader import OTHER_OFFICE, OUTSIDER, Reader
-from daibiao.entries.hidden_names import ONLY_THE_CLERK, list_hidden_names, rule_on_name
+from daibiao.entries.hidden_names import (
+    ONLY_THE_CLERK,
+    list_hidden_names,
+    remember_answers,
+    rule_on_name,
+)
 from daibiao.lib.refusal import Refused
 from daibiao.people.visibility import may_see_all
-from daibiao.places.models import Township
+from daibiao.places.models import MaskAnswer, Township
 from daibiao.prose.name_senses import Sense
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
-from daibiao.web.desk.access import get_desk
-from daibiao.web.form_input import cleaned_or_refused
+from daibiao.reports.sheet.cleared_news import MAX_WORD_LENGTH
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.form_input import PresenceField, cleaned_or_refused, describe_errors
 
 PAGE_SIZE = 50
 RULINGS = {"person": True, "word": False, "withdraw": None}
@@ -39,6 +45,13 @@ EFFECTS = {
 class RulingForm(forms.Form):
     name = forms.CharField(max_length=100, widget=forms.HiddenInput)
     ruling = forms.ChoiceField(choices=[(code, code) for code in RULINGS], widget=forms.HiddenInput)
+
+
+class ClearingForm(forms.Form):
+    """A word that only looks like a resident's name, such as a county leader's."""
+
+    word = forms.CharField(label="姓名或词语", min_length=2, max_length=MAX_WORD_LENGTH)
+    withdraw = PresenceField()
 
 
 class FilterForm(forms.Form):
@@ -62,6 +75,8 @@ def review_hidden_names(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if not may_see_all(desk.author, desk.town.pk):
         raise PermissionDenied(ONLY_THE_CLERK)
+    if (clearing := ClearingForm(request.POST))["word"].data is not None:
+        return _clear_word(request, desk, clearing)
     if request.method == "POST":
         sent = cleaned_or_refused(RulingForm(request.POST))
         is_person = RULINGS[sent["ruling"]]
@@ -76,6 +91,8 @@ def review_hidden_names(request: HttpRequest) -> HttpResponse:
     wanted = form.cleaned_data if form.is_valid() else {}
     names = [entry for entry in list_hidden_names(desk.town) if wanted.get("q", "") in entry.name]
     context: dict[str, object] = {"desk": desk, "form": form}
+    cleared = MaskAnswer.objects.filter(township=desk.town, is_masked=False).order_by("word")
+    context |= {"clearing": ClearingForm(), "cleared": cleared.values_list("word", flat=True)}
     if report := wanted.get("report"):
         draft, is_county = draft_of_report(report), wanted["reader"] == "county"
         reader = Reader(OTHER_OFFICE if is_county else OUTSIDER, [desk.town.pk])
@@ -85,6 +102,18 @@ def review_hidden_names(request: HttpRequest) -> HttpResponse:
     page = Paginator(names, PAGE_SIZE).get_page(request.GET.get("page"))
     context |= {"page": page, "names": [(entry, EFFECTS[entry.sense]) for entry in page]}
     return render(request, "desk/settings/hidden_names.html", context)
+
+
+def _clear_word(request: HttpRequest, desk: Desk, form: ClearingForm) -> HttpResponse:
+    if form.is_valid():
+        answer = None if form.cleaned_data["withdraw"] else False
+        remember_answers(
+            town=desk.town, answers={form.cleaned_data["word"]: answer}, by=desk.author
+        )
+        messages.success(request, "已保存。")
+    else:
+        messages.error(request, describe_errors(form))
+    return redirect(request.get_full_path())
 
 
 def _runs(text: str) -> list[tuple[bool, str]]:
