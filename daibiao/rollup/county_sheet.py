@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import cached_property
 from itertools import pairwise
 
 from django.db.models import QuerySet
@@ -96,7 +97,7 @@ class CountySheet:
     rows: Sequence[tuple[Township, Sequence[SheetCell]]]
     totals: Sequence[SheetTotal]
 
-    @property
+    @cached_property
     def cells(self) -> dict[tuple[int, str], SheetCell]:
         return {cell.key: cell for _, cells in self.rows for cell in cells}
 
@@ -122,8 +123,9 @@ class CountySheet:
         return [self.only(self.items[start:end]) for start, end in pairwise(ends)]
 
     def only(self, items: Collection[SheetItem]) -> CountySheet:
-        rows = [(town, [c for c in cells if c.item in items]) for town, cells in self.rows]
-        totals = [total for total in self.totals if total.item in items]
+        keys = {item.key for item in items}
+        rows = [(town, [c for c in cells if c.item.key in keys]) for town, cells in self.rows]
+        totals = [total for total in self.totals if total.item.key in keys]
         return CountySheet(self.period, [total.item for total in totals], rows, totals)
 
 

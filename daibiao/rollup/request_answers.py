@@ -83,7 +83,7 @@ def items_of(lines: Sequence[FormItem]) -> list[SheetItem]:
         item = next(
             (one for one in (item_of_heading(line.name), own) if one not in items), numbered
         )
-        items.append(replace(item, name=own.name))
+        items.append(replace(item, name=own.name, unit=own.unit or item.unit))
     rates = {item: rate for item in items if item.is_ratio and (rate := rate_among(item, items))}
     return [rates.get(item, item) for item in items]
 

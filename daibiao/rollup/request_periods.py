@@ -32,6 +32,12 @@ def name_period(period: Period) -> str:
     return "至".join(f"{month}月" for month in sorted({first.month, last.month}))
 
 
+def name_with_year(period: Period) -> str:
+    """Return 2026年第三季度; a period that is named by its days has its year already."""
+    name, year = name_period(period), f"{period.first.year}年"
+    return name if name.startswith(year) else year + name
+
+
 def period_in_title(title: str, year: int) -> Period | None:
     """Return the days that a notice's title names, if it clearly does. `year` is the likeliest."""
     today = timezone.localdate()

@@ -7,11 +7,10 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Kind
-from daibiao.lib.periods import Period
 from daibiao.reports.totals.reported_totals import Key
 from daibiao.rollup.county_sheet import CountySheet
 from daibiao.rollup.given_values import Given, stated_histories
-from daibiao.rollup.request_periods import name_period
+from daibiao.rollup.request_periods import name_with_year
 from daibiao.rollup.sheet_blocks import PASTED, BlockReader
 
 MIN_ALIKE = 3  # fewer values, or zeros, agree by chance
@@ -35,7 +34,8 @@ def check_files_read_before(reader: BlockReader) -> None:
             now = {key: cells[key][-1].text for key in read if cells[key][-1].text}
             whose = f"“{name}”里{towns[town]}的数"
             if period != reader.period and now:
-                reader.notes.append(f"{whose}和{_name(period)}保存过的一样，请核对是不是这一期的。")
+                earlier = name_with_year(period)
+                reader.notes.append(f"{whose}和{earlier}保存过的一样，请核对是不是这一期的。")
             elif newer := {key: text for key, text in now.items() if text != read[key]}:
                 changes = (f"{items[k[1]].name}已由{read[k]}改为{newer[k]}" for k in newer)
                 reader.notes.append(f"{whose}以前保存过，{'，'.join(changes)}，旧的数没有填入。")
@@ -48,11 +48,6 @@ def _was_saved(name: str, read: Mapping[Key, str], cells: Mapping[Key, Sequence[
     alike = [[one for one in cells.get(key, ()) if one.text == text] for key, text in read.items()]
     is_named = any(one.remark == name for own in alike for one in own)
     return all(alike) and (is_named or sum(text != "0" for text in read.values()) >= MIN_ALIKE)
-
-
-def _name(period: Period) -> str:
-    name = name_period(period)
-    return name if name.startswith(f"{period.first.year}年") else f"{period.first.year}年{name}"
 
 
 def parts_above_wholes(sheet: CountySheet, values: Mapping[Key, str]) -> Iterator[str]:

@@ -28,6 +28,8 @@ IDENTIFIER = re.compile(
 )
 _YUAN = {"元": 1, "万元": 10_000}
 _MONEY = re.compile(r"([\d,.]+)(万?元)")
+_OF_TIMES = frozenset({"人次", "户次"})
+_NUMBER_AND_WORD = re.compile(r"[\d,.]+([一-鿿]{1,2})(?<![年月日号届])")
 _NAMES_KEPT = 2000
 _UNIT = re.compile(r"[（(]([^（）()]{1,4})[）)]$")
 
@@ -83,9 +85,13 @@ class SheetItem:
         text = typed.strip()
         if len(text) > MAX_TEXT_CHARS:
             raise Refused(f"一格最多{MAX_TEXT_CHARS}个字。")
+        number, measured = self.number_in(text), _NUMBER_AND_WORD.fullmatch(normalize(text))
         if not (text and self.is_number):
+            if measured and self.adds_up and number is None:  # it would be missing from the total
+                raise Refused("这样写不能合计，请只填一个数。")
             return text
-        number = self.number_in(text)
+        if measured and number is not None and _counts_otherwise(measured[1], self.unit):
+            raise Refused(f"这一栏的单位是{self.unit}，不是{measured[1]}；核对后请只填数字。")
         if number is None or number < 0:
             raise Refused("请只填一个数；确实没有的填0，不知道的空着。")
         if self.figure and self.unit != "元" and number != number.to_integral_value():
@@ -135,4 +141,9 @@ def item_of_heading(heading: str) -> SheetItem:
     figure = BY_CODE.get(suggest_figure([heading], [])) if own.adds_up else None
     if figure is None or figure.kind in {Kind.NAME, Kind.RATE} or "万" in own.unit:
         return own
-    return SheetItem.of_figure(figure)
+    return own if _counts_otherwise(own.unit, figure.unit) else SheetItem.of_figure(figure)
+
+
+def _counts_otherwise(unit: str, other: str) -> bool:
+    """Whether just one of two units counts every time: 30户 and 30户次 are different numbers."""
+    return bool(unit and other) and unit != other and not _OF_TIMES.isdisjoint({unit, other})

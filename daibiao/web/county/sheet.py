@@ -29,7 +29,7 @@ from daibiao.rollup.given_values import GivenValues, load_given, state_values, s
 from daibiao.rollup.models import Circular
 from daibiao.rollup.queries import circulars_of
 from daibiao.rollup.request_answers import asked_items
-from daibiao.rollup.request_periods import describe_period, name_period
+from daibiao.rollup.request_periods import describe_period, name_period, name_with_year
 from daibiao.rollup.sheet_blocks import MAX_ITEMS, BlockReader
 from daibiao.rollup.sheet_doubts import check_files_read_before, parts_above_wholes
 from daibiao.rollup.sheet_items import MAX_NAME_CHARS, SheetItem, item_of_heading, item_of_key
@@ -167,7 +167,7 @@ def export_sheet(request: HttpRequest) -> HttpResponseBase:
     office = get_county_context(request)
     wanted = _sheet_request(office, request.GET, office.period)
     title = f"{office.county}各乡镇数字汇总表"
-    name = f"{title}（{name_period(wanted.period)}）.xlsx"
+    name = f"{title}（{name_with_year(wanted.period)}）.xlsx"
     return download_response(name, write_sheet(wanted.build(), title))
 
 

@@ -1,7 +1,6 @@
 /* The county's sheet: move between cells as in WPS, and hand a pasted block to the server. */
 (function () {
   "use strict";
-  const MAX_BOXES_SENT = 900;
   const form = document.getElementById("sheet");
   if (!form) return;
   const boxes = [...form.querySelectorAll("input[data-was]")];
@@ -73,11 +72,6 @@
     form.requestSubmit();
   });
 
-  // A large county has more cells than a form may have fields, so it sends only its changes.
-  form.addEventListener("formdata", (event) => {
-    if (boxes.length <= MAX_BOXES_SENT) return;
-    for (const box of boxes.filter((one) => !isChanged(one))) event.formData.delete(box.name);
-  });
   form.addEventListener("submit", () => (isSent = true));
   window.addEventListener("beforeunload", (event) => {
     if (!isSent && boxes.some(isChanged)) event.preventDefault();

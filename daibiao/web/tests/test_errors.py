@@ -33,7 +33,7 @@ def test_oversized_request_shows_the_limit(clerk: Client) -> None:
 
 
 def test_too_many_form_fields_are_refused(clerk: Client) -> None:
-    answer = clerk.post(reverse("paste"), {f"blank{number}": "" for number in range(1001)})
+    answer = clerk.post(reverse("paste"), {f"blank{number}": "" for number in range(21_001)})
     assert answer.status_code == 413
     assert "没有保存" in answer.content.decode()
 

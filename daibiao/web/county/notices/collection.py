@@ -18,7 +18,7 @@ from daibiao.lib.sheets import read_bytes
 from daibiao.reports.periods import month_spans, spans_of
 from daibiao.rollup.models import Enclosure
 from daibiao.rollup.request_answers import asked_items, read_form
-from daibiao.rollup.request_periods import describe_period, name_period, period_above
+from daibiao.rollup.request_periods import describe_period, name_with_year, period_above
 from daibiao.rollup.sheet_blocks import MAX_ITEMS
 from daibiao.rollup.sheet_items import SheetItem
 from daibiao.web.county.access import CountyContext, get_county_context
@@ -69,8 +69,7 @@ class CollectionForm(NoticeForm):
         elif of_form and of_form != period:
             self.add_error("span", f"表上写的是{describe_period(of_form)}，和选的期间不同。")
         else:
-            name = name_period(period)
-            name = name if name == describe_period(period) else f"{period.last.year}年{name}"
+            name = name_with_year(period)
             cleaned["title"] = cleaned["title"] or f"关于报送{name}数字的通知"
             cleaned["words"] = cleaned["words"] or f"请报送{describe_period(period)}的数字。"
             cleaned |= {"first": period.first, "last": period.last}
