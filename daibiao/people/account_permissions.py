@@ -93,7 +93,7 @@ def accounts_of(manager: AccountManager) -> QuerySet[User]:
 def _identity_filter(place: PlainIdentity) -> Q:
     roles = Q(role__in=GRANTABLE_ROLES[place.role])
     if place.role == Role.COUNTY:
-        return roles & Q(township__county=place.county)
+        return roles & (Q(township__county=place.county) | Q(county=place.county))
     return roles & Q(township=place.township)
 
 

@@ -43,6 +43,15 @@ def open_account(
 
 
 @transaction.atomic
+def rename_account(*, user: User, name: str, by: Author) -> User:
+    """Correct the holder's name; the login stays, and so does the name in earlier log entries."""
+    _require_account_access(user, by)
+    _update_user(user, name=name)
+    _log(user, "rename", {"login": user.username, "name": name}, by)
+    return user
+
+
+@transaction.atomic
 def require_password_change(*, user: User, by: Author) -> User:
     """Make the holder choose a password at the next login, since another person set this one."""
     _require_account_access(user, by)

@@ -95,6 +95,11 @@ def use_code(*, code: str, at: datetime) -> User | None:
     return entry_code.user
 
 
+def was_used_by(user: int, code: str) -> bool:
+    """Whether this account has already logged in by this code."""
+    return EntryCode.objects.filter(user=user, digest=_digest(code)).exclude(used_at=None).exists()
+
+
 @transaction.atomic
 def end_device(*, login: Login, by: Author) -> None:
     """Log out one phone, for example a lost one. Raises NotAllowed."""

@@ -19,15 +19,15 @@ TOWN_ROLES = frozenset({CLERK, PRESIDIUM, DEPUTY, UNIT})
 GRANTABLE_ROLES: Mapping[str, frozenset[str]] = {
     # the system administrator: every role, everywhere
     SYSTEM: frozenset({SYSTEM, COUNTY}) | TOWN_ROLES,
-    # the county guides its towns' congresses (选举法 9(2)) and admits their staff
-    COUNTY: frozenset({CLERK, PRESIDIUM}),
+    # the county guides its towns' congresses (选举法 9(2)) and admits their staff and its own
+    COUNTY: frozenset({COUNTY, CLERK, PRESIDIUM}),
     # the clerk knows who is a deputy, on the presidium, in a handling unit of the own town
     CLERK: TOWN_ROLES,
 }
 
 # The roles that an account may hold and still be unlocked, reset or closed by each manager. The
 # county can help a clerk who is also a deputy, whoever granted that role.
-MANAGEABLE_ROLES: Mapping[str, frozenset[str]] = {**GRANTABLE_ROLES, COUNTY: TOWN_ROLES}
+MANAGEABLE_ROLES: Mapping[str, frozenset[str]] = {**GRANTABLE_ROLES, COUNTY: TOWN_ROLES | {COUNTY}}
 
 # GB/T 22239-2019 7.1.4.1 a): complex, changed regularly; b) repeated failures are handled, a login
 # that is not used ends
@@ -75,11 +75,8 @@ def may_manage(
     if manager.role == SYSTEM:
         return True
     if manager.role == COUNTY:
-        return (
-            manager.county is not None
-            and other.township is not None
-            and counties.get(other.township) == manager.county
-        )
+        county = other.county if other.township is None else counties.get(other.township)
+        return manager.county is not None and county == manager.county
     return manager.township is not None and other.township == manager.township
 
 

@@ -54,6 +54,7 @@ ACCOUNTS: dict[str, Who] = {
     ),
     "settings/accounts/<int:account>/end/": MANAGED_BY_POST,
     "settings/accounts/<int:account>/": Who(reads=KEEPERS, examples=MANAGED.examples),
+    "settings/accounts/<int:account>/name/": MANAGED_BY_POST,
     "settings/accounts/<int:account>/password/": MANAGED_BY_POST,
     "settings/accounts/<int:account>/identities/": MANAGED_BY_POST,
     "settings/accounts/<int:account>/identities/revoke/": MANAGED_BY_POST,

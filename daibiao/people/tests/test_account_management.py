@@ -71,7 +71,7 @@ def test_each_manager_sees_and_changes_the_accounts_of_their_place(around: Neigh
     in_county = OWN_TOWN | {name for name in everybody if "next town" in name}
     for name, shown, managed, roles in (
         ("clerk", OWN_TOWN, OWN_TOWN, "clerk presidium deputy unit"),
-        ("county", STAFF, in_county, "clerk presidium"),
+        ("county", STAFF | {"county"}, in_county | {"county"}, "county clerk presidium"),
         ("system", everybody, everybody, "system county clerk presidium deputy unit"),
         ("", everybody, everybody, "system county clerk presidium deputy unit"),
     ):

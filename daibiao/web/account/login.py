@@ -22,6 +22,7 @@ from daibiao.demo.accounts import PASSWORD
 from daibiao.lib.date_text import format_day
 from daibiao.people import factors
 from daibiao.people.actions import use_code
+from daibiao.people.entry_codes import was_used_by
 from daibiao.people.lockout import (
     is_slowed,
     locked_until,
@@ -67,6 +68,7 @@ MALFORMED_LOGIN = "账号太长，或者有看不见的字符。请重新输入�
 WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试；手机不在身边，用一个恢复码。"
 WAIT = "刚才输错了，请等{seconds}秒再试。"
 
+STILL_LOGGED_IN = "这部手机现在登录的仍是{0}，记下的内容都会算作{0}的。"
 WRONG_SLIP_CODE = (
     "这个登录码不对，或者已经用过、过期了。一张小条只能用一次，三天内有效。"
     "请镇人大干事再给一张，马上就好。"
@@ -298,18 +300,15 @@ def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
         return _page(request, posted_code, TOO_OFTEN, HTTPStatus.TOO_MANY_REQUESTS)
     user = use_code(code=posted_code, at=timezone.now())
     if user is None:
-        if _is_logged_in(request):
+        holder = request.user
+        if holder.pk and was_used_by(holder.pk, posted_code):  # a second click on the button
             return redirect("/m/")
         record_wrong_code(request)
         agent = request.headers.get("User-Agent", "")
         record_failure(login="", address=client_address(request), agent=agent)
-        return _page(request, "", WRONG_SLIP_CODE, HTTPStatus.UNPROCESSABLE_ENTITY)
+        wrong = WRONG_SLIP_CODE + (STILL_LOGGED_IN.format(holder) if holder.pk else "")
+        return _page(request, "", wrong, HTTPStatus.UNPROCESSABLE_ENTITY)
     return complete_login(request, user, LoginAttempt.from_request(request), Device.PHONE)
-
-
-def _is_logged_in(request: HttpRequest) -> bool:
-    """Used so that a second click on the button does not count as a wrong code."""
-    return bool(request.user.is_authenticated)
 
 
 def _page(

@@ -72,6 +72,15 @@ def test_used_code_page_shows_advice(deputy: User) -> None:
     assert enter(phone, code).url == "/m/"  # pressed twice
 
 
+def test_a_bad_code_on_anothers_phone_is_refused_and_says_who_is_logged_in(deputy: User) -> None:
+    other = an_account(Role.DEPUTY, a_township("shuiyuan", "水源镇"), "other")
+    phone, used = phone_of(deputy), issue_code(user=other, by=OPERATOR)
+    enter(Client(), used)
+    for code in (used, "0" * 12):
+        answer = enter(phone, code)
+        assert (answer.status_code, f"登录的仍是{deputy}" in text_of(answer)) == (422, True)
+
+
 @pytest.mark.slow
 def test_code_login_lasts_months_and_then_expires(deputy: User) -> None:
     phone, now = phone_of(deputy), timezone.now()

@@ -118,6 +118,12 @@ def _with_village(person: Person) -> str:
     return f"{person.name}（{person.village}）" if person.village else person.name
 
 
+class NameForm(forms.Form):
+    name = forms.CharField(
+        label="姓名", max_length=40, help_text="登录用的账号不变；以前的操作记录里仍是原来的姓名。"
+    )
+
+
 class RevokeIdentityForm(forms.Form):
     def __init__(self, user: User, data: QueryDict) -> None:
         super().__init__(data)

@@ -13,6 +13,7 @@ urlpatterns = [
     path("<int:account>/code/", login_slips.issue_one_slip, name="entry-code"),
     path("<int:account>/end/", login_slips.log_out_phone, name="end-device"),
     path("<int:account>/", views.show_account, name="one-account"),
+    path("<int:account>/name/", views.correct_name, name="account-name"),
     path("<int:account>/password/", views.reset_account_password, name="account-password"),
     path("<int:account>/identities/", views.add_identity, name="add-identity"),
     path("<int:account>/identities/revoke/", views.revoke_identity, name="revoke-identity"),

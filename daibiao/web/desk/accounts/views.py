@@ -29,8 +29,8 @@ from daibiao.people.passwords import generate_password
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
-from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, RevokeIdentityForm
-from daibiao.web.form_input import posted_data, status_of
+from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, NameForm, RevokeIdentityForm
+from daibiao.web.form_input import describe_errors, posted_data, status_of
 from daibiao.web.paging import requested_page
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
@@ -144,6 +144,19 @@ def show_account(request: HttpRequest, account: int) -> HttpResponse:
 
 
 @require_POST
+def correct_name(request: HttpRequest, account: int) -> HttpResponse:
+    desk, manager = require_account_manager(request)
+    user, form = get_managed_account(manager, account), NameForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+    elif _try_action(
+        request, actions.rename_account, user=user, **form.cleaned_data, by=desk.author
+    ):
+        messages.success(request, f"姓名已改为{user.name}。")
+    return redirect("one-account", account)
+
+
+@require_POST
 def add_identity(request: HttpRequest, account: int) -> HttpResponse:
     desk, manager = require_account_manager(request)
     user = get_managed_account(manager, account)
@@ -246,6 +259,7 @@ def _render_account(
         "devices": open_logins(user).filter(by_code=True),
         "no_code": why_no_code(user),
         "form": form,
+        "naming": NameForm(initial={"name": user.name}),
     }
     return render(request, "desk/accounts/detail.html", context, status=status_of(form))
 

@@ -50,6 +50,7 @@ VERBS = ROW_VERBS | {
     "key": "生成",
     "new-key": "更换",
     "open": "开通",
+    "rename": "更正姓名",
     "renumber": "改正编号",
     "pay": "发放",
     "print": "打印",
