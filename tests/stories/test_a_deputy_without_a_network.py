@@ -148,6 +148,15 @@ REFUSED = """() => window.daibiao.outbox.add({
   ["written_on", "2025-11-03"]], files: []}).then(() => window.daibiao.outbox.send())"""
 
 
+def test_a_double_click_stores_one_entry(desk: Desk) -> None:
+    page = at_home(desk)
+    desk.open(reverse("my-opinion-new"))
+    page.locator("textarea[name=content]").fill("村口的路灯不亮")
+    page.get_by_role("button", name="记下").evaluate("one => (one.click(), one.click())")
+    expect(page.locator("[data-outbox]")).to_contain_text("都送出去了")
+    assert page.evaluate("window.daibiao.outbox.all()") == []
+
+
 def test_refused_outbox_entry_can_be_corrected_and_resent(desk: Desk) -> None:
     page, bar = at_home(desk), desk.page.locator("[data-outbox]")
     page.evaluate(REFUSED.replace("/m/visits/new/", reverse("my-visit-new")))

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.dossier.actions import object_to
-from daibiao.dossier.models import Objection
+from daibiao.dossier.models import Acknowledgement, Objection, Response
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import dossier_of, mandates_of, objections_of
 from daibiao.households.models import Visit
@@ -38,6 +38,8 @@ from daibiao.supervision.queries import projects_watched_by
 from daibiao.web.form_input import posted_data
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
+
+MAX_SIGN_UPS = 5
 
 
 class ObjectionForm(forms.Form):
@@ -156,6 +158,8 @@ def show_my_record(request: HttpRequest) -> HttpResponse:
         "here": request.session.session_key,
     }
     if not is_last_year:
+        joined = Acknowledgement.objects.filter(deputy=seat.person, response=Response.JOINS)
+        context["sign_ups"] = joined.select_related("announcement").reverse()[:MAX_SIGN_UPS]
         context |= _charges(seat)
     return render(request, "phone/me.html", context)
 

@@ -16,6 +16,7 @@ from django.utils import timezone
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
+from daibiao.events.models import Event
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import FigureResult
 from daibiao.figures.measure import Number, normalize_number
@@ -216,9 +217,14 @@ def _build_last_year_line(now: Sequence[MonthValue], last_year: Sequence[MonthVa
     return " ".join(f"{x},{y}" for x, y in places)
 
 
+def _is_noted_by_deputy(event: Event) -> bool:
+    return hasattr(event, "activity") and event.activity.noted_by_id is not None
+
+
 def _find_upcoming_events(town: Township, today: date) -> list[DatedEvent]:
-    ahead = list_events(town, Period(today, today + UPCOMING_PERIOD))
+    """A deputy's note is planned only until the office has confirmed it, and is over already."""
+    ahead = list_events(town, Period(today, today + UPCOMING_PERIOD), "activity")
     return sorted(
-        (event for event in ahead if event.is_planned),
+        (one for one in ahead if one.is_planned and not _is_noted_by_deputy(one.event)),
         key=lambda event: event.first,
     )[:MAX_LIST_ITEMS]

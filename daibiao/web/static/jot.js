@@ -9,6 +9,7 @@
     QUALITY = 0.72,
     ANSWER_WAIT = 2000,
     lastKey = null,
+    isKeeping = false,
     photos = [],
     voice = null,
     mended = null;
@@ -205,6 +206,7 @@
   }
   function done() {
     form.reset();
+    isKeeping = false;
     photos = [];
     voice = mended = null;
     recording.forget();
@@ -231,8 +233,10 @@
   form.addEventListener("submit", function (event) {
     if (form.dataset.plain) return;
     event.preventDefault();
+    if (isKeeping) return;
     saved.hidden = held.hidden = true;
     if (reportFutureDay()) return;
+    isKeeping = true; /* a double click would store it twice */
     if (!recording.stop(keep)) keep();
   });
 

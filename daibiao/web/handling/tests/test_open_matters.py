@@ -251,6 +251,7 @@ def test_a_notice_waits_until_the_deputy_responds(roles: Roles) -> None:
     assert "周五视察" not in submit(
         roles.deputy, f"/m/notices/{Acknowledgement.objects.get().pk}/", response="joins"
     )
+    assert "周五视察" in read(roles.deputy, "/m/me/")
     assert "报名参加 1 人" in read(roles.clerk, "/to-deputies/")
     roles.clerk.post("/to-deputies/", {"withdraw-announcement": Announcement.objects.get().pk})
     assert "周五视察" not in read(roles.deputy, "/m/library/")

@@ -8,12 +8,14 @@ import pytest
 import time_machine
 from django.test import Client
 
+from daibiao.activities.models import Activity
+from daibiao.events.models import Event, EventKind
 from daibiao.matters.models import Opinion
 from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.actions import save_new
 from daibiao.registers.row_creation import record
-from tests.support.builders import OPERATOR, a_home, a_township
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township
 
 pytestmark = pytest.mark.django_db
 CODE = "k7f3"
@@ -49,6 +51,16 @@ def add_opinion(village: Village) -> None:
         route="village",
     )
     record(row=row, by=OPERATOR)
+
+
+@pytest.mark.parametrize("is_noted", [False, True])
+def test_a_deputys_unconfirmed_note_is_no_coming_event(home: Home, *, is_noted: bool) -> None:
+    town, day = home.township, date(2026, 6, 30)
+    event = Event.objects.create(
+        township=town, kind=EventKind.ACTIVITY, title="清理河道", held_on=day, standing="planned"
+    )
+    Activity.objects.create(event=event, noted_by=a_deputy(town) if is_noted else None)
+    assert ("近期暂无活动安排" in shown(home)) is is_noted
 
 
 def test_an_empty_office_has_a_screen_too(home: Home) -> None:
