@@ -150,7 +150,7 @@ def test_a_visit_is_corrected_as_it_was_entered_and_its_opinion_follows(roles: R
     [
         ("visits", "matter", {"head": "梁玉花"}),
         ("activities", "matter", {"place": "河边"}),
-        ("opinions", "content", {"speaker": "梁玉花", "secret": "on"}),
+        ("opinions", "content", {"speaker": "梁玉花"}),
         ("disputes", "matter", {"parties": "赵金锁", "has_helped": "on"}),
     ],
 )

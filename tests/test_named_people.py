@@ -18,10 +18,12 @@ from daibiao.congress.models import ElectionResult, Session
 from daibiao.events.models import Event, EventKind
 from daibiao.exchange.jobs.erasure import _file_names
 from daibiao.lib.mentions import names_in
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
+from daibiao.registers.number_reading import unsealed_copy
 from daibiao.registers.search import compare
 from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.reports.drafts.serialization import as_stored
@@ -139,7 +141,7 @@ def test_a_confidential_speaker_is_in_no_text_of_the_opinion(town: Township) -> 
     opinion.answer = "张存禄国已电话答复张存禄（139 0931 7777）"
     save(row=opinion, township=town.pk, by=OPERATOR)
     opinion.refresh_from_db()
-    assert (opinion.content, opinion.answer) == (
+    assert (opinion.own_words, opinion.answer) == (
         "本人反映低保不公",
         "张存禄国已电话答复本人（***）",
     )
@@ -163,6 +165,16 @@ def test_the_migration_hides_stored_speakers_and_marks_the_erased(town: Township
     secret.refresh_from_db()
     assert (secret.answer, secret.hidden_speaker) == ("已答复本人（***）", "张存禄")
     assert [*Opinion.objects.filter(is_erased=True)] == [erased]
+
+
+def test_the_migration_keeps_as_summary_only_what_a_handler_was_shown(town: Township) -> None:
+    words = "低保评议不公，身份证620102197103070017"
+    waiting, handed = (an_opinion(town, "", content=words, handed_over_on=on) for on in (None, DAY))
+    Opinion.objects.update(secret=True)
+    name = "daibiao.matters.migrations.0036_own_words_of_confidential_opinions"
+    import_module(name).set_words_aside(apps, None)
+    stored = [unsealed_copy(Opinion.objects.get(pk=one.pk)) for one in (waiting, handed)]
+    assert [(one.content, one.own_words) for one in stored] == [(NO_SUMMARY, words), (words, words)]
 
 
 @pytest.mark.slow

@@ -69,7 +69,7 @@ def test_words_in_every_column_of_names_change_no_readers_papers(town: Township)
 
 def test_a_confidential_speaker_is_hidden_where_the_word_means_them(town: Township) -> None:
     opinion = an_opinion(town, "高峰", secret=True, content="高峰反映用水高峰期停水")
-    assert opinion.content == "本人反映用水高峰期停水"
+    assert opinion.own_words == "本人反映用水高峰期停水"
     an_opinion(town, "和平", secret=True)
     an_opinion(town, a_deputy(town, "王建国").name)
     text = "向和平了解，高峰送来锦旗，已答复王建国代表"
@@ -150,7 +150,7 @@ def test_an_erasure_shows_the_other_records_and_she_leaves_one_out(town: Townshi
 
 def test_a_name_is_hidden_and_erased_although_it_is_spaced(town: Township) -> None:
     secret = an_opinion(town, "邝志远", secret=True, content="邝 志远举报砂场")
-    assert secret.content == "本人举报砂场"
+    assert secret.own_words == "本人举报砂场"
     a_deputy(town, "漆伟国")
     opinion = an_opinion(town, "漆伟夫妇", content="漆 伟说广场太暗")
     text = "漆\u3000伟 邝 志 远 漆 伟国，油漆\n伟大，村民谢某某。"

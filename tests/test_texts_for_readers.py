@@ -200,7 +200,7 @@ def test_a_confidential_speakers_number_is_found_without_its_area_code(
 ) -> None:
     content = "电话8213456，欠款18213456元"
     opinion = an_opinion(town, "雷桂香", secret=True, phone=phone, content=content)
-    assert opinion.content == "电话***，欠款18213456元"
+    assert opinion.own_words == "电话***，欠款18213456元"
 
 
 @pytest.mark.slow

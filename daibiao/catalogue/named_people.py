@@ -145,7 +145,7 @@ def _other_sources(towns: QuerySet[Township]) -> Iterator[QuerySet[Any, Any]]:
         (MaskAnswer.objects.all(), answer, "word"),
         (Identity.objects.filter(role__in=_OFFICE_ROLES), Value("staff"), "user__name"),
         # An earlier release left a telephone in the words if the column had none.
-        (Opinion.objects.filter(secret=True), Value("secret words"), "content"),
+        (Opinion.objects.filter(secret=True), Value("secret words"), "hidden_content"),
     ]
     for rows, kind, field in sources:
         yield rows.filter(township__in=towns).order_by().values_list(kind, field, "township")

@@ -20,7 +20,13 @@ from daibiao.files.models import Attachment
 from daibiao.lib.date_text import format_day
 from daibiao.matters.escalation import confidential_files
 from daibiao.matters.kinds.opinions import ROUND_FIELDS
-from daibiao.matters.kinds.secrecy import A_SPEAKER, THE_SPEAKER, confidential_fellows, hide_speaker
+from daibiao.matters.kinds.secrecy import (
+    A_SPEAKER,
+    OWN_WORDS,
+    THE_SPEAKER,
+    confidential_fellows,
+    hide_speaker,
+)
 from daibiao.matters.models import Opinion, Rework, Suggestion
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.masking import mask_value
@@ -54,6 +60,7 @@ VERBS = {
     "income": "登记收入",
     "rate": "代表评价",
     "merge": "并入同一件事",
+    "summarise": "写摘要",
     "tell": "反馈本人",
     "link": "关联后续记录",
     "slip": "给了本人一张回执",
@@ -184,13 +191,14 @@ RowNames = dict[tuple[Any, str], str]
 def _logged_columns(register_row: RegisterRow) -> Columns:
     """Map each (table, name in the log) to its column and model field.
 
-    If the person asked for secrecy, restricted columns are omitted, even for earlier acts.
+    If the person asked for secrecy, restricted columns and the own words are omitted, even for
+    earlier acts.
     """
     columns: Columns = {}
     is_secret = getattr(register_row.row, "secret", False)
-    for form_field in (
-        b for b in get_form_fields(register_row.slug) if not (is_secret and b.column.restricted)
-    ):
+    for form_field in get_form_fields(register_row.slug):
+        if is_secret and (form_field.column.restricted or form_field.name == OWN_WORDS):
+            continue
         table, field = _locate_field(register_row, form_field)
         columns[table, form_field.name] = (form_field.column, None)
         if field is not None:

@@ -45,9 +45,9 @@ def correct_jotting(*, jotting: Jotting, row: Any, noted: JottingInput, by: Auth
             noted.dispute, row, ("found_on", "part", "facts", "parties", "village_id", "kind"), by
         )
     else:
-        # The speaker of a confidential opinion is no longer the deputy's to see.
-        who = () if row.secret else ("speaker", "phone", "secret")
-        _copy(noted.opinion, row, ("received_on", "content", "village_id", *who), by)
+        # The speaker and the words of a confidential opinion are no longer the deputy's to see.
+        said = () if row.secret else ("content", "speaker", "phone", "secret")
+        _copy(noted.opinion, row, ("received_on", "village_id", *said), by)
 
 
 def _copy(source: Any, row: Any, names: tuple[str, ...], by: Author) -> None:

@@ -17,9 +17,12 @@ _LONG_NUMBER = re.compile(r"\d{7,}")
 _BETWEEN_NAMES = re.compile(r"([、，,;；\s]+)")
 
 
-def mask_mobiles(text: str) -> str:
-    """The text of a page with mobile numbers masked; the telephone of an office stays."""
-    return _mask_phones_of(text, {NumberKind.MOBILE})
+def mask_mobiles(text: str, spared: Container[str] = ()) -> str:
+    """The text of a page with mobile numbers masked, but for the digits `spared`.
+
+    The telephone of an office stays.
+    """
+    return _mask_phones_of(text, {NumberKind.MOBILE}, spared)
 
 
 def mask_phones(text: str) -> str:
@@ -27,8 +30,10 @@ def mask_phones(text: str) -> str:
     return _mask_phones_of(text, PHONE_KINDS)
 
 
-def _mask_phones_of(text: str, kinds: Container[NumberKind]) -> str:
-    masked = replace_numbers(text, kinds, lambda found: mask_number(found.digits))
+def _mask_phones_of(text: str, kinds: Container[NumberKind], spared: Container[str] = ()) -> str:
+    masked = replace_numbers(
+        text, kinds, lambda one: one.written if one.digits in spared else mask_number(one.digits)
+    )
     return replace_cut_mobiles(masked, lambda head: f"{head}****")
 
 

@@ -43,6 +43,7 @@ def anonymize_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
     for file in (*own, *(copy for copy in raised if copy.digest in digests)):
         detach(attachment=file, reason=reason, by=by)
     opinion.content = anonymize_text(opinion, opinion.content)
+    opinion.hidden_content = anonymize_text(opinion, opinion.hidden_content)
     opinion.outcome_line = anonymize_text(opinion, opinion.outcome_line)
     opinion.remark = anonymize_text(opinion, opinion.remark)
     opinion.is_erased = True

@@ -182,14 +182,14 @@ def notify_of_withdrawn_reply(matter: Opinion | Suggestion, unit: HandlingUnit) 
 
 
 def notify_of_addition(opinion: Opinion) -> None:
-    """Tell the office and whoever holds the opinion that its speaker has added to it."""
+    """Tell of an addition: the office, and the holder unless the opinion is confidential."""
     town = opinion.township
     status = status_of(opinion, DeadlineContext.load(town, timezone.localdate()))
     words = f"{town.name}群众意见{quote_title(opinion)}：反映人补充了情况，请查看。"
-    if status.relay_to:
+    if status.relay_to and not opinion.secret:
         words += f"{status.relay_to}没有账号，请电话转告。"
     notified: set[User] = set()
-    for holder in filter(None, (OFFICE, status.holder)):
+    for holder in filter(None, (OFFICE, None if opinion.secret else status.holder)):
         users = [user for user in accounts_of(holder, town) if user not in notified]
         notified.update(users)
         link = link_for(holder.party, "opinions", opinion.merged_into_id or opinion.pk)

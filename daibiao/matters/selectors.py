@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
+from daibiao.files.models import Attachment
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.office_wording import Phrase
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.handlings import Part, Request, Wish
-from daibiao.matters.kinds.suggestions import Fate
+from daibiao.matters.kinds.rounds import FIRST_ROUND
+from daibiao.matters.kinds.suggestions import Fate, ResultClass
 from daibiao.matters.models import (
     Commitment,
     Handling,
@@ -34,23 +37,53 @@ STATE_RELATIONS = ("rounds", "ratings", "handlings__requests", "handlings__unit"
 PROMISE_NOTICE = timedelta(days=30)  # a week is too short for a long commitment
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class RoundRecord:
-    """One round with its letter and rating; `round` is None for the first."""
+    """One round with all that was answered in it; `round` is None for the first."""
 
     number: int
     round: Round | None
     letter: Letter | None
     rating: Rating | None
+    row: Round | Suggestion  # holds the days of its consultation and its reply
+    result_class: str  # as it is called
+    outcome_line: str
+    promises: Sequence[Commitment]
+    files: Sequence[Attachment]
 
 
-def load_rounds(paper: Suggestion) -> list[RoundRecord]:
-    """Return the suggestion's rounds in order; empty if it has no letter, rating or round."""
+def load_rounds(
+    paper: Suggestion, files: Iterable[Attachment] = (), promises: Iterable[Commitment] = ()
+) -> list[RoundRecord]:
+    """Return the suggestion's rounds in order, and deal out the promises and the result files.
+
+    The list is empty until there is a reply, a rating or a further round.
+    """
     letters = {letter.round: letter for letter in paper.letters.all()}
     ratings = {rating.round: rating for rating in paper.ratings.all()}
     rounds = {round_.number: round_ for round_ in paper.rounds.all()}
-    numbers = sorted({*letters, *ratings, *rounds})
-    return [RoundRecord(n, rounds.get(n), letters.get(n), ratings.get(n)) for n in numbers]
+    results, promised = [file for file in files if file.shows_result], [*promises]
+    numbers = {*letters, *ratings, *rounds}
+    numbers |= {file.round for file in results} | {promise.round for promise in promised}
+    numbers |= {FIRST_ROUND} if paper.replied_on else set()
+    # The suggestion's own class and result are those of its latest reply.
+    latest = max((n for n, one in rounds.items() if one.replied_on), default=FIRST_ROUND)
+    classes = {FIRST_ROUND: paper.first_result_class}
+    classes |= {n: one.result_class for n, one in rounds.items()} | {latest: paper.result_class}
+    return [
+        RoundRecord(
+            number=n,
+            round=rounds.get(n),
+            letter=letters.get(n),
+            rating=ratings.get(n),
+            row=rounds.get(n, paper),
+            result_class=ResultClass(classes[n]).label if classes.get(n) else "",
+            outcome_line=paper.outcome_line if n == latest else "",
+            promises=[one for one in promised if one.round == n],
+            files=[one for one in results if one.round == n],
+        )
+        for n in sorted(numbers)
+    ]
 
 
 def published_suggestions(

@@ -19,6 +19,7 @@ from daibiao.lib.topics import find_topic
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.places.models import Township, Village
 from daibiao.registers.search import find_candidates_for_any
@@ -115,7 +116,8 @@ def _comparable_rows(township: Township, slug: str) -> QuerySet[Any]:
     counting = {"township": township, "standing": Standing.CONFIRMED}
     if slug == suggestions.REGISTER.slug:
         return Suggestion.objects.filter(**counting)
-    return Opinion.objects.filter(**counting, result=Result.OPEN, merged_into=None)
+    rows = Opinion.objects.filter(**counting, result=Result.OPEN, merged_into=None)
+    return rows.exclude(content=NO_SUMMARY)
 
 
 def _pair_with_older(
@@ -173,6 +175,7 @@ def _opinions(
     rows = _search_other_rows(matter, opinions.REGISTER.slug, Opinion, terms).filter(
         merged_into=None
     )
+    rows = rows.exclude(content=NO_SUMMARY)
     if matter.villages:
         rows = rows.filter(Q(village__in=matter.villages) | Q(village=None))
     for row in rows.only("content", "received_on", "result", "village_id"):

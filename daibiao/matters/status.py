@@ -104,7 +104,8 @@ def status_of(row: Matter, terms: DeadlineContext) -> Status:
     if row.standing != Standing.CONFIRMED:
         return Status(row.get_standing_display(), terms.today)
     if isinstance(row, Opinion):
-        return _with_relay(row, _within_mandate(row, _opinion_status(row, terms), terms))
+        status = _within_mandate(row, _opinion_status(row, terms), terms)
+        return _with_relay(row, _until_summarised(row, status))
     if isinstance(row, Suggestion):
         return _within_mandate(row, _suggestion_status(row, terms), terms)
     return _dispute_status(row, terms)
@@ -120,6 +121,15 @@ def _within_mandate(row: Opinion | Suggestion, status: Status, terms: DeadlineCo
     status = replace(status, holder=OFFICE, left_by=holder)
     detail = Phrase("{} · {}，由人大办接办", row._meta.verbose_name, status.why_with_office)
     return replace(status, due=replace(due, detail=detail, is_new=isinstance(row, Opinion)))
+
+
+def _until_summarised(row: Opinion, status: Status) -> Status:
+    """Give a confidential opinion to the office while its handler has nothing to read."""
+    if status.due is None or status.holder == OFFICE or not row.awaits_summary:
+        return status
+    detail = Phrase("群众意见 · 要求保密，写了摘要{}才看得到", status.holder)
+    due = replace(status.due, verb="写摘要", detail=detail, step="", blank="", is_new=True)
+    return replace(status, holder=OFFICE, due=replace(due, address_of=ActionPage.ROW))
 
 
 def open_opinions(rows: QuerySet[Opinion]) -> QuerySet[Opinion]:

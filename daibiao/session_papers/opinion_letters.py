@@ -159,11 +159,11 @@ def _origin(opinion: Opinion) -> list[Fact]:
 
 
 def _words(opinion: Opinion, rework: Rework | None) -> Iterator[Fact]:
-    """Yield what the speaker has said, without names and telephone numbers."""
+    """Yield what the speaker has said, or the clerk's summary, without names and telephones."""
     added = "\n".join(f"{day}：{text}" for day, text in parse_additions(opinion))
     words = {
         "反映内容": opinion.content,
-        "本人补充": added,
+        "本人补充": "" if opinion.secret else added,
         "对上次办理的意见": rework.why if rework else "",
     }
     reader = Reader(OUTSIDER, [opinion.township_id])

@@ -10,6 +10,7 @@ from daibiao.lib.date_text import format_month_day
 from daibiao.lib.masks import mask_phones
 from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.models import Opinion
+from daibiao.registers.personal_data import PersonalData
 
 PREFIX = "本人补充："
 # An addition is one line, because the lines after it may be the office's own notes.
@@ -18,6 +19,8 @@ _ADDITION = re.compile(rf"^(\d+月\d+日){PREFIX}(.*)$", re.MULTILINE)
 
 class TextReader(Protocol):
     def clear(self, text: str) -> str: ...
+
+    def may_see(self, data: PersonalData) -> bool: ...
 
 
 def addition_line(text: str, on: date) -> str:
@@ -30,6 +33,11 @@ def parse_additions(opinion: Opinion) -> list[tuple[str, str]]:
 
 
 def additions_for(opinion: Opinion, reader: TextReader) -> list[tuple[str, str]]:
-    """Return the additions without the speaker's name and numbers, cleared for the reader."""
+    """Return the additions without the speaker's name and numbers, cleared for the reader.
+
+    Those of a confidential opinion are its speaker's own words, and for the clerk alone.
+    """
+    if opinion.secret and not reader.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
+        return []
     added = parse_additions(opinion)
     return [(day, reader.clear(mask_phones(anonymize_text(opinion, text)))) for day, text in added]

@@ -13,6 +13,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import Feedback, record_feedback
 from daibiao.matters.kinds.opinion_choices import Told
 from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_of_addition
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
@@ -56,7 +57,11 @@ def rate_result(
             by=anonymous_author(slip.township_id),
         )
         why = why.strip() or "（理由见录音）"
-    feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why.strip())
+    why, opinion = why.strip(), Opinion.objects.select_for_update().get(pk=slip.opinion_id)
+    if why and opinion.secret and satisfaction == Satisfaction.DISSATISFIED:
+        _append_addition(opinion, f"不满意：{why}", on)  # which only the clerk reads
+        why = NO_SUMMARY
+    feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why)
     record_feedback(opinion=slip.opinion, feedback=feedback, by=anonymous_author(slip.township_id))
 
 
@@ -71,9 +76,13 @@ def add_details(*, slip: Slip, addition: str, on: date) -> None:
         or len(opinion.remark) + len(text) > MAX_TEXT_LENGTH
     ):
         raise SlipActionRefused("这件事不能再补充了。要反映其他事情，请重新留言。")
-    opinion.remark = f"{opinion.remark}\n{addition_line(text, on)}".strip()
-    save(row=opinion, township=slip.township_id, by=anonymous_author(slip.township_id))
+    _append_addition(opinion, text, on)
     notify_of_addition(opinion)
+
+
+def _append_addition(opinion: Opinion, text: str, on: date) -> None:
+    opinion.remark = f"{opinion.remark}\n{addition_line(text, on)}".strip()
+    save(row=opinion, township=opinion.township_id, by=anonymous_author(opinion.township_id))
 
 
 @transaction.atomic

@@ -18,6 +18,7 @@ from django.http import HttpRequest, HttpResponse
 from daibiao.catalogue.reader import Reader
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_mobiles
+from daibiao.lib.mentions import phones_in
 from daibiao.lib.nested_texts import map_texts
 from daibiao.lib.starred_text import UnknownMask
 from daibiao.lib.text_filter import Filter, filtering_text
@@ -34,6 +35,7 @@ View = Callable[[HttpRequest], HttpResponse]
 # Keys of request.META.
 READ_ONLY_FLAG = "daibiao.only_reads"
 PHONES_FLAG = "daibiao.shows_phones"
+CONTACTS = "daibiao.contacts"
 
 MAX_NUMBERS_READ = 100
 MAX_NUMBERS_TOLD = 5
@@ -48,6 +50,11 @@ _FORM_CONTROL = re.compile(r"(<textarea\b.*?</textarea>|<input\b[^>]*>)", re.DOT
 def mark_read_only(request: HttpRequest) -> None:
     """Flag the request as that of a user who may not write in the selected town."""
     request.META[READ_ONLY_FLAG] = True
+
+
+def show_contacts(request: HttpRequest, contacts: Iterable[str]) -> None:
+    """Leave whole the telephones in these texts, which a unit gave out to be called on."""
+    request.META[CONTACTS] = phones_in("\n".join(contacts))
 
 
 def shows_given_phones(
@@ -174,9 +181,13 @@ def _number_masks(request: HttpRequest, reader: Reader) -> list[Filter]:
         # An older receipt's number may look like a card's; whoever opens it by that number has it.
         code = request.resolver_match.kwargs.get("code", "") if request.resolver_match else ""
         masks.append(partial(mask_id_numbers, spare=lambda n: n == code or is_public(n)))
-    if not (reader.sees_phones or request.META.get(PHONES_FLAG)):
-        masks.append(mask_mobiles)
+    if _hides_mobiles(request, reader):
+        masks.append(partial(mask_mobiles, spared=request.META.get(CONTACTS, ())))
     return masks
+
+
+def _hides_mobiles(request: HttpRequest, reader: Reader) -> bool:
+    return not (reader.sees_phones or request.META.get(PHONES_FLAG))
 
 
 def _filter_for_documents(request: HttpRequest) -> Filter | None:
@@ -184,7 +195,7 @@ def _filter_for_documents(request: HttpRequest) -> Filter | None:
     reader = current_reader()
     if reader.sees_everything or not reader.towns:
         return None
-    if request.META.get(READ_ONLY_FLAG) and mask_mobiles in _number_masks(request, reader):
+    if request.META.get(READ_ONLY_FLAG) and _hides_mobiles(request, reader):
         return partial(_apply, [reader.hide_people, mask_mobiles])
     return reader.hide_people
 

@@ -150,6 +150,9 @@ DEPUTIES: dict[str, Who] = {
         OWN_PAPER, answer=405, examples={"<int:pk>": an_acknowledgement}
     ),
     "m/entries/<int:pk>/": replace(OWN_PAPER, examples={"<int:pk>": a_jotting}),
+    "m/suggestions/<int:pk>/files/<int:file>/": replace(
+        OWN_PAPER, writes=(), answer=404, examples={**OWN_PAPER.examples, "<int:file>": "0"}
+    ),
     "m/words/<int:pk>/": replace(OWN_PAPER, examples=MY_WORD),
     "m/words/<int:pk>/files/<int:file>/": replace(OWN_PAPER, writes=(), examples=MY_WORD),
     "m/me/<slug:slug>/<int:row>/": replace(OWN_PAPER, examples=MY_DEED),

@@ -14,6 +14,7 @@ from django.db.models import Model
 from daibiao.matters.models import Opinion
 from daibiao.model_service.models import ModelRequest
 from daibiao.places.models import Home, Township
+from daibiao.registers.row_creation import record
 from tests.permissions.access import DESK, Example, Who, of_town
 from tests.permissions.accounts import ACCOUNTS
 from tests.permissions.county import ABOVE
@@ -22,7 +23,7 @@ from tests.permissions.imports import IMPORTS
 from tests.permissions.interfaces import COUNTY, DEPUTIES, UNITS
 from tests.permissions.meetings import MEETINGS
 from tests.permissions.messages import MESSAGES
-from tests.support.builders import a_home, a_training
+from tests.support.builders import OPERATOR, a_home, a_training
 from tests.support.office import READERS, WRITERS, TwoTowns
 from tests.support.url_examples import (
     OF_SETTINGS,
@@ -49,6 +50,12 @@ from tests.support.url_examples import (
 
 def an_opinion(office: TwoTowns) -> object:
     return Opinion.objects.filter(township=office.town).latest("pk").pk
+
+
+def a_confidential_opinion(office: TwoTowns) -> object:
+    rows = Opinion.objects.filter(township=office.town, secret=True)
+    new = Opinion(township=office.town, content="低保评议不公", secret=True)
+    return (rows.first() or record(row=new, by=OPERATOR)).pk
 
 
 def a_model_request(office: TwoTowns) -> object:
@@ -301,6 +308,9 @@ WHO: dict[str, Who] = {
     ),
     "opinions/telling/": WRITTEN,
     "opinions/<int:pk>/merge/": replace(WRITTEN, examples=ROW),
+    "opinions/<int:pk>/summary/": Who(
+        reads=("clerk",), writes=("clerk",), examples={"<int:pk>": a_confidential_opinion}
+    ),
     "opinions/<int:pk>/anew/": replace(WRITTEN, examples=ROW),
     **{
         f"opinions/<int:pk>/{press}/": replace(WRITTEN_BY_POST, examples=ROW)

@@ -64,6 +64,7 @@ BY_POST = frozenset(
         "model-request-cancel",
         "report-revise",
         "report-note",
+        "account-name",
         "account-password",
         "add-identity",
         "revoke-identity",
@@ -173,6 +174,7 @@ NO_PAGE = frozenset(
         "settings-id-key",
         "settings-backups",  # a clerk sees it only where there is one town
         "settings-model",
+        "opinion-summary",  # of a confidential opinion: test_a_secret_and_an_answer.py
         "model-request",  # of a request to a service: test_model_requests.py
         "report-polished",
         "report-sheet-reply",
@@ -263,6 +265,7 @@ NO_PAGE = frozenset(
         "my-paper-edit",
         "my-paper-cosign",
         "my-paper-step",
+        "my-paper-file",
         "unit",
         "unit-paper",
         "unit-letter",

@@ -91,7 +91,8 @@ def change_what_only_the_clerk_sees(planted: PlantedTown) -> None:
     for hidden in restricted_columns(planted):
         if hidden.register.personal_data is PersonalData.HOUSEHOLD:
             change(hidden.rows.exclude(pk__in=_deputys_own(planted, hidden)), hidden.field)
-    change(Opinion.objects.filter(secret=True), "hidden_speaker", "hidden_phone", "remark")
+    confidential = Opinion.objects.filter(secret=True)
+    change(confidential, "hidden_speaker", "hidden_phone", "hidden_content", "remark")
     change(Attachment.objects.filter(pk__in=planted.files), "name", "words")
     change(RecordNote.objects.all(), "material")
     build()

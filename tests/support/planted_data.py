@@ -161,7 +161,11 @@ class PlantedTown:
         )
         secret = self._speaker("secret", CLERK_ONLY)
         secret["remark"] = f"{secret['speaker']}电话另告"
-        self._submit("opinions", **opinion, **secret, content="村干部收钱", secret="是")  # noqa: S106
+        secret["content"] = self._mark("secret: own words", "磨坊隔壁的瘸腿木匠", CLERK_ONLY)
+        self._submit("opinions", **opinion, **secret, secret="是")  # noqa: S106
+        summary = {"own_words": secret["content"], "summary": "村干部收钱"}
+        self.clerk.post(f"/opinions/{self.rows['opinions'][-1]}/summary/", summary)
+        assert Opinion.objects.get(secret=True).content == summary["summary"]
         self._submit(
             "households",
             head=self._name("form: head", CLERK_ONLY),

@@ -165,8 +165,9 @@ class ImportContext:
         """Whether an opinion of that day with those words was stored before this import."""
         if self._opinions is None:
             stored = Opinion.objects.filter(township=self.township)
-            rows = stored.exclude(standing=Standing.VOID).values_list("received_on", "content")
-            self._opinions = {(received_on, plain(text)) for received_on, text in rows}
+            rows = stored.exclude(standing=Standing.VOID)
+            texts = rows.values_list("received_on", "content", "hidden_content")
+            self._opinions = {(on, plain(hidden or shown)) for on, shown, hidden in texts}
         return (day, plain(content)) in self._opinions
 
     def knows_group(self, name: str) -> bool:

@@ -13,6 +13,7 @@ from django.db.models import Model
 from daibiao.events.models import Event
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.households.models import Household, IncomeSurvey, Pairing
+from daibiao.matters.models import Opinion
 from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
 from daibiao.places.models import Home
 from daibiao.reading.lookups.spelling import plain
@@ -27,6 +28,10 @@ plain_uncached = plain.__wrapped__
 STANDINGS = {standing: plain(standing) for standing in Standing}
 UNCONVERTED_TYPES = frozenset({int, date, type(None)})
 
+# columns moved aside on a confidential row, and where they go
+HIDDEN: dict[type[Model], dict[str, str]] = {
+    Opinion: {"speaker": "hidden_speaker", "phone": "hidden_phone", "content": "hidden_content"}
+}
 # child tables, which have no register
 CHILD_IDENTITY: dict[type[Model], tuple[str, ...]] = {
     GroupRole: ("group", "person", "part"),

@@ -70,6 +70,7 @@ class Pair:
 def _detail_columns(table: type[Model]) -> tuple[str, ...]:
     """Return the describing columns, without those that change as a matter is handled."""
     skipped = {"id", "township_id", "event_id", "household_id", "remark", "hidden_speaker"}
+    skipped |= {"hidden_content"}
     skipped |= {"answer", "progress", "year_only", "known_by_month", "filled", *key_columns(table)}
     return tuple(
         field.attname

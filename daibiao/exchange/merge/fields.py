@@ -14,6 +14,7 @@ from django.db.models import Field, ForeignKey, Model, TextField
 from daibiao.events.models import Event
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Draft
+from daibiao.exchange.drafts.identity_keys import HIDDEN
 from daibiao.exchange.merge.agreement import day_field_of, value_as_known, wording_of
 from daibiao.exchange.merge.candidates import TITLE_FRAME
 from daibiao.exchange.merge.questions import (
@@ -45,10 +46,6 @@ from daibiao.reading.words import plain_cell
 from daibiao.registers.registry import register_of
 from daibiao.registers.standing import Row
 
-# columns moved aside on a confidential row, and where they go
-HIDDEN: dict[type[Model], dict[str, str]] = {
-    Opinion: {"speaker": "hidden_speaker", "phone": "hidden_phone"}
-}
 ALWAYS_COMPARED = ("standing", "month_only")
 NOT_COMPARED = ("township", "year_only", "known_by_month", "filled")  # they follow from the rest
 NAMES = {"place", "unit", "organiser", "trainer"}
@@ -82,6 +79,8 @@ class FieldMerger:
             answer = vars(draft.row)["answer"]
             if _is_state_for_text(answer, known.answer):
                 _add_progress_remark(draft.row, known.answer, answer)
+        if isinstance(known, Opinion) and known.secret:
+            self._correct_own_words(draft, known)
         self._keep_other_remarks(draft, known, edits.get("remark", vars(known).get("remark")))
         changed = [
             field
@@ -101,6 +100,17 @@ class FieldMerger:
                 if getattr(known, name) != mark:
                     draft.before[name] = getattr(known, name)
                     setattr(known, name, mark)
+
+    def _correct_own_words(self, draft: Draft, known: Opinion) -> None:
+        """A line that names no speaker may be from an export, whose words are only a summary."""
+        given = vars(draft.row)
+        if given["content"] in (known.content, known.hidden_content):
+            return
+        if given["hidden_speaker"] or not given["secret"]:
+            given["hidden_content"] = given["content"]
+        else:
+            message = "保密意见的原话和摘要没有改动；要改请在这一条的页面点“修改摘要”"
+            draft.problems += (Problem(Severity.REPAIRED, "edit_kept", message, "content"),)
 
     def _known_better(self, draft: Draft, known: Model) -> list[str]:
         """Return the columns of which the line says less than the record."""

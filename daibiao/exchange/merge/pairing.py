@@ -18,7 +18,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.events.models import Event
 from daibiao.exchange.drafts.context import UNSAVED_UID_BASE
 from daibiao.exchange.drafts.draft import Draft, Source
-from daibiao.exchange.drafts.identity_keys import CHILD_IDENTITY, identity_of, part_of_key
+from daibiao.exchange.drafts.identity_keys import CHILD_IDENTITY, HIDDEN, identity_of, part_of_key
 from daibiao.exchange.merge.agreement import AgreeingRecords
 from daibiao.exchange.merge.baseline import Baseline, in_chunks
 from daibiao.exchange.merge.candidates import (
@@ -110,11 +110,12 @@ class _Imported:
 
     def _marks(self) -> Iterator[tuple[int, int]]:
         names, edits = identity_columns(self.table), self.baseline.edits(self.table)
-        hidden = ["hidden_speaker"] if hasattr(self.table, "hidden_speaker") else []
+        moved = {name: to for name, to in HIDDEN.get(self.table, {}).items() if name in names}
         rows = self.table._default_manager.filter(pk__in=self.notes.values("row")).order_by()
-        for row in Unsealer().variants(rows, *names, *hidden):
+        for row in Unsealer().variants(rows, *names, *moved.values()):
             variants = [row, row | edits[row["id"]]] if row["id"] in edits else [row]
-            variants += [row | {"speaker": row[name]} for name in hidden if row[name]]
+            for name, to in moved.items():
+                variants += [variant | {name: row[to]} for variant in variants if row[to]]
             for variant in variants:
                 yield hash(tuple(part_of_key(variant[name]) for name in names)), row["id"]
 

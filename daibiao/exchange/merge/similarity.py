@@ -71,6 +71,8 @@ def content_key(table: type[Model], values: Values) -> dict[str, Any]:
         key |= unknown_days(key)
     if values.get("hidden_speaker"):
         key["speaker"] = plain(values["hidden_speaker"])
+    if values.get("hidden_content"):
+        key["content"] = part_of_key(values["hidden_content"])
     if table is Event:
         key["place"] = key.pop("home_id") or key["place"]
     return key

@@ -40,6 +40,7 @@ from daibiao.exchange.resolve.verdicts import RowState
 from daibiao.lib.date_ranges import is_month_only, known_day
 from daibiao.lib.names import split_names
 from daibiao.lib.surnames import may_be_a_name
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.models import Dispute, Opinion
 from daibiao.people.models import Person
 from daibiao.reading.lines import Problem, Severity
@@ -152,7 +153,7 @@ class NearMatters:
         self._load(table)
         known = self._known[table, day, people] if day and people else []
         if draft.did is Did.ADDED and len(examined.drafts) == 1:
-            alike = (one for one in known if share_characters(one.text, text))
+            alike = (m for m in known if m.text == NO_SUMMARY or share_characters(m.text, text))
             near = chain(
                 alike, self._partly_known(draft.row, text), self._unmatched(draft.row, text)
             )

@@ -68,7 +68,7 @@ def test_rows_wait_while_secrecy_is_unclear(clerk: Clerk) -> None:
     assert not Opinion.objects.exists()
     assert "否（1行）→ 保密" in asked.problem.message
     clerk.load(file, answer=asked.problem.choices[0])
-    assert [*Opinion.objects.filter(secret=True).values_list("content", flat=True)] == ["路灯不亮"]
+    assert [one.own_words for one in Opinion.objects.filter(secret=True)] == ["路灯不亮"]
 
 
 def test_a_settlement_borrows_no_day(clerk: Clerk) -> None:

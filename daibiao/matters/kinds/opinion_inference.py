@@ -10,6 +10,7 @@ from daibiao.lib.secrecy_wishes import asks_for_secrecy, fears_being_named
 from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
 from daibiao.registers.import_defaults import Basis, ImportDefault, ParsedLineView
 from daibiao.registers.import_hints import ChoiceEvidence
+from daibiao.registers.masking import ANONYMOUS
 
 ROUTE_EVIDENCE = ChoiceEvidence(
     indicating_fields=("unit", "result"),
@@ -45,7 +46,8 @@ def _infer_secrecy(line: ParsedLineView) -> bool | None:
     remark = line.text("remark")
     if remark and (asks_for_secrecy(remark) or fears_being_named(remark)):
         return True
-    if asks_for_secrecy(line.text("speaker")) or fears_being_named(line.text("content")):
+    beside_name = line.text("speaker").removeprefix(ANONYMOUS)  # in place of a name it is no wish
+    if asks_for_secrecy(beside_name) or fears_being_named(line.text("content")):
         return True
     return None
 

@@ -31,7 +31,12 @@ from daibiao.matters.kinds.outcomes import (
     Outcome,
 )
 from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.kinds.secrecy import guard_secrecy, hide_speaker_in, phones_of_speaker
+from daibiao.matters.kinds.secrecy import (
+    NO_SUMMARY,
+    guard_secrecy,
+    hide_speaker_in,
+    phones_of_speaker,
+)
 from daibiao.matters.rules import none_before
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Home, Township, Village
@@ -98,6 +103,8 @@ class Opinion(Row, NotesFilled):
     # A confidential speaker's details; no list, export or paper reads these.
     hidden_speaker = models.CharField("保密的反映人", max_length=60, blank=True)
     hidden_phone = models.CharField("保密的电话", max_length=40, blank=True)
+    # Their own words; `content` then holds the clerk's summary, so every reader of it is safe.
+    hidden_content = models.TextField("保密的原话", blank=True)
     is_erased = models.BooleanField("个人信息已删除", default=False)
     village = models.ForeignKey(
         Village, verbose_name="所在村", on_delete=models.PROTECT, null=True, blank=True
@@ -260,6 +267,19 @@ class Opinion(Row, NotesFilled):
     def masked_content(self) -> str:
         return mask_phones(self.content)
 
+    @property
+    def own_words(self) -> str:
+        """What the speaker said. Those of a confidential opinion are for the clerk alone."""
+        return self.hidden_content or self.content
+
+    @property
+    def awaits_summary(self) -> bool:
+        """Whether its handler cannot read the matter, or why the last answer was rejected."""
+        if not self.secret:
+            return False
+        reasons = (one.why for one in self.related("reworks") if not one.resulted_on)
+        return self.content == NO_SUMMARY or NO_SUMMARY in reasons
+
     def latest_round(self) -> Any:
         """Return what holds the present result and rating: the last rework, or else this row."""
         day = rewound_day(self)
@@ -284,7 +304,7 @@ class Opinion(Row, NotesFilled):
         return self if latest is self else self.as_in_round(latest)
 
     def keep_secret(self) -> None:
-        """Move the speaker's details into or out of the hidden fields, according to `secret`."""
+        """Move the speaker's details and words into or out of the hidden fields, by `secret`."""
         name = self.hidden_speaker if self.speaker == SECRET else self.speaker
         if self.is_erased and (self.phone or (name and not _PSEUDONYM.fullmatch(name))):
             self.is_erased = False  # somebody entered them again
@@ -299,6 +319,10 @@ class Opinion(Row, NotesFilled):
             self.phone = self.hidden_phone or self.phone
             self.hidden_speaker = self.hidden_phone = ""
         hide_speaker_in(self, self)
+        if not self.secret:
+            self.content, self.hidden_content = self.own_words, ""
+        elif self.content and self.content != NO_SUMMARY and not self.hidden_content:
+            self.content, self.hidden_content = NO_SUMMARY, self.content
 
     def follow(self, main: Opinion) -> None:
         """Copy the shared fields from `main`, without saving; dates start at the merge."""
@@ -415,7 +439,7 @@ REGISTER = Register(
         UniqueRule(
             code="told_twice",
             fields=("content", "received_on", "speaker"),
-            same=("speaker", "received_on", "content"),
+            same=("speaker", "received_on", "content", "hidden_content"),
             message="{row.speaker}这一天的这句话已经登记过，再登记就是两条",
         ),
     ),
@@ -448,7 +472,7 @@ REGISTER = Register(
             heading="要求保密",
             hidden_in_list=True,
             kind=Kind.YES_NO,
-            help="反映人和电话只有本镇人大干事能看到",
+            help="反映人、电话和原话只有本镇人大干事能看到，别人看到的是干事写的摘要",
         ),
         Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("村别",)),
         Column(

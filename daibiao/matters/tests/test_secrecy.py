@@ -11,12 +11,15 @@ from daibiao.consents.models import Consent
 from daibiao.lib.mentions import REMOVED_NUMBER
 from daibiao.matters.anonymization import anonymize_speaker, anonymize_text
 from daibiao.matters.kinds.opinions import SECRET
-from daibiao.matters.kinds.secrecy import hide_speaker_in
+from daibiao.matters.kinds.secrecy import NO_SUMMARY, hide_speaker_in
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
-from daibiao.people.models import Role
+from daibiao.matters.status import OFFICE, DeadlineContext, status_of
+from daibiao.matters.summaries import write_summary
+from daibiao.people.models import HandlingUnit, Role
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.rules import ConfirmationNeeded
+from daibiao.registers.status import Party
 from daibiao.registers.voiding import NeedsReason
 from tests.support.builders import OPERATOR, a_deputy, a_township
 from tests.support.writes import clerk_of, logged, refused
@@ -50,7 +53,8 @@ def test_a_new_confidential_opinion_loses_its_speaker(
     speaker: str, phone: str, written: str, kept: str, hidden_phone: str
 ) -> None:
     opinion = an_opinion(written, speaker=speaker, phone=phone)
-    assert (opinion.content, opinion.speaker, opinion.phone) == (kept, SECRET, "")
+    assert (opinion.content, opinion.speaker, opinion.phone) == (NO_SUMMARY, SECRET, "")
+    assert opinion.hidden_content == kept
     assert (opinion.hidden_speaker, opinion.hidden_phone) == (speaker, hidden_phone)
 
 
@@ -72,7 +76,7 @@ def test_a_deputy_whose_name_begins_with_the_speakers_stays() -> None:
     town = a_township()
     a_deputy(town, "王建国")
     opinion = an_opinion("王建向王建国反映路灯坏了", speaker="王建", township=town)
-    assert opinion.content == "本人向王建国反映路灯坏了"
+    assert opinion.own_words == "本人向王建国反映路灯坏了"
 
 
 def test_a_shared_answer_loses_the_speaker_of_a_merged_opinion() -> None:
@@ -105,15 +109,48 @@ def test_the_clerk_lifts_the_secrecy_after_a_question() -> None:
     assert "本人同意了吗" in str(asked.value)
     confirming = clerk.confirming(question.mark for question in asked.value.questions)
     save(row=opinion, township=opinion.township_id, by=confirming)
-    assert Opinion.objects.get().speaker == NAME
+    lifted = Opinion.objects.get()
+    assert (lifted.speaker, lifted.content, lifted.hidden_content) == (NAME, "路灯坏了", "")
 
 
 def test_the_presidium_may_ask_for_secrecy_and_change_the_rest() -> None:
     opinion = an_opinion("路灯坏了", secret=False, speaker=NAME)
-    for name, value in (("secret", True), ("content", "两盏路灯坏了")):
+    for name, value in (("secret", True), ("topic", "other")):
         setattr(opinion, name, value)
         save(row=opinion, township=opinion.township_id, by=author(Role.PRESIDIUM, opinion))
-    assert Opinion.objects.filter(secret=True, content="两盏路灯坏了").exists()
+    assert Opinion.objects.filter(secret=True, topic="other", content=NO_SUMMARY).exists()
+
+
+@pytest.mark.parametrize("role", [Role.PRESIDIUM, Role.DEPUTY, ""])
+def test_only_the_clerk_writes_the_summary(role: str) -> None:
+    opinion = an_opinion("我是磨坊隔壁的木匠，低保评议不公")
+    with refused("摘要只有本乡镇人大干事能写", "content"):
+        write_summary(opinion=opinion, summary="低保评议不公", by=author(role, opinion))
+    write_summary(opinion=opinion, summary="低保评议不公", by=author(Role.CLERK, opinion))
+    stored = Opinion.objects.get()
+    assert (stored.content, stored.own_words) == ("低保评议不公", opinion.own_words)
+
+
+def test_the_office_holds_it_until_its_handler_has_a_summary_to_read() -> None:
+    town = a_township()
+    unit = HandlingUnit.objects.create(township=town, name="民政办")
+    handed = {"route": "township", "unit": unit, "handed_over_on": date(2025, 3, 2)}
+    opinion = an_opinion("低保评议不公", township=town, **handed)
+    terms = DeadlineContext.load(town, date(2025, 3, 3))
+    waiting = status_of(opinion, terms)
+    assert (waiting.holder, waiting.due and waiting.due.verb) == (OFFICE, "写摘要")
+    write_summary(opinion=opinion, summary="请复核低保名单", by=OPERATOR)
+    assert status_of(Opinion.objects.get(), terms).is_owed_by(Party.UNIT, unit.pk)
+
+
+def test_two_confidential_opinions_of_one_day_are_not_taken_for_one() -> None:
+    first = an_opinion("低保评议不公")
+    clerk, same = author(Role.CLERK, first).confirming([]), {"received_on": first.received_on}
+    other = Opinion(township=first.township, content="砂场夜里偷采", secret=True, **same)
+    save(row=other, township=first.township_id, by=clerk)
+    again = Opinion(township=first.township, content="砂场夜里偷采", secret=True, **same)
+    with pytest.raises(ConfirmationNeeded):
+        save(row=again, township=first.township_id, by=clerk)
 
 
 @pytest.mark.parametrize(
@@ -136,15 +173,16 @@ def test_every_text_that_others_read_loses_the_speaker(table: type, texts: tuple
 def test_only_the_towns_own_names_are_kept_whole() -> None:
     a_deputy(a_township("shuiyuan", "水源镇"), "王建国")
     town = a_township()
-    assert an_opinion("王建国庆节反映", speaker="王建", township=town).content == "本人国庆节反映"
+    assert an_opinion("王建国庆节反映", speaker="王建", township=town).own_words == "本人国庆节反映"
     assert (
-        an_opinion("柳湾村的柳湾反映", speaker="柳湾", township=town).content == "柳湾村的本人反映"
+        an_opinion("柳湾村的柳湾反映", speaker="柳湾", township=town).own_words
+        == "柳湾村的本人反映"
     )
 
 
 def test_a_name_that_is_also_a_word_stays_where_it_is_the_word() -> None:
     opinion = an_opinion("高峰反映用电高峰期停电", speaker="高峰")
-    assert opinion.content == "本人反映用电高峰期停电"
+    assert opinion.own_words == "本人反映用电高峰期停电"
 
 
 def test_each_opinion_of_a_matter_hides_the_others_only_in_what_they_share() -> None:
@@ -155,7 +193,7 @@ def test_each_opinion_of_a_matter_hides_the_others_only_in_what_they_share() -> 
     an_opinion("路灯太暗", phone=PHONE, **same)
     words = f"已告诉{NAME}、孙桂花、赵铁柱、周文斌"
     opinion = an_opinion(words, speaker=NAME, answer=f"{words}，{PHONE}", **same)
-    assert opinion.content == "已告诉本人、孙桂花、赵铁柱、周文斌"
+    assert opinion.own_words == "已告诉本人、孙桂花、赵铁柱、周文斌"
     assert opinion.answer == f"已告诉有关反映人、有关反映人、赵铁柱、周文斌，{REMOVED_NUMBER}"
     new = Opinion(township=main.township, merged_into=main, answer="已告诉孙桂花")
     assert hide_speaker_in(new, new)
@@ -181,7 +219,7 @@ def test_erasing_a_speaker_leaves_the_opinion(*, secret: bool) -> None:
     with logged("withdraw", "forget", why="本人要求"):
         anonymize_speaker(opinion=opinion, reason=" 本人要求", by=clerk)
     opinion = Opinion.objects.get()
-    assert (opinion.content, opinion.outcome_line, opinion.remark) == (
+    assert (opinion.own_words, opinion.outcome_line, opinion.remark) == (
         "本人反映路灯坏了",
         "已告诉本人",
         "已告诉本人",

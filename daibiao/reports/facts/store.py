@@ -24,6 +24,7 @@ from daibiao.figures.source import register_source
 from daibiao.figures.subjects import SubjectKind, rows_of_subject
 from daibiao.figures.written_up import WrittenUp, find_written_up
 from daibiao.lib.periods import Period
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.models import Opinion
 from daibiao.matters.topics import propose_topic
 from daibiao.places.models import ReportYear, Village
@@ -146,9 +147,10 @@ class Facts:
 
     @cached_property
     def confidential_texts(self) -> frozenset[str]:
-        """The words of the confidential opinions of any year."""
+        """The own words and the summaries of the confidential opinions of any year."""
         opinions = Opinion.objects.filter(township__in=self.scope.towns, secret=True).order_by()
-        return frozenset(opinions.values_list("content", flat=True))
+        texts = opinions.values_list("content", "hidden_content")
+        return frozenset(text for pair in texts for text in pair) - {"", NO_SUMMARY}
 
     @cached_property
     def confidential(self) -> Repeats:

@@ -9,10 +9,9 @@ from django.http import HttpRequest
 from daibiao.files.actions import IncomingFile, link_attachment, store_file
 from daibiao.files.pictures import PHONE_SIDE
 from daibiao.files.rules import FileKind, FileRejected, kind_of
-from daibiao.matters.models import Opinion
+from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.opinion_rounds import present_round_number
 from daibiao.registers.author import Author
-from daibiao.supervision.models import FollowUpStep
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.lenient_fields import FilesField
 
@@ -26,15 +25,17 @@ class PhotosForm(forms.Form):
 def attach_photos(request: HttpRequest, row: Model, township: int, by: Author) -> None:
     """Attach the posted photos.
 
-    A step of a follow-up takes any file that a record takes, such as a scanned reply. Raises
-    FileRejected for another kind of file; call it in a transaction.
+    A suggestion and a step of a follow-up take any file that a record takes, such as a sealed
+    reply. Raises FileRejected for another kind of file; call it in a transaction.
     """
     for file in cleaned_or_refused(PhotosForm(request.POST, request.FILES))["photo"]:
         upload = IncomingFile(file.name or "", file.read())
-        if not isinstance(row, FollowUpStep) and kind_of(upload.content) is not FileKind.PICTURE:
+        if isinstance(row, Opinion) and kind_of(upload.content) is not FileKind.PICTURE:
             raise FileRejected(f"“{upload.name}”不是照片，请重新选择。")
         photo = store_file(upload, PHONE_SIDE)
-        photo.shows_result = photo.is_picture
+        photo.shows_result = photo.is_picture or isinstance(row, Suggestion)
         if isinstance(row, Opinion):
             photo.round = present_round_number(row)
+        elif isinstance(row, Suggestion) and (later := row.rounds.last()):
+            photo.round = later.number
         link_attachment(attachment=photo, row=row, township=township, by=by)

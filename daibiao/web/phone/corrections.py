@@ -119,8 +119,8 @@ def _own_form(seat: DeputyContext, jotting: Jotting, row: Any, data: QueryDict |
 def _opinion_form(seat: DeputyContext, row: Opinion, data: QueryDict | None) -> EntryForm:
     form = OpinionEntryForm(seat, data)
     form.fields["received_on"] = DayField(label="日期")
-    if row.secret:  # only the clerk sees its speaker
-        for name in ("speaker", "phone", "secret"):
+    if row.secret:  # only the clerk sees its speaker and their words
+        for name in ("content", "speaker", "phone", "secret"):
             del form.fields[name]
     form.initial = {name: getattr(row, name) for name in form.fields if name != "written_on"}
     return form

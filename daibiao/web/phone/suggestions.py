@@ -18,10 +18,16 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.entries.lookups import TownLookups
 from daibiao.matters.drafts import save_draft, toggle_signature
+from daibiao.matters.escalation import files_for
 from daibiao.matters.kinds.opinion_choices import Topic
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.rules import warn_of_several_matters
-from daibiao.matters.selectors import load_rounds, opinions_of_deputy, suggestions_for_deputy
+from daibiao.matters.selectors import (
+    RoundRecord,
+    load_rounds,
+    opinions_of_deputy,
+    suggestions_for_deputy,
+)
 from daibiao.matters.status import status_of
 from daibiao.matters.steps.suggestions import (
     DISSATISFIED_STATES,
@@ -31,6 +37,7 @@ from daibiao.matters.steps.suggestions import (
 from daibiao.registers.status import Status
 from daibiao.registers.workflow import StepUnavailable
 from daibiao.web.browser_drafts import discard_draft, draft_key
+from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import posted_data
 from daibiao.web.handling.spoken_suggestion import NO_TITLE, SpokenSuggestionForm
 from daibiao.web.handling.status_wording import word_status
@@ -238,12 +245,26 @@ def show_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
         "may_cosign": is_open and not is_mine,
         "others_may_sign": is_open and is_mine,
         "has_signed": seat.person in names,
-        "turns": load_rounds(paper),
+        "turns": _rounds(seat, paper),
         "warning": warn_of_several_matters(paper.title, paper.content)
         if state is SuggestionState.DRAFT
         else "",
     }
     return render(request, "phone/suggestion.html", context)
+
+
+def _rounds(seat: DeputyContext, paper: Suggestion) -> list[RoundRecord]:
+    return load_rounds(paper, files_for(paper, seat.author), paper.commitments.all())
+
+
+@require_safe
+def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
+    """Serve a file of a reply to this suggestion. Raises Http404 for any other."""
+    seat = get_deputy_context(request)
+    for attachment in files_for(get_suggestion(seat, pk), seat.author):
+        if attachment.pk == file and attachment.shows_result:
+            return attachment_response(request, attachment)
+    raise Http404
 
 
 @require_POST
@@ -286,7 +307,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     context = {"seat": seat, "here": seat, "paper": paper, "name": STEP_NAMES[verb], "form": form}
     context |= {
         "answered": verb == "rate",
-        "turns": load_rounds(paper)[-1:],
+        "turns": _rounds(seat, paper)[-1:],
         "button": BUTTONS[verb],
     }
     context["others_until"] = paper.cosign_until if may_be_signed(seat, paper) else None

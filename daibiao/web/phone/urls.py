@@ -53,5 +53,8 @@ urlpatterns = [
     path("suggestions/<int:pk>/", suggestions.show_suggestion, name="my-paper"),
     path("suggestions/<int:pk>/edit/", suggestions.edit_draft, name="my-paper-edit"),
     path("suggestions/<int:pk>/cosign/", suggestions.cosign_suggestion, name="my-paper-cosign"),
+    path(
+        "suggestions/<int:pk>/files/<int:file>/", suggestions.serve_attachment, name="my-paper-file"
+    ),
     path("suggestions/<int:pk>/<slug:verb>/", suggestions.run_step, name="my-paper-step"),
 ]

@@ -203,7 +203,8 @@ def _later_round_steps(opinion: Opinion, rounds: Sequence[OpinionRound]) -> Iter
     assigned = assignment_days(opinion)
     for one in rounds:
         row = one.row
-        yield ProgressStep("您不满意，退回重新办理", "done", one.began_on, one.objection)
+        objection = "" if opinion.secret else one.objection
+        yield ProgressStep("您不满意，退回重新办理", "done", one.began_on, objection)
         if one.handler:
             yield ProgressStep("交给谁办", "done", assigned[one.number], one.handler)
         else:
@@ -327,7 +328,7 @@ def _render_slip(
         "answer": rounds[-1].answer,
         "photos": [file for file in rounds[-1].files if file.is_picture],
         "voices": [file for file in rounds[-1].files if file.is_voice],
-        "elsewhere": find_referral(opinion.content) if progress.is_waiting else None,
+        "elsewhere": find_referral(opinion.own_words) if progress.is_waiting else None,
         "picture": svg(url, "回执的二维码") if url else "",
         "may_add": bool(progress.marks) and state in ADDABLE,
         "is_shown": any(

@@ -82,6 +82,15 @@
     offline.focus();
   });
 
+  /* on a shared telephone, Back must not bring up what was to be kept secret */
+  var secret = form.elements.secret;
+  form.addEventListener("submit", function () {
+    if (secret && secret.checked) form.autocomplete = "off";
+  });
+  window.addEventListener("pageshow", function (event) {
+    if (event.persisted && secret && secret.checked) form.reset();
+  });
+
   /* ── a voice goes with the form like a file that was chosen ── */
   var record = form.querySelector("[data-record]"),
     voice = form.elements.voice;

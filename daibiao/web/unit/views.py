@@ -37,6 +37,7 @@ from daibiao.web.handling.photos import MAX_PHOTOS, attach_photos
 from daibiao.web.handling.steps import build_step_form, try_step
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm
 from daibiao.web.handling.unit_forms import PATTERNS
+from daibiao.web.masking import show_contacts
 from daibiao.web.readers import current_reader, show_households_in
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.outcomes import item_url, list_finished
@@ -130,6 +131,11 @@ def available_steps(unit_context: UnitContext, paper: Suggestion) -> Sequence[St
 def show_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
     unit_context = get_unit_context(request)
     paper = get_object_or_404(suggestions_of_unit(unit_context.unit), pk=pk)
+    files = files_for(paper, unit_context.author)
+    turns = load_rounds(paper, files, paper.commitments.all())
+    parts = paper.handlings.filter(ended_on=None).select_related("unit")
+    contacts = (turn.letter.contact for turn in turns if turn.letter)
+    show_contacts(request, [*contacts, *(part.handler for part in parts)])
     context = {
         "unit_context": unit_context,
         "here": unit_context,
@@ -137,11 +143,11 @@ def show_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
         "task": _task(unit_context, paper, limits_of(unit_context.town, unit_context.today)),
         "status": status_of(paper, DeadlineContext.load(unit_context.town, unit_context.today)),
         "mine": _current_handling(unit_context, paper),
-        "parts": paper.handlings.filter(ended_on=None).select_related("unit"),
+        "parts": parts,
         "steps": available_steps(unit_context, paper),
         "is_correctable": is_correctable(paper, unit_context.unit),
-        "turns": load_rounds(paper),
-        "files": files_for(paper, unit_context.author),
+        "turns": turns,
+        "files": [file for file in files if not file.shows_result],
         "letters": [(k, name) for k, name in required_letters(paper) if k == "reply"],
     }
     return render(request, "unit/suggestion.html", context)

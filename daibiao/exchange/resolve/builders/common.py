@@ -19,6 +19,7 @@ from daibiao.exchange.drafts.identity_keys import key_of
 from daibiao.exchange.merge.pairing import correction_key
 from daibiao.lib.date_ranges import Month, YearOnly, is_month_only
 from daibiao.lib.surnames import sounds_like_a_name
+from daibiao.matters.models import Opinion
 from daibiao.reading.origins import WHOLE_CELL, Origin
 from daibiao.reading.values import Convert, as_month_only, as_text, converter, first_of, same
 from daibiao.registers.rule_validation import derive
@@ -198,6 +199,8 @@ def build_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
         values.setdefault("year", resolved.facts.get(YEAR_FACT, resolved.context.year))
     row = new_row(table, values)
     derive([row])
+    if isinstance(row, Opinion):  # lines are told apart by their words, which the write hides
+        row.content, row.hidden_content = row.own_words, ""
     return row
 
 

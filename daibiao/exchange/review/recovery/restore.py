@@ -39,7 +39,7 @@ GENERIC_LINKS = {
     "reminders.Urging": "register",
 }
 # Resetting these would disclose a name, or count a record that somebody voided.
-NEVER_RESET = frozenset({"secret", "hidden_speaker", "hidden_phone", "standing"})
+NEVER_RESET = frozenset({"secret", "hidden_speaker", "hidden_phone", "hidden_content", "standing"})
 
 
 @dataclass

@@ -14,10 +14,10 @@ from django.db.models import Model, QuerySet
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Draft, Source
-from daibiao.exchange.drafts.identity_keys import LOOKED_UP, identity_of, key_of, keys_in
+from daibiao.exchange.drafts.identity_keys import HIDDEN, LOOKED_UP, identity_of, key_of, keys_in
 from daibiao.exchange.merge.agreement import AgreeingRecords
 from daibiao.exchange.merge.baseline import Baseline, in_chunks
-from daibiao.exchange.merge.fields import HIDDEN, FieldMerger
+from daibiao.exchange.merge.fields import FieldMerger
 from daibiao.exchange.merge.further_replies import FurtherReplies
 from daibiao.exchange.merge.implied_closing import follow_rating
 from daibiao.exchange.merge.numbers import SuggestionNumbers
@@ -277,10 +277,11 @@ class Store:
                     self._namesakes[table, mark].append(stored[mark])
                 stored[mark] = pk
             if table in HIDDEN:
-                # older workbooks still show the names of confidential speakers
-                names = [HIDDEN[table].get(name, name) for name in identity_of(table)]
-                secret = _unsealed_values(rows.filter(secret=True), names)
-                self._stored[table] |= dict(keys_in(table, secret))
+                # A workbook has a confidential row's own words, with or without its speaker.
+                for moved in (HIDDEN[table], {"content": "hidden_content"}):
+                    names = [moved.get(name, name) for name in identity_of(table)]
+                    secret = _unsealed_values(rows.filter(secret=True), names)
+                    self._stored[table] |= dict(keys_in(table, secret))
             # A file still names a record as it was imported, whatever was edited since.
             self._stored[table] = dict(keys_in(table, self._former_keys(table))) | stored
         return self._stored[table]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.desk.opinions import views
+from daibiao.web.desk.opinions import summary, views
 
 urlpatterns = [
     path("telling/", views.list_pending_feedback, name="telling"),
@@ -14,5 +14,6 @@ urlpatterns = [
     path("<int:pk>/phoned/", views.record_relay, name="opinion-phoned"),
     path("<int:pk>/take-back/", views.take_letter_back, name="opinion-take-back"),
     path("<int:pk>/slip/", views.issue_receipt, name="opinion-slip"),
+    path("<int:pk>/summary/", summary.summarise_opinion, name="opinion-summary"),
     path("<int:pk>/speaker/", views.reveal_speaker, name="opinion-speaker"),
 ]

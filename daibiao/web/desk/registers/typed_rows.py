@@ -104,7 +104,7 @@ class TypedLine:
     is_void: bool
     files: int
     has_slip: bool
-    is_secret: bool
+    awaits_summary: bool
     awaits_rework: bool
 
 
@@ -179,7 +179,7 @@ def _line(
         is_void=standing == Standing.VOID,
         files=row.files_there,
         has_slip=is_in_hand and has_slip(row),
-        is_secret=getattr(row, "secret", False),
+        awaits_summary=getattr(row, "awaits_summary", False),
         awaits_rework=is_rejected,
     )
 

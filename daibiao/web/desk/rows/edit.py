@@ -103,10 +103,6 @@ from daibiao.web.handling.spoken_suggestion import MISSING, NO_TITLE, SpokenSugg
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
 NOT_YET = "日子还没到，先记为计划，办过以后再计入统计。"
-COPIED_FROM_CONFIDENTIAL = (
-    "建议正文抄自一条要求保密的意见，承办单位看得到。请改写，删去能认出反映人的话。"
-    "照抄的话不会写进报告，也不会发给大模型。"
-)
 
 
 @require_http_methods(["GET", "POST"])
@@ -158,8 +154,6 @@ def _initial_texts(
             texts |= build_prefill(source, slug, known)
             if slug == "disputes":
                 texts |= dispute_texts(source, known, timezone.localdate(), desk.author)
-            if getattr(source.row, "secret", False) and slug == "suggestions":
-                messages.warning(request, COPIED_FROM_CONFIDENTIAL)
     return texts | linked.texts
 
 

@@ -29,9 +29,6 @@ from daibiao.web.desk.rows.access import get_row, lookups_for, title_of
 from daibiao.web.form_input import posted_data, status_of
 
 MAX_OFFERED = 200
-COPIED_WORDS_WARNING = (
-    "。这条意见要求保密：原话会带到建议里，承办单位和县里看得到，交办前请改掉能认出反映人的话"
-)
 
 
 class NextRecordForm(forms.Form):
@@ -51,8 +48,6 @@ class NextRecordForm(forms.Form):
             initial=copied.get(self.register.title),
             help_text=f"按这个名称生成{name}，其余内容自动带过去；请不要写群众的姓名",
         )
-        if slug != PROJECTS and getattr(source.row, "secret", False):
-            self.fields["title"].help_text += COPIED_WORDS_WARNING
         vars(self.fields["title"])["one_of_two"] = True
         if slug == PROJECTS:
             self.fields["meeting"] = forms.CharField(

@@ -104,11 +104,8 @@ def download_letter(request: HttpRequest, slug: str, pk: int, kind: str) -> Http
     if kind == "commendation" and isinstance(entry.row, Award):
         return download_response("表彰决定.docx", docx.write(build_commendation(entry.row).paper()))
     if isinstance(entry.row, Opinion) and (name := opinion_letters(entry.row).get(kind)):
-        # The name is seen on every way to the file, and does not stand on the printed paper.
-        warning = "，保密，先删去能看出是谁的话再发" if entry.row.secret else ""
-        return download_response(
-            f"群众意见{name}（记录号{pk}{warning}）.docx", _opinion_paper(entry.row, kind)
-        )
+        paper_name = f"群众意见{name}（记录号{pk}）.docx"
+        return download_response(paper_name, _opinion_paper(entry.row, kind))
     if not isinstance(entry.row, Suggestion):
         raise Http404
     return build_letter(entry.row, kind, timezone.localdate())

@@ -12,6 +12,7 @@ from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
@@ -30,12 +31,14 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters.deadlines import propose_deadline
 from daibiao.matters.kinds.handlings import Request
+from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.models import Opinion
 from daibiao.matters.selectors import open_opinion_requests, open_requests
 from daibiao.matters.step_days import day_to_offer
 from daibiao.places.limits import limits_of
 from daibiao.reading.values import first_of
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.workflow import Step, StepUnavailable
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
@@ -61,6 +64,7 @@ MAX_NAME_LENGTH = 30
 
 DUE = "due_on"
 REMARK = "remark"
+SUMMARY_FIRST = "反映人要求保密，请人大干事先写摘要，再交办。"
 CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
 
 
@@ -187,6 +191,8 @@ def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpRespons
     if step is None:
         raise Http404
     entry, known = get_row(desk, slug, pk), lookups_for(desk)
+    if _needs_summary(entry, step):
+        return _ask_for_summary(request, desk, pk, verb)
     approval = approval_form(request, desk, step)
     if approval and not approval.is_bound and QUERY_FLAG not in request.GET:
         messages.info(request, worded(ONLY_THE_PRESIDIUM))
@@ -212,6 +218,20 @@ def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpRespons
     shown = kept | dict.fromkeys(hidden, "")
     initial = _initial_texts(entry, step, shown, timezone.localdate())
     return _page(request, desk, replace(shown_step, texts=initial), known)
+
+
+def _needs_summary(entry: RegisterRow, step: Step) -> bool:
+    """Whether the step would pass on a confidential opinion that has nothing for others to read."""
+    passes_on = "handed_over_on" in step.fields or step.sets.get("route") == Route.SUGGESTION
+    return passes_on and isinstance(entry.row, Opinion) and entry.row.awaits_summary
+
+
+def _ask_for_summary(request: HttpRequest, desk: Desk, pk: int, verb: str) -> HttpResponse:
+    """Send the clerk to write it and come back; tell anybody else who must."""
+    if not desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
+        messages.info(request, worded(SUMMARY_FIRST))
+        return redirect("row", slug="opinions", pk=pk)
+    return redirect(reverse("opinion-summary", args=[pk], query={"then": verb}))
 
 
 def _initial_texts(

@@ -19,6 +19,7 @@ from daibiao.events.models import Event
 from daibiao.figures.count import count
 from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, PlanMeasure
 from daibiao.lib.periods import Period
+from daibiao.matters.kinds.secrecy import NO_SUMMARY
 from daibiao.matters.models import Bill, Dispute, Opinion, Suggestion
 from daibiao.money.actions import create_payment_list
 from daibiao.money.models import Subsidy
@@ -144,12 +145,13 @@ def test_opinion_gets_its_record_in_the_step_or_from_the_desk(
     assert "/next/" not in office.page("/due/")
 
 
-def test_clerk_is_told_that_a_confidential_opinions_words_are_copied(office: Office) -> None:
+def test_a_confidential_opinion_needs_a_summary_to_become_a_suggestion(office: Office) -> None:
     public, secret = some_opinions(office.town, 2, DAY)
-    Opinion.objects.filter(pk=secret.pk).update(secret=True)
-    step, warning = "/registers/opinions/{}/step/to-suggestion/", "原话会带到建议里"
-    assert warning in office.page(step.format(secret.pk))
-    assert warning not in office.page(step.format(public.pk))
+    Opinion.objects.filter(pk=secret.pk).update(secret=True, content=NO_SUMMARY)
+    step = "/registers/opinions/{}/step/to-suggestion/"
+    asked = office.clerk.get(step.format(secret.pk))
+    assert asked["Location"] == f"/opinions/{secret.pk}/summary/?then=to-suggestion"
+    assert office.clerk.get(step.format(public.pk)).status_code == 200
 
 
 def convert(office: Office, opinion: Opinion, **chosen: Any) -> None:

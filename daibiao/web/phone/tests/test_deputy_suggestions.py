@@ -103,9 +103,8 @@ def test_deputy_relays_a_residents_opinion(town: Township, deputy: Client) -> No
     form = {"content": "水渠堵了", "speaker": "赵金锁", "phone": "09005550123", "secret": "on"}
     assert deputy.post("/m/opinions/new/", form | {"end": "yes"}).status_code == 302
     page = deputy.get("/m/papers/").content.decode()
-    assert "水渠堵了" in page
-    assert "赵金锁" not in page
-    heard = Opinion.objects.get()
+    assert [words in page for words in ("保密意见", "水渠堵了", "赵金锁")] == [True, False, False]
+    heard = Opinion.objects.get(hidden_content="水渠堵了")
     assert (heard.deputy, heard.channel, heard.route) == (me(town), "deputy", "")
     assert deputy.post("/m/opinions/new/", {"content": " ", "end": "yes"}).status_code == 422
 

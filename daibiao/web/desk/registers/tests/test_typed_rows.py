@@ -405,7 +405,7 @@ def test_visitors_in_a_row_of_the_rota_that_is_still_to_come_are_asked_about(tab
     assert "还没到" in table.change("receptions", row, 422, visitors="7")
 
 
-def test_a_confidential_slip_is_reached_through_the_page_that_warns(table: Table) -> None:
+def test_a_confidential_slip_waits_for_its_summary(table: Table) -> None:
     row = table.send("opinions", **HEARD | HANDED | {"secret": "是"})
     (address,) = re.findall('book-slip.*?href="(.*?)"', row)
-    assert "删去住处" in table.client.get(address).text
+    assert "/summary/" in table.client.get(address).text

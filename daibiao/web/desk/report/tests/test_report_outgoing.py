@@ -198,10 +198,10 @@ def test_a_copy_of_a_confidential_opinion_is_neither_sent_nor_proposed(
     assert [text for text in texts if "亲戚" in text] == []
 
 
-def test_the_form_warns_before_a_confidential_opinion_is_copied(clerk: Client) -> None:
+def test_a_suggestion_gets_no_own_words_of_a_confidential_opinion(clerk: Client) -> None:
     opinion = Opinion.objects.get()
     address = f"/registers/suggestions/new/?from=opinions:{opinion.pk}"
-    assert "要求保密的意见" not in clerk.get(address).text
+    assert opinion.content in clerk.get(address).text
     opinion.secret = True
     save(row=opinion, township=opinion.township_id, by=OPERATOR)
-    assert "要求保密的意见" in clerk.get(address).text
+    assert opinion.own_words not in clerk.get(address).text

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from urllib.parse import unquote
 
 import pytest
 from django.test import Client
@@ -34,6 +33,7 @@ def test_slip_and_reminder_tell_the_matter_and_not_who_spoke(
         village=a_village(town),
         speaker="赵金锁",
         secret=is_secret,
+        hidden_content="原话" if is_secret else "",
         content="赵金锁家门口的路灯不亮，电话13912345678",
     )
     record(row=opinion, by=OPERATOR)
@@ -72,7 +72,7 @@ def test_slip_and_reminder_tell_the_matter_and_not_who_spoke(
 
 
 @pytest.mark.parametrize("is_secret", [False, True])
-def test_slip_names_whom_to_ask_and_a_confidential_one_warns_the_clerk(
+def test_slip_names_whom_to_ask_and_a_confidential_one_has_no_own_words(
     clerk: Client, town: Township, *, is_secret: bool
 ) -> None:
     home = a_home(town)
@@ -92,8 +92,7 @@ def test_slip_names_whom_to_ask_and_a_confidential_one_warns_the_clerk(
     slip = text_of(answer.getvalue())
     assert "0900-555-0123" in slip
     assert ("王建国" in slip) is not is_secret
-    assert ("能看出是谁的话" in unquote(answer["Content-Disposition"])) is is_secret
-    assert ("能看出是谁的话" in clerk.get(page).text) is is_secret
+    assert ("村口第一家" in slip) is not is_secret
 
     Home.objects.update(phone="13800005678")
     assert "5678" not in letter(clerk, opinion, "hand-over")

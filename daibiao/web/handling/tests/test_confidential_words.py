@@ -1,0 +1,103 @@
+"""A confidential opinion's own words reach the clerk, and everybody else reads her summary."""
+
+from __future__ import annotations
+
+import pytest
+from django.test import Client
+from django.utils import timezone
+
+from daibiao.matters.models import Opinion
+from daibiao.messages.models import Notice
+from daibiao.people.models import Person
+from daibiao.places.models import Home
+from daibiao.slips.actions import RequestInfo, Submission, store_submission
+from daibiao.slips.models import Slip
+from tests.support.file_texts import text_of
+from tests.support.five_roles import Roles, read, submit
+from tests.support.forms import form_having, open_form
+
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]
+WORDS = "我叫尚德福，住磨坊隔壁，低保评议不公。"
+SUMMARY = "低保评议不公，请复核。"
+
+
+def confide(roles: Roles, deputy: Person | None = None) -> Slip:
+    return store_submission(
+        home=Home(township=roles.town),
+        word=Submission(words=WORDS, secret=True, deputy=deputy),
+        sending=RequestInfo(at=timezone.now()),
+    )
+
+
+def assert_unseen(*words: str, pages: list[tuple[Client, str]]) -> None:
+    texts = {path: text_of(client.get(path).getvalue()) for client, path in pages}
+    texts["messages"] = "".join(Notice.objects.values_list("words", flat=True))
+    assert [(where, one) for where, text in texts.items() for one in words if one in text] == []
+
+
+def test_nobody_but_the_clerk_reads_it_and_nobody_else_can_pass_it_on() -> None:
+    roles = Roles()
+    key = confide(roles).opinion_id
+    page = f"/registers/opinions/{key}/"
+    assert_unseen("尚德福", "磨坊", pages=[(roles.chair, page), (roles.county, page)])
+    assert "磨坊隔壁" in read(roles.clerk, page)
+    assert "先写摘要" in roles.chair.get(f"{page}step/to-unit/", follow=True).text
+    assert roles.chair.get(f"/opinions/{key}/summary/").status_code == 403
+
+
+@pytest.mark.slow
+def test_the_unit_gets_the_summary_in_both_rounds() -> None:
+    roles = Roles()
+    slip = confide(roles)
+    key, receipt = slip.opinion_id, f"/slip/{slip.code}/"
+    page, of_unit = f"/registers/opinions/{key}/", f"/unit/opinions/{key}/"
+    pages = [(roles.chair, page), (roles.unit, of_unit), (roles.clerk, f"{page}letter/hand-over/")]
+
+    asked = roles.clerk.get(f"{page}step/to-unit/")["Location"]
+    form = open_form(roles.clerk, asked, "summary")
+    assert form.value("summary") == "我叫某某，住磨坊隔壁，低保评议不公。"
+    assert form.send(roles.clerk, summary=SUMMARY)["Location"] == f"{page}step/to-unit/"
+    open_form(roles.clerk, f"{page}step/to-unit/", "unit").send(
+        roles.clerk, unit=roles.handler.name
+    )
+    submit(roles.villager, receipt, act="add", words="我是瘸腿的木匠")
+    assert SUMMARY in read(roles.unit, of_unit)
+    assert SUMMARY in text_of(roles.clerk.get(f"{page}letter/hand-over/").getvalue())
+    assert_unseen("尚德福", "磨坊", "木匠", pages=pages)
+
+    open_form(roles.unit, f"{of_unit}close/", "answer").send(roles.unit, answer="已复核。")
+    submit(roles.villager, receipt, act="rate", rating="dissatisfied", why="我家瓦房漏雨也没评上")
+    assert_unseen("瓦房", pages=pages)
+    assert "写摘要" in read(roles.clerk, "/")
+    form = open_form(roles.clerk, f"/opinions/{key}/summary/", "objection")
+    assert "瓦房" in form.value("objection")
+    form.send(roles.clerk, objection="复核没有入户")
+    assert "复核没有入户" in read(roles.unit, of_unit)
+    assert Notice.objects.latest("pk").link == of_unit
+    assert_unseen("尚德福", "磨坊", "木匠", "瓦房", pages=pages)
+    assert Opinion.objects.get().own_words == WORDS
+
+
+@pytest.mark.slow
+def test_a_confidential_letter_goes_to_its_deputy_once_it_has_a_summary() -> None:
+    roles = Roles()
+    key = confide(roles, roles.person).opinion_id
+    letter = f"/m/words/{key}/"
+    assert_unseen("尚德福", "磨坊", pages=[(roles.deputy, "/m/"), (roles.deputy, letter)])
+    open_form(roles.clerk, f"/opinions/{key}/summary/", "summary").send(
+        roles.clerk, summary=SUMMARY
+    )
+    shown = roles.deputy.get(letter)
+    assert SUMMARY in shown.text
+    assert form_having(shown, letter, "answer")
+    assert Notice.objects.latest("pk").link == letter
+
+
+@pytest.mark.slow
+def test_words_that_became_confidential_leave_the_history_and_the_search() -> None:
+    roles = Roles()
+    page = f"/registers/opinions/{roles.letter(WORDS).opinion_id}/"
+    open_form(roles.clerk, f"{page}edit/", "content").send(roles.clerk, secret="是")  # noqa: S106
+    assert Opinion.objects.get().own_words == WORDS
+    assert "磨坊" not in read(roles.chair, page)
+    assert page not in read(roles.chair, "/search/?q=磨坊")
