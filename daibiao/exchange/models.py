@@ -6,7 +6,7 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
-from daibiao.exchange.kinds.learned import CountyWord, KnownHeading, KnownSheet
+from daibiao.exchange.kinds.learned import CountyWord
 from daibiao.exchange.kinds.plans import CountyPlan, ImportSource, SavedPlan
 from daibiao.exchange.kinds.unwritten import LeftBook
 from daibiao.places.models import Township
@@ -27,8 +27,6 @@ __all__ = [
     "JobSheet",
     "JobState",
     "KeptBook",
-    "KnownHeading",
-    "KnownSheet",
     "LeftBook",
     "SavedPlan",
 ]

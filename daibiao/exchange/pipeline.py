@@ -87,7 +87,7 @@ def read_workbook(  # noqa: PLR0913 - the last four are optional
     ]
     sheets = [apply_edits(sheet, plan.edits) for sheet, plan in zip(workbook, plans, strict=True)]
     sheets = expand_legends(sheets, plans, workbook_context)
-    others = collect_sibling_rows(sheets, workbook_context)
+    others = collect_sibling_rows(sheets)
     workbook_context = replace(workbook_context, papers=_find_papers(sheets))
 
     @cache

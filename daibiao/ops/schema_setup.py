@@ -17,6 +17,8 @@ from daibiao.ops.migration_state import applied_state
 from daibiao.registers.wordtable import drop, make
 
 SEARCH_TABLE = "registers_words"
+# A database that is restored into may not have been upgraded, and still have these.
+DROPPED_TABLES = ("exchange_knownheading", "exchange_knownsheet")
 
 
 def make_schema() -> None:
@@ -118,9 +120,9 @@ def compact_database() -> None:
 
 
 def own_table_names(state: Apps) -> set[str]:
-    """Return the tables of these models, with the search index and the list of migrations."""
+    """Return the tables of these models, dropped ones, the search index and the migration list."""
     of_models = (model._meta.db_table for model in state.get_models(include_auto_created=True))
-    return {SEARCH_TABLE, MigrationRecorder.Migration._meta.db_table, *of_models}
+    return {SEARCH_TABLE, MigrationRecorder.Migration._meta.db_table, *DROPPED_TABLES, *of_models}
 
 
 def drop_tables() -> None:

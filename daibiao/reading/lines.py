@@ -42,7 +42,6 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.names import Name
 from daibiao.reading.codes import Codes
-from daibiao.reading.hints import NO_HEADING_HINTS, Hints
 from daibiao.reading.origins import LineValues
 
 __all__ = [
@@ -141,7 +140,6 @@ class WorkbookContext:
     villages: tuple[str, ...] = ()
     first: dt.date | None = None
     cutoff: dt.date | None = None
-    hints: Hints = NO_HEADING_HINTS
     called: str = ""
     furniture: tuple[str, ...] = ()
     codes: Codes = field(default_factory=Codes, compare=False)

@@ -14,7 +14,7 @@ MAX_ROWS = 5000  # beyond this, hashing a sheet costs more than detection, which
 
 
 class DetectionCache:
-    """Detected tables by a hash of all that detection sees: cells, year, villages and hints.
+    """Detected tables by a hash of all that detection sees: cells, year and villages.
 
     `earlier` is the `used` of a former cache.
     """

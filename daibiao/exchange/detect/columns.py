@@ -11,9 +11,8 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.detect.logs import free_false_counts
 from daibiao.exchange.detect.related import detect_related, words_under
 from daibiao.exchange.detect.schedules import assign_rota
-from daibiao.exchange.detect.scoring.matching import Choice, match_as
+from daibiao.exchange.detect.scoring.matching import Choice, choose, match_as
 from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
-from daibiao.exchange.detect.scoring.user_register import resolve_register
 from daibiao.exchange.detect.sentences import detect_splits
 from daibiao.exchange.detect.totals import is_event_tally
 from daibiao.exchange.detect.unknown_sheets import unread_page
@@ -85,9 +84,7 @@ def complete(source: PreparedSheet, plan: TablePlan) -> TablePlan:
         plan, table, _ = _detect_presets(source, plan)
     else:
         table = shape(source, plan)
-    match = match_as(
-        kind, table.parts(plan.blocks)[0].headings, table.place.body, source.workbook.hints
-    )
+    match = match_as(kind, table.parts(plan.blocks)[0].headings, table.place.body)
     columns = list(_merge_columns(plan, list(_column_plans(table, plan, match, source.workbook))))
     is_whole = plan.rules is not None and columns == plan.columns
     return plan if is_whole else _detect_rules(source, replace(plan, columns=columns), table)
@@ -129,20 +126,17 @@ def _detect_presets(
     source: PreparedSheet, plan: TablePlan
 ) -> tuple[TablePlan, Shaped, RegisterSchema | None]:
     """Return the plan with its presets, the reshaped table, and the register of its splits."""
-    table, hints = cut_table(source, plan), source.workbook.hints
+    table = cut_table(source, plan)
     headings = table.place.header.headings
-    register = plan.register or hints.register(headings) or ""
     chosen = {column.name for column in plan.columns if column.origin == "user"}
     chosen |= {name for step in plan.steps for name in step.columns}
-    protected = [
-        h for n, h in name_columns(headings).items() if n in chosen or hints.field(register, h)
-    ]
+    protected = [h for n, h in name_columns(headings).items() if n in chosen]
     presets = PRESET_LABELS.keys() - NOT_PROPOSED - {*plan.disabled}
     if plan.steps:
         made_by_steps = dict(table.place.header.moved)
         protected += [heading for heading in headings if heading.column in made_by_steps]
     table = reshape(table, source.workbook, presets, protected)
-    splits, kind = detect_splits(table, hints, schemas_by_code().get(register))
+    splits, kind = detect_splits(table, schemas_by_code().get(plan.register or ""))
     split = split_sentences(table, splits)
     allowed = SPLIT_CLAUSES in presets and plan.header_size
     if allowed and all(heading in split.place.header.headings for heading in protected):
@@ -157,16 +151,18 @@ def _choose_register(
     unchanged = written.headings == table.place.header.headings
     rows = table.place.body + (sibling_rows(written, workbook) if unchanged else [])
 
-    def choose(how: Blocks) -> Choice:
-        heads = (written.headings, table.parts(how)[0].headings)
-        return resolve_register(kind, heads, rows, table.name, workbook.hints)
+    def choose_for(how: Blocks) -> Choice:
+        headings = table.parts(how)[0].headings
+        if kind is None:
+            return choose(headings, rows, table.name)
+        return Choice(match_as(kind, headings, rows))
 
     if len(table.parts("beside")) > 1:
-        return "beside", choose("beside")
+        return "beside", choose_for("beside")
     # Only what has a date of its own can happen again.
-    if len(table.parts("timed")) > 1 and is_dated((timed := choose("timed")).match):
+    if len(table.parts("timed")) > 1 and is_dated((timed := choose_for("timed")).match):
         return "timed", timed
-    return "none", choose("none")
+    return "none", choose_for("none")
 
 
 def _column_plans(
@@ -174,7 +170,7 @@ def _column_plans(
 ) -> Iterator[ColumnPlan]:
     """Yield the use of every column; `first` is the match of the first block."""
     parts, rows = table.parts(plan.blocks), table.place.body
-    matches = [first, *(match_as(first.kind, p.headings, rows, workbook.hints) for p in parts[1:])]
+    matches = [first, *(match_as(first.kind, p.headings, rows) for p in parts[1:])]
     for match in matches:
         assign_villages(match, rows, workbook.villages)
         find_full_text(match)
@@ -186,10 +182,7 @@ def _column_plans(
         match = matches[block or 0]
         fields = {column: field for field, column in match.columns.items()}
         use = fields.get(heading.column) or (EXTRA if block is None else _other_use(match, heading))
-        column = ColumnPlan(name, use, "user", block=block or 0)
-        if workbook.hints.field(match.kind.code, heading) is None:
-            column.origin = _origin(match, use, heading)
-        yield column
+        yield ColumnPlan(name, use, _origin(match, use, heading), block=block or 0)
 
 
 def _origin(match: Match, use: str, heading: Heading) -> Literal["heading", "content", "similar"]:
@@ -208,8 +201,7 @@ def _origin(match: Match, use: str, heading: Heading) -> Literal["heading", "con
 def _other_use(match: Match, heading: Heading) -> str:
     if heading in match.rest:
         return CROSS if match.matrix else EXTRA
-    is_serial = plain(heading.text) in SEQ
-    return IGNORE if is_serial or heading.column in match.left_out else EXTRA
+    return IGNORE if plain(heading.text) in SEQ else EXTRA
 
 
 def find_full_text(match: Match) -> None:
@@ -226,7 +218,7 @@ def _free_misread_choices(match: Match, rows: Sequence[Sequence[Any]]) -> None:
     """Free a choice whose heading names a step, or has another meaning that its words fit."""
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
-        if field is None or field.kind is not Kind.CHOICE or name in match.user_columns:
+        if field is None or field.kind is not Kind.CHOICE:
             continue
         is_stated = not field.words.isdisjoint(heading.spellings)
         if not is_stated and name != BY_CODE[match.kind.code].state:
@@ -258,7 +250,7 @@ def _tells_of_a_step(
 def _find_secrecy(match: Match, rows: Sequence[Sequence[Any]]) -> None:
     """Take a column for the wish for secrecy if, and only if, its heading or words speak of it."""
     field = match.kind.field(SECRET)
-    if field is None or SECRET in match.user_columns:
+    if field is None:
         return
 
     def is_about_secrecy(heading: Heading) -> bool:

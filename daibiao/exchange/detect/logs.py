@@ -19,7 +19,6 @@ from daibiao.exchange.plan.model import EXTRA, IGNORE, USES, TablePlan
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import Hints
 from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.subjects import registers_named_by
 
@@ -34,15 +33,12 @@ def detect_log(
     headings: Sequence[Heading],
     rows: Sequence[Sequence[Any]],
     title: str,
-    hints: Hints,
 ) -> tuple[Match, Literal["log", "visitor_log"]] | None:
     """Return the columns of the other register and the kind of log; None if it is no log."""
     if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_only_opinions(match, title):
         return None
     is_receptions = match.kind.code == RECEPTIONS
-    other = match_as(
-        schemas_by_code()[OPINIONS if is_receptions else RECEPTIONS], headings, rows, hints
-    )
+    other = match_as(schemas_by_code()[OPINIONS if is_receptions else RECEPTIONS], headings, rows)
     opinions, receptions = (other, match) if is_receptions else (match, other)
     has_fields = opinions.columns.keys() >= _OPINION_FIELDS and _DAY in receptions.columns
     if (

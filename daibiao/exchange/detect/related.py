@@ -44,9 +44,8 @@ _MIXED = frozenset(register.slug for register in REGISTERS if register.import_hi
 def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     """Yield the plan of each related register, still without columns, and its best match."""
     primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
-    hints = builder.workbook.hints
     names = {heading.column: name for name, heading in builder.columns.items()}
-    if log := detect_log(primary, headings, rows, builder.table.name, hints):
+    if log := detect_log(primary, headings, rows, builder.table.name):
         yield RelatedPlan(log[0].kind.code, log[1]), log[0]
         return
     if raised := _problems_raised_at_visits(primary, headings, rows):
@@ -55,12 +54,12 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     column, registers = _registers_by_word(primary, rows)
     for code in sorted(registers.keys() - {primary.kind.code}):
         plan = RelatedPlan(code, "moved", column=names[column], words=sorted(registers[code]))
-        match = match_as(schemas_by_code()[code], headings, rows, hints)
+        match = match_as(schemas_by_code()[code], headings, rows)
         yield plan, _with_topics(match, builder.plan.splits)
     if registers:
         return
     if code := _other_events(builder, primary, rows):
-        other = match_as(schemas_by_code()[code], headings, rows, hints)
+        other = match_as(schemas_by_code()[code], headings, rows)
         yield RelatedPlan(code, "by_title"), _share_columns(primary, other)
     for match, words in embedded_registers(primary, headings, rows, builder.plan.copies_to):
         plan = RelatedPlan(match.kind.code, "copied" if words else "named", words=sorted(words))

@@ -33,7 +33,7 @@ def assign_rota(match: Match, title: str, rows: Sequence[Sequence[Any]]) -> None
     heading, on_duty = match.headings.get("received_by"), match.kind.field("on_duty")
     if heading is None or on_duty is None or on_duty.name in match.columns:
         return
-    if "received_by" in match.user_columns or _CAME.search(heading.text):
+    if _CAME.search(heading.text):
         return
     if schedule_word(title) and not _tells_of_visitors(match, rows):
         match.rest.remove(match.free("received_by"))

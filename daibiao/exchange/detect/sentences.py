@@ -19,7 +19,6 @@ from daibiao.exchange.plan.model import SentenceSplit
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.colloquial import is_colloquial
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import Hints
 from daibiao.reading.schemas import REMARK, Prose, RegisterSchema, fields_named
 from daibiao.reading.spelling import plain
 
@@ -37,7 +36,7 @@ _WHEN = "哪天"
 
 
 def detect_splits(
-    table: Shaped, hints: Hints, kind: RegisterSchema | None
+    table: Shaped, kind: RegisterSchema | None
 ) -> tuple[list[SentenceSplit], RegisterSchema | None]:
     """Return the splits and the register for which they were chosen; `kind`, if that is given."""
     if not (splits := _candidates(table)):
@@ -46,7 +45,7 @@ def detect_splits(
     # What a table is about does not change because its cells say more.
     headings = wide.place.header.headings
     tries = ((headings[: len(table.place.header.headings)], table), (headings, wide))
-    found = (choose(heads, _sample(one), table.name, hints).match for heads, one in tries)
+    found = (choose(heads, _sample(one), table.name).match for heads, one in tries)
     if (kind := kind or next((match.kind for match in found if match), None)) is None:
         return [], None
     letters = _letter_columns(table, kind)
@@ -54,12 +53,12 @@ def detect_splits(
         splits = [split for split in splits if split.column not in letters]
         wide = split_sentences(table, splits)
         headings = wide.place.header.headings
-    match = match_as(kind, headings, _sample(wide), hints)
+    match = match_as(kind, headings, _sample(wide))
     narrative = next((split for split in splits if split.rest_is_remark), None)
     if narrative and _lacks_outcome(match):  # 当场就给讲清了 is left over, and is how it ended
         narrative.parts.append(RESULT)
         wide = split_sentences(table, splits)
-        match = match_as(kind, wide.place.header.headings, _sample(wide), hints)
+        match = match_as(kind, wide.place.header.headings, _sample(wide))
     inside = (
         one for one, _ in embedded_registers(match, wide.place.header.headings, _sample(wide))
     )

@@ -12,7 +12,6 @@ from daibiao.exchange.detect.unknown_sheets import (
     EMPTY,
     HIDDEN,
     describe_unknown_sheet,
-    is_unwanted,
 )
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.tables import FIXED_LAYOUTS
@@ -37,7 +36,7 @@ from daibiao.exchange.layouts.tables.header_by_shape import header_by_shape
 from daibiao.exchange.layouts.tables.headers import Header, is_known
 from daibiao.exchange.layouts.tables.obsolete_sheets import obsolete_skip_reason
 from daibiao.exchange.layouts.tables.titles import title_text
-from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
+from daibiao.exchange.plan.model import CROSS, Layout, TablePlan
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.matters.kinds.reworks import EARLIER_ROUNDS_TAB
@@ -57,7 +56,7 @@ def detect(source: PreparedSheet) -> list[TablePlan]:
         return [unread_plan(sheet, reason)]
     if source.foreign:
         return [unread_plan(sheet, source.towns_note, ask=True)]
-    headers = find_headers(sheet.rows, source.workbook.hints)
+    headers = find_headers(sheet.rows)
     title = title_text(sheet.rows, 0, headers[0].row) if headers else ""
     if reason := election_skip_reason(
         title, source.tab, source.workbook.called
@@ -96,8 +95,6 @@ def _other_layouts(
 ) -> list[TablePlan]:
     """Try the rarer layouts on a sheet in which no known header starts a register."""
     sheet, rows = source.sheet, source.sheet.rows
-    if is_unwanted(sheet, source.workbook):
-        return [unread_plan(sheet, UNWANTED)]
     totals = is_summary_table(rows) or any(plan.reason == TOTALS for plan in unknown)
     plans = _fixed_layout(source, "months")
     plans = plans or ([] if totals else _fixed_layout(source, "cards") or list(_sideways(source)))
@@ -109,7 +106,7 @@ def _other_layouts(
         plans = list(_upright(source, [header]))
     if plans or unknown:
         return plans or unknown
-    page = describe_unknown_sheet(sheet, source.workbook, source.tab)
+    page = describe_unknown_sheet(sheet, source.tab)
     return [replace(unread_plan(sheet, page.why, ask=bool(page.top)), alternatives=[*page.nearest])]
 
 
@@ -153,7 +150,7 @@ def _sideways(source: PreparedSheet) -> Iterator[TablePlan]:
     for start, end in sideways_ranges(sheet):
         turned, titles, offset = transpose(sheet, start, end)
         first = next(at for at in range(start, end) if at not in titles and any(sheet.rows[at]))
-        headers = headers_of(turned, offset, sheet, source.workbook.hints)
+        headers = headers_of(turned, offset, sheet)
         for at, header in enumerate(headers):
             bare = TablePlan(
                 layout="sideways",

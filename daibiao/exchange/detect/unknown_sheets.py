@@ -6,14 +6,12 @@ import re
 
 from daibiao.exchange.detect.scoring.matching import Choice, choose
 from daibiao.exchange.detect.totals import TOTALS, is_summary_table
-from daibiao.exchange.layouts.tables.boundaries import find_headers
 from daibiao.exchange.layouts.tables.first_rows import top_of
-from daibiao.exchange.layouts.tables.headers import read_header
+from daibiao.exchange.layouts.tables.headers import MAX_HEADER_ROW, read_header
 from daibiao.exchange.layouts.tables.region import TableRegion
 from daibiao.exchange.layouts.tables.titles import title_text
 from daibiao.lib.sheets import Sheet
-from daibiao.reading import hints
-from daibiao.reading.lines import Page, WorkbookContext
+from daibiao.reading.lines import Page
 
 EMPTY = "空表，没有内容"
 HIDDEN = "隐藏的工作表，按旧表处理，没有读入"
@@ -43,26 +41,18 @@ def explain_non_table(sheet: Sheet) -> str:
     return OPTIONS if _OPTION_SHEET_NAME.fullmatch(sheet.name.strip()) and is_short else ""
 
 
-def describe_unknown_sheet(sheet: Sheet, workbook: WorkbookContext, tab: str) -> Page:
+def describe_unknown_sheet(sheet: Sheet, tab: str) -> Page:
     """Return the page of a sheet without a known header, trying its widest row as one."""
     if why := explain_non_table(sheet):
         return Page(sheet.name, None, why)
-    rows = sheet.rows[: hints.MAX_HINTED_HEADER_ROW]
+    rows = sheet.rows[:MAX_HEADER_ROW]
     widest = max(range(len(rows)), key=lambda at: sum(v not in ("", None) for v in rows[at]))
     header = read_header(sheet.rows, widest)
     title = f"{title_text(sheet.rows, 0, widest)} {tab or sheet.name}"
-    nearest = choose(header.headings, rows[widest + 1 :], title, workbook.hints).nearest
+    nearest = choose(header.headings, rows[widest + 1 :], title).nearest
     codes = tuple(kind.code for kind in nearest)
     why = TOTALS if is_summary_table(rows) else UNKNOWN
     return Page(sheet.name, None, why, top=top_of(sheet), nearest=codes)
-
-
-def is_unwanted(sheet: Sheet, workbook: WorkbookContext) -> bool:
-    """Whether a user chose never to import tables with this header."""
-    if not workbook.hints:
-        return False
-    headers = find_headers(sheet.rows[: hints.MAX_HINTED_HEADER_ROW], workbook.hints)
-    return any(workbook.hints.register(header.headings) == hints.LEFT_OUT for header in headers)
 
 
 def unread_page(place: TableRegion, choice: Choice) -> Page:

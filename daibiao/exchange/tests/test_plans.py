@@ -22,7 +22,6 @@ from daibiao.exchange.plan.model import IGNORE, Edit, PlanError, Step
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.review.editor.changes import Frame
 from daibiao.exchange.tests.clerk import Clerk, counts, questions
-from daibiao.exchange.tests.released_hints import learn
 from daibiao.exchange.tests.samples import CONTEXT, page
 from daibiao.exchange.write.saved_choices import forget, list_remembered, share_plan
 from daibiao.exchange.write.source_workbooks import current_sources
@@ -106,15 +105,6 @@ def test_a_malformed_plan_is_refused(tmp_path: Path, table: dict[str, Any]) -> N
     (tmp_path / "plan.json").write_text(json.dumps({"version": 1, "sheets": sheets}))
     with pytest.raises(PlanError):
         read_plan_file(tmp_path / "plan.json")
-
-
-def test_a_remembered_column_beats_a_preset(clerk: Clerk) -> None:
-    fields = {"签号": "number", "提出日期": "received_on", "领衔代表": "lead", "建议标题": "title"}
-    columns = {Heading(at, text): fields[text] for at, text in enumerate(fields)}
-    learn(township=clerk.town, register="G12", columns=columns)
-    rows = [f"{n},2025.3.4,王春生,关于修{thing}的建议" for n, thing in enumerate("路桥渠井", 1)]
-    clerk.load(clerk.file("建议", ",".join(fields), *rows))
-    assert stored("G12", "number") == [("1",), ("2",), ("3",), ("4",)]
 
 
 @pytest.mark.parametrize("homes", [2, 3])

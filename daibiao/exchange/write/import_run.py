@@ -60,7 +60,6 @@ from daibiao.exchange.resolve.verdicts import (
 from daibiao.exchange.resolve.waiting_lines import MAY_WAIT, WaitingTracker
 from daibiao.exchange.write.first_pass import find_pairings, settle_pairings
 from daibiao.exchange.write.guess_answers import settle_guesses
-from daibiao.exchange.write.learned_headings import hints_of
 from daibiao.exchange.write.removed_rows import Withdrawals
 from daibiao.exchange.write.report_years import sets_year
 from daibiao.exchange.write.retained_workbooks import RetainedWorkbook, digest_of
@@ -484,7 +483,6 @@ def build_workbook_context(context: ImportContext) -> WorkbookContext:
         villages=tuple(village.name for village in context.villages.all),
         first=context.period.first,
         cutoff=context.period.last,
-        hints=hints_of(context.township),
         furniture=required_equipment(context.township),
     )
 

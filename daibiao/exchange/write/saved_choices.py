@@ -12,13 +12,12 @@ from django.db.models import Max, Model
 
 from daibiao.audit.actions import Note, note
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.models import CountyPlan, ImportBatch, KnownHeading, KnownSheet, SavedPlan
+from daibiao.exchange.models import CountyPlan, ImportBatch, SavedPlan
 from daibiao.exchange.plan.files import load_plans
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.resolve.word_meanings import MARK, meanings
 from daibiao.places.models import County, Township
 from daibiao.reading.formatting import labels_of
-from daibiao.reading.schemas import register_schema
 from daibiao.registers.author import Author
 
 
@@ -58,15 +57,6 @@ def list_remembered(township: Township) -> Iterator[Remembered]:
     for saved in newest_plans(batch__township=township):
         if saved.plan:
             yield Remembered(f"plan:{saved.key}", "读法", saved.name)
-    for sheet in KnownSheet.objects.filter(township=township).order_by("pk"):
-        use = f"读作{BY_CODE[sheet.register].name}" if sheet.register in BY_CODE else "不导入"
-        yield Remembered(f"sheet:{sheet.pk}", "表头", f"一种对过列名的表{use}")
-    for heading in KnownHeading.objects.filter(township=township, register__in=BY_CODE).order_by(
-        "pk"
-    ):
-        kind = register_schema(heading.register)
-        use = f"是{field.heading}" if (field := kind.field(heading.field)) else "不导入"
-        yield Remembered(f"heading:{heading.pk}", "列名", f"{kind.name}：“{heading.words}”{use}")
     yield from _answers(township)
 
 
@@ -91,10 +81,6 @@ def forget(*, township: Township, key: str, by: Author) -> None:
     kind, _, name = key.partition(":")
     if kind == "plan":
         SavedPlan.objects.filter(batch__township=township, key=name).delete()
-    elif kind == "sheet":
-        KnownSheet.objects.filter(pk=int(name)).delete()
-    elif kind == "heading":
-        KnownHeading.objects.filter(pk=int(name)).delete()
     else:
         _forget_answers(township, key if kind == MARK else "")
     _log("forget", SavedPlan, item.kind, by, township.pk)

@@ -13,7 +13,6 @@ from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.clerical_columns import is_needless
 from daibiao.reading.headings import Heading, is_grouped_date, is_share
-from daibiao.reading.hints import LEFT_OUT, Hints
 from daibiao.reading.qualifiers import contradicts_field
 from daibiao.reading.schemas import (
     NEEDLESS,
@@ -28,7 +27,6 @@ from daibiao.reading.similarity import MIN_HEADING_SIMILARITY, fields_like, head
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-USER_CHOICE_WEIGHT = 6.0  # a user's mapping outweighs any similarity
 UNIQUE_HEADING_WEIGHT = 3.0  # the weight of a heading that no other register knows
 MIN_WEIGHT = 0.25
 MIN_CERTAIN_FIT = 0.95
@@ -55,8 +53,8 @@ class _Claim:
     weight: float
     heading: Heading
     field: Field
-    known: bool = True
-    rank: float = USER_CHOICE_WEIGHT
+    known: bool
+    rank: float
 
     def order(self) -> tuple[bool, float, int]:
         """Return the sort key; 处理结果 precedes 是否化解, which holds less."""
@@ -71,23 +69,11 @@ class _Claim:
 
 
 def match_headings(
-    kind: RegisterSchema, headings: Sequence[Heading], cells: dict[int, Samples], hints: Hints
+    kind: RegisterSchema, headings: Sequence[Heading], cells: dict[int, Samples]
 ) -> Match:
     """Return the match of a table's headings against one register."""
-    hinted = {h.column: hints.field(kind.code, h) for h in headings} if hints.fields else {}
-    names = {column: name for column, name in hinted.items() if name is not None}
-    left_out = {column for column, name in names.items() if name == LEFT_OUT}
-    share = len(names) / len(headings) if names else 0.0
-    claims = [
-        claim
-        for heading in headings
-        if heading.column not in left_out
-        for claim in _claims(kind, heading, cells, names.get(heading.column), share)
-    ]
-    match = Match(kind, left_out=left_out)
-    for heading in headings:
-        if name := names.get(heading.column):
-            match.user_columns.setdefault(name, heading)
+    claims = [claim for heading in headings for claim in _claims(kind, heading, cells)]
+    match = Match(kind)
     taken: set[int] = set()
     yielding = [claim for claim in claims if _yields_to_exact(claim, claims)]
     claims = [claim for claim in claims if claim not in yielding]
@@ -104,7 +90,6 @@ def match_headings(
             continue
         taken.add(column)
         match.assign(claim.field, claim.heading, claim.weight)
-    taken |= left_out
     match.rest = [h for h in headings if h.column not in taken and plain(h.text) not in SEQ]
     return match
 
@@ -112,7 +97,7 @@ def match_headings(
 def _yields_to_exact(claim: _Claim, claims: Sequence[_Claim]) -> bool:
     """Whether the heading only lengthens another that is the field's own word: 建议办理单位."""
     word, field = claim.heading.spellings[-1], claim.field
-    if word in field.words or claim.rank == USER_CHOICE_WEIGHT:
+    if word in field.words:
         return False
     rivals = (other.heading.spellings[-1] for other in claims if other.field is field)
     return any(rival in field.words and word.endswith(rival) for rival in rivals)
@@ -131,11 +116,7 @@ def unassign_contradicting_columns(match: Match) -> None:
     """Unassign the columns that their cells gave to a field against their heading's qualifier."""
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
-        if (
-            field
-            and name not in match.user_columns
-            and _is_misqualified(match.kind, heading, field)
-        ):
+        if field and _is_misqualified(match.kind, heading, field):
             match.free(name)
 
 
@@ -218,22 +199,10 @@ def prefer_filled_date_column(match: Match, cells: dict[int, Samples]) -> None:
             return
 
 
-def _claims(
-    kind: RegisterSchema,
-    heading: Heading,
-    cells: dict[int, Samples],
-    hinted: str | None,
-    share: float,
-) -> list[_Claim]:
-    """Return the bids for a heading; users mapped `share` of the headings to this register."""
+def _claims(kind: RegisterSchema, heading: Heading, cells: dict[int, Samples]) -> list[_Claim]:
+    """Return the bids of the register's fields for a heading."""
     claims = []
     sample, candidates = cells[heading.column], _candidate_fields(kind.code, heading.spellings)
-    if hinted is not None and (hinted_field := kind.field(hinted)) is not None:
-        # 村庄 and 备考 occur everywhere: a few mapped headings do not identify a register
-        alike = max(
-            (weight for field, weight, _ in candidates if field is hinted_field), default=0.0
-        )
-        return [_Claim(max(alike, UNIQUE_HEADING_WEIGHT * share**2), heading, hinted_field)]
     chosen = max((weight for f, weight, _ in candidates if f.kind is Kind.CHOICE), default=0.0)
     # √ under 组长 is no name: who is ticked is one
     ticked = _are_ticks(sample.cells) and all(parse_yes_no(str(cell)) for cell in sample.cells)

@@ -29,14 +29,12 @@ from daibiao.exchange.detect.scoring.selection import (
     select_register,
 )
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
-from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
 from daibiao.exchange.layouts.columns.headcounts import adapt_to_group_counts, counts_groups
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables.column_fit import Samples, sample_column
 from daibiao.lib import amounts, dates
 from daibiao.reading.cells import counts_items
 from daibiao.reading.headings import Heading, is_auxiliary_heading
-from daibiao.reading.hints import LEFT_OUT, NO_HEADING_HINTS, Hints
 from daibiao.reading.schemas import (
     EQUIPMENT,
     NEEDLESS,
@@ -105,7 +103,7 @@ def _max_dates_per_year(column: Iterable[str]) -> int:
 
 
 def find_exact_match(
-    headings: Sequence[Heading], cells: dict[int, Samples], title: str, hints: Hints
+    headings: Sequence[Heading], cells: dict[int, Samples], title: str
 ) -> Match | None:
     """Return the match of the only register that knows every heading and fits the cells.
 
@@ -114,7 +112,7 @@ def find_exact_match(
     kind, named = _sole_register_for(headings), registers_named_by(title)
     if kind is None or named - {kind.slug}:
         return None
-    matched = match_headings(kind, headings, cells, hints)
+    matched = match_headings(kind, headings, cells)
     lacks = not named and any(field.required for field in matched.open)
     assigned = (
         (f, cells[matched.columns[f.name]]) for f in kind.fields if f.name in matched.columns
@@ -159,35 +157,22 @@ def _has_few_distinct_values(sample: Samples) -> bool:
 
 
 def match(
-    headings: Sequence[Heading],
-    rows: Sequence[Sequence[Any]],
-    title: str = "",
-    hints: Hints = NO_HEADING_HINTS,
+    headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str = ""
 ) -> Match | None:
     """The register that explains the table best, or None when none does."""
-    return choose(headings, rows, title, hints).match
+    return choose(headings, rows, title).match
 
 
-def choose(
-    headings: Sequence[Heading],
-    rows: Sequence[Sequence[Any]],
-    title: str = "",
-    hints: Hints = NO_HEADING_HINTS,
-) -> Choice:
+def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str = "") -> Choice:
     """The register that explains the table best, and those that come near."""
-    if (code := hints.register(headings)) is not None:
-        left_out = code == LEFT_OUT
-        return Choice(
-            None if left_out else match_as(schemas_by_code()[code], headings, rows, hints)
-        )
     if (visited := _match_monthly_visits(headings, rows, title)) is not None:
         return Choice(visited)
     cells = _samples(headings, rows)
-    if (known := find_exact_match(headings, cells, title, hints)) is not None:
+    if (known := find_exact_match(headings, cells, title)) is not None:
         _refine_match(known, cells, rows)
         return Choice(known)
     tried = sorted(
-        (match_headings(kind, headings, cells, hints) for kind in register_schemas()),
+        (match_headings(kind, headings, cells) for kind in register_schemas()),
         key=lambda m: -m.score,
     )
     candidates = tried[:SHORTLIST_SIZE] + [
@@ -334,14 +319,11 @@ def _samples(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> dict
 
 
 def match_as(
-    kind: RegisterSchema,
-    headings: Sequence[Heading],
-    rows: Sequence[Sequence[Any]],
-    hints: Hints = NO_HEADING_HINTS,
+    kind: RegisterSchema, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Match:
     """The columns of a table whose register is known."""
     cells = _samples(headings, rows)
-    match = match_headings(kind, headings, cells, hints)
+    match = match_headings(kind, headings, cells)
     _refine_match(match, cells, rows)
     return match
 
@@ -355,7 +337,6 @@ def _refine_match(result: Match, cells: dict[int, Samples], rows: Sequence[Seque
     fix_rate_and_total(result, rows)
     assign_remaining(result, cells)
     unassign_contradicting_columns(result)
-    restore_user_columns(result)
     result.matrix = detect_matrix(result, cells)
     result.contradicted = measure_contradiction(result, cells)
     result.score -= _penalty(result) + CONTRADICTION_PENALTY * result.contradicted

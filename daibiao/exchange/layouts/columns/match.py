@@ -44,7 +44,6 @@ class Match:
     contradicted: float = 0.0
     matrix: str = ""
     content_columns: set[int] = dataclasses.field(default_factory=set)
-    left_out: set[int] = dataclasses.field(default_factory=set)
     outbid: set[int] = dataclasses.field(default_factory=set)
     # From the plan: constants, rows forced to be records, rules, and a final hook for each line.
     constants: dict[str, Any] = dataclasses.field(default_factory=dict)

@@ -19,7 +19,6 @@ from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.reading.hints import Hints
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
@@ -75,9 +74,9 @@ def has_row_headings(rows: Sequence[Sequence[object]]) -> bool:
     return len(known) >= (MIN_TYPED_KNOWN_SHARE if typed else MIN_KNOWN_SHARE) * len(labelled)
 
 
-def headers_of(upright: Sheet, offset: int, sheet: Sheet, hints: Hints) -> list[Header]:
+def headers_of(upright: Sheet, offset: int, sheet: Sheet) -> list[Header]:
     """Return the transposed table's headers, accepting unknown words if they headed rows."""
-    found = find_headers(upright.rows, hints)
+    found = find_headers(upright.rows)
     return found or ([read_header(upright.rows, offset)] if has_row_headings(sheet.rows) else [])
 
 

@@ -10,11 +10,16 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.column_fit import is_date
 from daibiao.exchange.layouts.tables.header_by_shape import heads_numbered_lines
-from daibiao.exchange.layouts.tables.headers import Header, is_header, is_known, read_header
+from daibiao.exchange.layouts.tables.headers import (
+    MAX_HEADER_ROW,
+    Header,
+    is_header,
+    is_known,
+    read_header,
+)
 from daibiao.exchange.layouts.tables.row_kinds import RowClassifier
 from daibiao.exchange.layouts.tables.second_line import text_of
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import MAX_HINTED_HEADER_ROW, NO_HEADING_HINTS, Hints
 from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
 
@@ -89,15 +94,14 @@ def _second(row: Sequence[Any]) -> Any:
 # Table boundaries.
 
 
-def find_headers(rows: Sequence[Sequence[Any]], hints: Hints = NO_HEADING_HINTS) -> list[Header]:
+def find_headers(rows: Sequence[Sequence[Any]]) -> list[Header]:
     """Every header that begins a table: repeated ones belong to the table above."""
     headers: list[Header] = []
     skip = -1
     for at, row in enumerate(rows):
         if at <= skip:
             continue
-        is_hinted = hints and hints.begins(row, at)
-        if not (is_header(row) or is_hinted or (not headers and heads_numbered_lines(rows, at))):
+        if not (is_header(row) or (not headers and heads_numbered_lines(rows, at))):
             continue
         if headers and RowClassifier(headers[-1]).repeats(row):
             skip = at + headers[-1].height - 1
@@ -278,7 +282,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     This finds the exports of other systems, whose headings may all be unknown.
     """
     widest = 0
-    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
+    for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         words = filled[1:] if filled and _A_YEAR.fullmatch(str(filled[0]).strip()) else filled
         if len(filled) > max(widest, MIN_ENTRIES - 1) and _are_words(words):
@@ -293,7 +297,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
 
 def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     """The header of a table of two columns: days, and what was done on them (时间, 什么事)."""
-    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
+    for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) != PAIR_SIZE or not _are_words(filled) or not all(map(is_known, filled)):
             continue
@@ -306,7 +310,7 @@ def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
 
 def list_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     """The header of a list of different names, of which most headings are known: 名称, 建设情况."""
-    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
+    for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) < PAIR_SIZE:
             continue

@@ -6,9 +6,14 @@ import itertools
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.layouts.tables.headers import Header, is_known, read_header, sounds_known
+from daibiao.exchange.layouts.tables.headers import (
+    MAX_HEADER_ROW,
+    Header,
+    is_known,
+    read_header,
+    sounds_known,
+)
 from daibiao.lib.rows import cell_at
-from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
 from daibiao.reading.schemas import SEQ
 from daibiao.reading.spelling import plain
 
@@ -21,7 +26,7 @@ MAX_NOTE_CELLS = 2
 def header_by_shape(rows: Sequence[Row]) -> Header | None:
     """Return the one or two text rows above the first run of uniform rows, or None."""
     at = 0
-    for shape, alike in itertools.groupby(rows[:MAX_HINTED_HEADER_ROW], _shape):
+    for shape, alike in itertools.groupby(rows[:MAX_HEADER_ROW], _shape):
         lines = [*alike]
         is_table = len(lines) >= MIN_ROWS and len(shape) >= MIN_COLUMNS and not _are_words(lines[0])
         if is_table and not any(is_known(line[shape[0][0]]) for line in lines):
@@ -32,11 +37,7 @@ def header_by_shape(rows: Sequence[Row]) -> Header | None:
 
 def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     """Whether different words, some of them known, stand over lines that begin with 1, 2 and 3."""
-    if (
-        at >= MAX_HINTED_HEADER_ROW
-        or len(_shape(rows[at])) <= MAX_NOTE_CELLS
-        or not _are_words(rows[at])
-    ):
+    if at >= MAX_HEADER_ROW or len(_shape(rows[at])) <= MAX_NOTE_CELLS or not _are_words(rows[at]):
         return False
     first = _shape(rows[at])[0][0]
     filled = [row for row in rows[at + 1 : at + 7] if len(_shape(row)) > 1]

@@ -32,6 +32,7 @@ from daibiao.reading.similarity import heading_skeleton, known_skeletons
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
+MAX_HEADER_ROW = 50  # how far down a sheet its first header is looked for
 _MATRIX_HEADING = re.compile(
     r"之家$|联络站$|家站$|次会议$|人代会$|(培训|视察|调研|活动|检查|座谈会?|学习|述职|会议)[^\d]{0,12}$"
     r"|^\d{1,2}月\d{1,2}日[一-鿿]{2,12}$"  # 3月4日清理河道

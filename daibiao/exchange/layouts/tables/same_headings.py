@@ -9,9 +9,8 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from daibiao.exchange.layouts.tables.boundaries import find_headers
-from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.exchange.layouts.tables.headers import MAX_HEADER_ROW, Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
 from daibiao.reading.lines import WorkbookContext
 
 Rows = list[list[Any]]
@@ -28,15 +27,13 @@ def headings_of(header: Header) -> tuple[str, ...]:
     return tuple(f"{h.column} {h.parent} {h.text}" for h in header.headings)
 
 
-def collect_sibling_rows(
-    sheets: Sequence[Sheet], workbook: WorkbookContext
-) -> dict[str, dict[tuple[str, ...], Rows]]:
+def collect_sibling_rows(sheets: Sequence[Sheet]) -> dict[str, dict[tuple[str, ...], Rows]]:
     """Sheet → headings → some lines that other sheets have under the same ones."""
     shown = [sheet for sheet in sheets if not sheet.hidden]
     tables = []
     if len(shown) > 1:
         for sheet in shown:
-            for header in find_headers(sheet.rows[:MAX_HINTED_HEADER_ROW], workbook.hints)[:1]:
+            for header in find_headers(sheet.rows[:MAX_HEADER_ROW])[:1]:
                 below = header.row + header.height
                 sample = sheet.rows[below : below + SAMPLE_ROWS]
                 tables.append((sheet.name, headings_of(header), sample))

@@ -73,6 +73,7 @@ SUBJECTS = {
     shared_demo.LOG_TABLE: "共用演示",
     manual.LOG_TABLE: "备份",
     second_copy.LOG_TABLE: "第二份备份",
+    "exchange.KnownSheet": "认下的表",  # the table is gone, but the log still names it
 }
 SLUGS = {one.model._meta.label: one.slug for one in REGISTERS if not one.event_kind}
 
