@@ -208,8 +208,6 @@ class JobSheet(SealingModel):
         # A preview of an earlier release counted only the table's rows.
         return _notable([one for one in self.figures if "before" in one])
 
-    year_figures = shown_figures
-
     @property
     def main_figures(self) -> list[dict[str, str]]:
         """The main figures of the year, zeros included, then the other notable ones."""
