@@ -22,12 +22,14 @@ from daibiao.homes.models import Reception
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.ops.commands import report as command
-from daibiao.people.models import Person, Role
+from daibiao.people.models import Mandate, Person, Role
 from daibiao.people.queries import author_of
-from daibiao.places.models import Township
+from daibiao.places.models import District, Township
 from daibiao.registers.actions import save
-from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.own_columns import own_columns
+from daibiao.reports.facts.scope import SUBJECT_MODELS, Scope
 from daibiao.reports.facts.store import Facts
+from daibiao.reports.filling.paper_scope import subjects_of
 from daibiao.reports.filling.stored_table import table_of
 from daibiao.reports.filling.subject_columns import SubjectColumns
 from daibiao.reports.models import CountyTable, Report
@@ -225,3 +227,21 @@ def test_an_excel_form_opens_among_the_countys_tables(clerk: Client) -> None:
     table = CountyTable.objects.get()
     assert answer["Location"].endswith(f"/{table.pk}/")
     assert [place for _, place, _ in table.cells] == ["B2"]
+
+
+@pytest.mark.parametrize("kind", SUBJECT_MODELS)
+def test_every_column_of_every_subject_can_be_asked_for(town: Township, kind: SubjectKind) -> None:
+    """Under each of its labels, a list gets the value that the record has, or stays blank."""
+    district = District.objects.create(township=town, number=99, seats=3)
+    Mandate.objects.filter(person__township=town).update(district=district)
+    facts = Facts(Scope(town, Period.year(2026)))
+    columns, written = SubjectColumns(facts, OPERATOR), set()
+    for one in [one for one in subjects_of(town) if one.kind is kind][:5]:
+        for name, column in own_columns(kind).items():
+            value = columns.chip(Subject(kind, one.row - town.pk), name)
+            for label in column.labels:
+                edits = columns.edits(f"序号\t对象\t{label}\n1\t{one.label}\t__")
+                assert [edit.text for edit in edits] == [value.text if value else "__"], label
+            written.add(value.text if value else "")
+    assert ("第99选区" in written) == (kind is SubjectKind.DEPUTY)
+    assert not any(re.search(r"None|<|object|\w+\.[A-Z]", words) for words in written)

@@ -50,6 +50,7 @@ class Stretch(TextChoices):
 
 
 TIME = Column(field="in", heading="时间", kind=Kind.CHOICE, choices=Stretch)
+PARTS_OF_A_YEAR = ("1-6", "7-12", "1-3", "4-6", "7-9", "10-12")  # the halves and the quarters
 _RANGES = frozenset(f"{first}-{last}" for first, last in combinations(range(1, 13), 2))
 
 

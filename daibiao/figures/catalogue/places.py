@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce, Greatest
 
+from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES, TOWNSHIP
 from daibiao.figures.conditions import PeriodCondition, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.needs import Probe, kept, no_row, some_row
+from daibiao.figures.needs import Probe, kept, no_row, or_unknown, some_row
 from daibiao.figures.source import Source, register_source, table
 from daibiao.lib.periods import Period
+from daibiao.people.models import Mandate
+from daibiao.people.queries import in_office
 from daibiao.places.kinds import districts
 from daibiao.places.models import Township, Village
 
@@ -125,7 +129,33 @@ PROFILE = (
     ),
     _districts(code="town.districts", name="选区", unit="个", counts="截至日这一届的选区"),
 )
-UNLISTED = {figure.code: figure for figure in (TOWNSHIPS_LISTED, *PROFILE)}
+
+
+def _with_vacant_seats(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
+    sitting = Mandate.objects.filter(in_office(counted_until(period)), district=OuterRef("pk"))
+    held = Subquery(sitting.order_by().values("district").annotate(all=Count("pk")).values("all"))
+    vacant = Greatest(F("seats") - Coalesce(held, 0), 0, output_field=IntegerField())
+    return _DISTRICTS.rows(townships, period).annotate(vacant_seats=vacant)
+
+
+_SEATS = replace(_DISTRICTS, name="district_seats", rows=_with_vacant_seats)
+# Only a form asks for it.
+VACANCIES = _districts(
+    code="deputies.vacancies",
+    name="本级代表缺额",
+    unit="名",
+    source=_SEATS,
+    measure=total("vacant_seats"),
+    needs=kept(_SEATS)
+    + kept(MANDATES)
+    + or_unknown(
+        no_row(
+            "有{rows}名代表没有填选区", Probe(MANDATES, IN_OFFICE & TOWNSHIP & has(district=None))
+        )
+    ),
+    counts="截至日这一届各选区的应选名额，减去在任的代表",
+)
+UNLISTED = {figure.code: figure for figure in (TOWNSHIPS_LISTED, *PROFILE, VACANCIES)}
 
 FIGURES = (
     Figure(

@@ -26,7 +26,8 @@ class Frame:
     Numbers that name no other owner are those of `owner`: MYSELF, or the name of a group or a home.
     The text may also call it by its `aliases`, or by the `noun` of its kind. `year` is the one that
     it is counted for, and `years` the first and the last of a period of several. One that
-    `reviews_term` tells several years by default, whatever it is counted for.
+    `reviews_term` tells several years by default, whatever it is counted for. `months` are
+    those of a half or a quarter that it is counted for, as 7-9.
     """
 
     owner: str = ""
@@ -35,6 +36,7 @@ class Frame:
     year: int | None = None
     years: tuple[int, int] | None = None
     reviews_term: bool = False
+    months: str = ""
 
     def apply(self, text: str, words: Sequence[Word]) -> list[Word]:
         """Return the words of a line with the meanings that they have in this paper."""

@@ -28,6 +28,7 @@ _NAMES_PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
 _MORE_LABELS = {
     "post": ("单位及职务", "现任职务"),
     "phone": ("手机", "手机号", "联系电话", "联系方式"),
+    "category": ("代表构成",),
     "address": ("详细地址",),
 }
 Write = Callable[[Any, Scope], str]
@@ -115,7 +116,7 @@ def _words(column: Column, value: Any) -> str:
 def _district(person: Any, scope: Scope) -> str:
     """A roster without districts has its 选区 as the village."""
     seat = _register_row(SubjectKind.DEPUTY, person, scope)
-    return str((seat and seat.district and seat.district.name) or person.village or "")
+    return str((seat and seat.district) or person.village or "")
 
 
 def _birth_part(index: int, person: Any, _: Scope) -> str:

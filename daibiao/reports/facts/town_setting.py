@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from django.db.models import QuerySet
 
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.subjects import SubjectKind
+from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.prose.claims.frame import MYSELF, Frame
 from daibiao.prose.claims.outline import reviewed_years
@@ -53,17 +57,20 @@ def _frame(scope: Scope, names: Names, text: str, *, is_past: bool) -> Frame:
     subject, year = scope.subject if text else None, None if is_past else scope.year
     years = scope.period.book_years if scope.is_several_years else None
     reviews_term = not years and reviewed_years(text, year) is not None
+    frame = Frame(year=year, years=years, reviews_term=reviews_term, months=_months(scope.period))
     if subject is None or subject.kind is SubjectKind.SESSION:
-        return Frame(year=year, years=years, reviews_term=reviews_term)
+        return frame
     named = Named(NAME_KINDS[subject.kind], scope.subject_name)
-    return Frame(
+    return replace(
+        frame,
         owner=MYSELF if subject.kind is SubjectKind.DEPUTY else scope.subject_name,
         aliases=frozenset(alias for alias, meant in names.items() if named in meant),
         noun=_NOUNS[subject.kind],
-        year=year,
-        years=years,
-        reviews_term=reviews_term,
     )
+
+
+def _months(period: Period) -> str:
+    return next((one for one in PARTS_OF_A_YEAR if days_of(one, period) == period), "")
 
 
 def held_sessions(township: Township) -> QuerySet[Event]:

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from daibiao.figures.subjects import SubjectKind
-from daibiao.figures.subperiods import days_of
+from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.people.models import Group, Person
@@ -28,13 +28,12 @@ from daibiao.reports.figure_matching.narrowing.one_session import (
     is_same_session,
     sessions_named_in,
 )
-from daibiao.reports.figure_matching.tables.form_cells import CellKind, kind_of
+from daibiao.reports.figure_matching.tables.form_cells import CellKind, form_cells, kind_of
 from daibiao.reports.periods import Span, custom_span
 
 WHOLE_TOWN = "town"
 MAX_BYLINE_CHARS = 30
 HEAD_LINES, FOOT_LINES = 4, 3
-_PARTS_OF_A_YEAR = frozenset({"1-6", "7-12", "1-3", "4-6", "7-9", "10-12"})
 _KINDS_BY_WORD = {"小组": SubjectKind.GROUP, "之家": SubjectKind.HOME}
 # A report or a speech names the session that hears it, and is about the year.
 _READ_AT_A_SESSION = lazy_re("在.*(?:会议|人代会|大会)上|工作报告|工作总结|讲话|材料|文件")
@@ -108,6 +107,8 @@ def propose_subject(text: str, town: Township, period: Period) -> PaperSubject |
     lines = parse(text).lines
     title = "".join(line.text for line in title_lines(lines)).partition("。")[0]
     places: list[tuple[SubjectKind, Sequence[str]]] = [(SubjectKind.DEPUTY, [title])]
+    if typed := _names_on_cards(text):
+        return _subject_called(typed.pop(), town, names) if len(typed) == 1 else None
     if any(word in title for word in _OF_THE_OFFICE):
         places = []
     bylines = [
@@ -131,6 +132,20 @@ def propose_subject(text: str, town: Township, period: Period) -> PaperSubject |
             return fitting[0] if len(fitting) == 1 else None
     is_read_there = _READ_AT_A_SESSION.search(title) or is_personal_report(text)
     return None if is_read_there else session_named(title, sessions_of(town, period))
+
+
+def _names_on_cards(text: str) -> set[str]:
+    """Return the names that are typed over a form's cells, unless the form is a text's annex."""
+    named = [cell for cells in form_cells(text) for cell in cells if cell.card_name]
+    is_annex = bool(named) and "。" in text[: named[0].start]
+    return set() if is_annex else {cell.card_name or "" for cell in named}
+
+
+def _subject_called(name: str, town: Township, names: Names) -> PaperSubject | None:
+    """A home also goes by other names, such as 柳湾村联络站."""
+    called = {name, *(one.value for one in names.get(name, ()) if one.kind in {"home", "group"})}
+    fitting = [one for one in subjects_of(town) if one.label in called]
+    return fitting[0] if len(fitting) == 1 and not name.endswith(("村", "社区")) else None
 
 
 def _is_of_a_list(line: str) -> bool:
@@ -166,7 +181,7 @@ def propose_span(text: str, spans: Sequence[Span]) -> Span:
     title = "".join(line.text for line in title_lines(parse(text).lines)).partition("。")[0]
     times = [word.meaning for word in words_of(title, 0, len(title)) if word.role is Role.WHEN]
     months = next((one for one in times if "-" in one), "")
-    if months not in _PARTS_OF_A_YEAR or is_title_of_plan(title):
+    if months not in PARTS_OF_A_YEAR or is_title_of_plan(title):
         return office
     days = days_of(months, Period.year(year))
     return next((span for span in spans if span.period == days), office)

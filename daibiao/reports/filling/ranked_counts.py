@@ -26,6 +26,7 @@ from daibiao.reports.figure_matching.narrowing.one_session import (
     sessions_named_in,
 )
 from daibiao.reports.figure_matching.tables.form_cells import FormCell, form_cells
+from daibiao.reports.figure_matching.tables.headings import is_informative
 from daibiao.reports.filling.label_counts import CHANGE, BlankContext, links_of_label
 from daibiao.reports.filling.paper_scope import PaperSubject, session_named, sessions_of
 from daibiao.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
@@ -144,9 +145,9 @@ class CountRanker:
         return SubjectColumns(self._reader.period.book.facts)
 
     def owner_at(self, place: ValueSpan) -> Owner | None:
-        """Return the deputy, group, home or village that a cell's row or column names."""
+        """Return the deputy, group, home or village that a cell's row, column or card names."""
         cell = self._cells.get(place.span_in(self._reader.draft)[0])
-        return self._columns.named_at(cell) if cell and cell.above else None
+        return self._columns.named_at(cell) if cell else None
 
     def whole_link_at(self, place: ValueSpan) -> Link | None:
         """Return the figures that it is linked to, filled from or certainly names, as the town's.
@@ -178,7 +179,7 @@ class CountRanker:
         start, end = place.span_in(draft)
         unit = place.mention.words[amount.number[1] - place.mention.start :] if amount else ""
         if cell := self._cells.get(start):
-            headings = cell.above or cell.beside
+            headings = _headings_of(cell, has_owner=bool(self.owner_at(place)))
             units = [found for one in headings for found in _UNIT_IN_BRACKETS.findall(one)]
             after = unit or "".join(units[-1:]).strip("（）()")
             before = clause = "".join(_UNIT_IN_BRACKETS.sub("", one) for one in headings)
@@ -241,3 +242,9 @@ class CountRanker:
         is_chosen = place.sentence.paragraph in self._scopes
         has_its_rows = count.is_narrowed or is_chosen or self.owner_at(place)
         return not has_its_rows and self._reader.figure_at(place).is_partial
+
+
+def _headings_of(cell: FormCell, *, has_owner: bool) -> list[str]:
+    """Return the headings that say what a cell counts; 数量 and a row's name do not."""
+    above = [*filter(is_informative, cell.above)]
+    return above if above and has_owner else [*cell.beside, *above]

@@ -22,7 +22,7 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.margin_notes import MarginNote, stored_notes
 from daibiao.reports.drafts.template_places import follow_edit, load_places
 from daibiao.reports.editing.storage import Conflict, store_fields, store_links, write_draft
-from daibiao.reports.facts.own_columns import PHONE
+from daibiao.reports.facts.own_columns import NAME, PHONE
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -146,6 +146,10 @@ def _without_name(draft: Draft, name: str, report: Report) -> Draft:
     """Return the draft with a blank again where the former subject's name had filled one."""
     if report.book not in _NAME_BLANKS:
         return draft
+    own_name = (Scope.of_report(report).subject, NAME)
+    for blank in reversed(_template_of(draft, report).blanks):
+        if blank.chip and cited_column(blank.chip.code) == own_name:
+            draft = draft.changed(blank.start, blank.end, [blank.mark])
     places = follow_edit(load_places(report.places), draft_of_report(report).text, draft.text)
     blanks = (place for place in sorted(places, reverse=True) if place.blank and name)
     for place in blanks:

@@ -68,9 +68,10 @@ class SubjectColumns:
         return self._subject_among([*names]) if cell.above else None
 
     def named_at(self, cell: FormCell) -> Owner | None:
-        """Return the subject that its row or its column names, or else the village."""
+        """Return the subject that its row or its column names, or else its village or card."""
         named = self.named_in_row(cell) or self._subject_among(cell.above)
-        return named or first_owner(self._owners, (*cell.beside, *cell.above))
+        in_list = (*cell.beside, *cell.above) if cell.above else ()
+        return named or first_owner(self._owners, (*in_list, cell.card_name or ""))
 
     def _subject_among(self, labels: Sequence[str]) -> Subject | None:
         owners = map(self._owners.get, labels)
@@ -81,12 +82,13 @@ class SubjectColumns:
         return owners_by_label(self.scope.town) if self.scope.town else {}
 
     def owner_of(self, cell: FormCell) -> Subject | None:
-        """A card and a list's only row are the paper's subject's."""
+        """A card and a list's only row are of whom it names, or else of the paper's subject."""
         is_own = not cell.above or cell.label not in cell.above
         is_own = is_own or (cell.is_alone and not cell.beside)
         if cell.above and cell.is_nameless and not self._is_label(cell.named_by):
             return None
-        return self.named_in_row(cell) or (self.scope.subject if is_own else None)
+        whose = self._subject_among([cell.card_name]) if cell.card_name else self.scope.subject
+        return self.named_in_row(cell) or (whose if is_own else None)
 
     def _is_label(self, words: str) -> bool:
         subject = self.scope.subject
@@ -122,7 +124,8 @@ class SubjectColumns:
         town = self.scope.town
         for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
             # On a deputy's card, 单位 is an employer.
-            if town and cell.asks_for_town and not (self.scope.subject and cell.label == "单位"):
+            is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
+            if town and cell.asks_for_town and not is_employer:
                 yield Edit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
         for blank in find_name_blanks(text) if town else ():
             label = _label_before(text, blank.start)

@@ -9,6 +9,8 @@ from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.cells import Cell, cells_of, is_blank_cell, is_number, lines_above_table
+from daibiao.prose.lexicon.vocabulary import Role, words_of
+from daibiao.reports.figure_matching.tables.card_names import card_names
 
 _BRACKETED = lazy_re(r"[（(][^（()）]*[）)]|[：:]$")
 _COUNTS = lazy_re(r"[（(][万亿]?(?:[人户场]次|[人名个次件条起户场期份项票元%％])[）)]|[数率票额]$")
@@ -24,6 +26,7 @@ _TEXT = lazy_re(
 )
 _TOWN = lazy_re("(?:填报)?单位(?:名称)?|(?:乡镇|街道|乡镇街道)(?:名称)?")
 _NAMING = lazy_re("名称$|姓名$|村名?$|^(?:代表|代表之家|代表小组|小组|站点|项目)$")
+_NAMELIKE_HEADINGS = frozenset({"年龄", "年度", "党派", "文化", "代表团", "关系", "应发", "金额"})
 _TOTAL = lazy_re("[合总]计")
 _FORMS = ("表", "卡", "册", "清单")
 _REMARKS = frozenset({"注", "附注"})
@@ -44,6 +47,7 @@ class FormCell:
     `beside` are the words of its row and `above` its column's headings, from the top. On a card
     a cell has only the label before it. `named_by` is the heading over its row's name. A row that
     `is_nameless` has a blank there, and one that `is_alone` is the only one of its list.
+    `card_name` is typed over it on a card: "" if it is left blank, None if the form asks for none.
     """
 
     start: int
@@ -56,6 +60,7 @@ class FormCell:
     named_by: str = ""
     is_nameless: bool = False
     is_alone: bool = False
+    card_name: str | None = None
 
     @property
     def is_blank(self) -> bool:
@@ -93,6 +98,8 @@ class FormCell:
     def counts_nobody(self, *, has_subject: bool) -> bool:
         """A list's only row is the town's below 乡镇, and the paper's subject's below 姓名."""
         is_own = names_town(self.named_by) or (has_subject and _NAMING.search(self.named_by))
+        if self.card_name == "" and not has_subject:
+            return True
         return self.is_nameless and not (self.is_alone and is_own)
 
 
@@ -132,11 +139,23 @@ def kind_of(label: str) -> CellKind:
     return CellKind.TEXT if _TEXT.search(words) else CellKind.NUMBER
 
 
+def is_heading(words: str) -> bool:
+    """Whether a cell's words are known to ask for something, as 性别 and 走访 do."""
+    if _is_label(words) or words in _NAMELIKE_HEADINGS:
+        return True
+    roles = {word.role for word in words_of(words, 0, len(words))}
+    return Role.UNKNOWN not in roles and not roles.isdisjoint({Role.THING, Role.ACT, Role.WHEN})
+
+
 @lru_cache(8)
 def form_cells(text: str) -> tuple[tuple[FormCell, ...], ...]:
     """Return the blanks and numbers of each list or card. Empty lines do not end a table."""
+    sections = [cells for rows in _tables(text) for cells in _sections(rows)]
+    lines = [line.split("\t") for line in text.split("\n")] if sections else []
+    names = [*card_names(lines, is_heading)]
     return tuple(
-        tuple(_with_lone_row([*cells])) for rows in _tables(text) for cells in _sections(rows)
+        tuple(replace(cell, card_name=names[cell.line]) for cell in _with_lone_row(cells))
+        for cells in sections
     )
 
 

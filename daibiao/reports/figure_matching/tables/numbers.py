@@ -37,7 +37,9 @@ from daibiao.reports.figure_matching.tables.headings import (
     MEASURES,
     figure_for_headings,
     is_informative,
+    names_whole_year,
     nouns_in,
+    quarter_headings,
 )
 from daibiao.reports.figure_matching.tables.labels import (
     NIL_MARKS,
@@ -201,25 +203,26 @@ def _cell_bindings(
 ) -> Iterator[Binding]:
     measured = {slot.start: slot for slot in measured_cells(text, slots)}
     text = without_measures(text, measured.values())
-    taken, year_words = {slot.start for slot in slots} - {*measured}, _year_words(text)
+    taken, time_words = {slot.start for slot in slots} - {*measured}, _time_words(text, frame)
     whole = ClaimScope(time=Time.YEARS if frame.years else Time.YEAR)
     above = [(-1, whole), *((line.start, line.above) for line in lines_of(text, names, frame))]
     blanks = {one.start: one for cells in form_cells(text) for one in cells if one.is_blank}
+    card_names = {one.start: one.card_name for cells in form_cells(text) for one in cells}
     for rows in tables_in(text):
         scope = above[bisect(above, rows[0][0].start, key=itemgetter(0)) - 1][1]
-        is_own = scope.owner in {(), (frame.owner,)} and not scope.body
-        is_whole = is_own and (scope.time, scope.mood) == (whole.time, Mood.DONE)
+        is_whole = _is_the_papers_own(scope, whole, frame)
         subject, text_above = _table_subject(text, rows), lines_above_table(text, rows)
         figures, problems = dict[int, str](), dict[int, str]()
         numbers = [one for one in _labelled(rows, blanks, names) if taken.isdisjoint(one[0].places)]
         for cell, labels in numbers if is_whole else ():
-            read_labels = [year_words.get(label, in_yuan(label)) for label in labels]
+            read_labels = [time_words.get(label, in_yuan(label)) for label in labels]
             if cell.start in measured:
                 read_labels.append(unit_heading(measured[cell.start]))
             blank = blanks.get(cell.start)
             about = [] if blank and not blank.above else subject  # a card's title counts nothing
             why = _why_no_count(blank, labels, frame)
-            match = ("", why) if why else _match(read_labels, about, names)
+            readings = _under_name(card_names.get(cell.start), read_labels, names, frame)
+            match = ("", why) if why else _first_match(readings, about, names)
             figures[cell.start], problems[cell.start] = match
         cells = [[(cell.start, cell.text) for cell in row] for row in rows]
         figures |= dict(total_column_figures(cells, figures))
@@ -248,13 +251,31 @@ def _labelled(
     return sorted(labelled.items(), key=lambda pair: pair[0].start)
 
 
+def _is_the_papers_own(scope: ClaimScope, whole: ClaimScope, frame: Frame) -> bool:
+    """Whether the lines above a table speak of what the paper's subject did in its period."""
+    is_own = scope.owner in {(), (frame.owner,)} and not scope.body and scope.mood is Mood.DONE
+    return is_own and (scope.time is whole.time or bool(frame.months == scope.months != ""))
+
+
+def _under_name(
+    card_name: str | None, labels: list[str], names: Names, frame: Frame
+) -> list[list[str]]:
+    """Return the ways to read a card's cell. More figures narrow to a subject than to a name."""
+    if not card_name or card_name in labels:
+        return [labels]
+    name = f"代表{card_name}" if f"代表{card_name}" in names else card_name
+    return [[name, *labels], labels] if name in frame.aliases else [[name, *labels]]
+
+
 def _why_no_count(blank: FormCell | None, labels: Sequence[str], frame: Frame) -> str:
     if frame.years and _names_part_of_term(labels):
         return _NOT_OF_THE_TERM
+    if frame.months and names_whole_year(labels):
+        return "这一格说的是全年，统计期间不是全年"
     if blank is None:
         return ""
     if blank.counts_nobody(has_subject=bool(frame.owner)):
-        return "这一行没有写名称，不填"
+        return "没有写名称，不填"
     if blank.kind is CellKind.NUMBER:
         return ""
     return "请填写日期" if blank.kind is CellKind.DATE else "请填写文字"
@@ -265,10 +286,10 @@ def _names_part_of_term(labels: Iterable[str]) -> bool:
     return any(word.role is Role.WHEN and not is_several_years(word) for word in words)
 
 
-def _year_words(text: str) -> dict[str, str]:
-    """Headings that name the report's year, or the one before."""
+def _time_words(text: str, frame: Frame) -> dict[str, str]:
+    """Headings that name the report's quarter, its year, or the year before."""
     year = parse(text).reported_year() or 0
-    return {
+    return quarter_headings(frame.months) | {
         f"{named_year}年{suffix}": words
         for named_year, words in ((year, "本年"), (year - 1, "上年"))
         for suffix in ("", "度", "完成", "完成数", "实际", "完成情况")
@@ -283,6 +304,11 @@ def _table_subject(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
     heads = "、".join(cell.text for cell in rows[0])
     measures = {unit for unit in MEASURES if re.search(f"{unit}数?(?:、|$|[)）])", heads)}
     return [*things[:1], *(measures if len(measures) == 1 else ())]
+
+
+def _first_match(readings: list[list[str]], subject: list[str], names: Names) -> tuple[str, str]:
+    matches = [_match(labels, subject, names) for labels in readings]
+    return next((match for match in matches if match[0]), matches[0])
 
 
 def _match(labels: list[str], subject: list[str], names: Names) -> tuple[str, str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import dropwhile
 from string import digits
 from typing import Any
 
@@ -14,15 +15,25 @@ from daibiao.figures.figure import Figure
 from daibiao.figures.label_classifier import rank_labels
 from daibiao.lib.cell_names import column_letter
 from daibiao.lib.sheets import Sheet
+from daibiao.prose.cells import is_number
+from daibiao.reports.drafts.template_places import BLANK
+from daibiao.reports.figure_matching.tables.card_names import card_names
 from daibiao.reports.figure_matching.tables.column_sums import adds_up, is_addend
 from daibiao.reports.figure_matching.tables.form_cells import (
     CellKind,
     bare_label,
     is_footnote,
+    is_heading,
     kind_of,
     names_total,
 )
-from daibiao.reports.figure_matching.tables.headings import figure_for_headings
+from daibiao.reports.figure_matching.tables.headings import (
+    figure_for_headings,
+    is_informative,
+    names_whole_year,
+    quarter_headings,
+)
+from daibiao.reports.filling.county_tables.heading import times_above
 from daibiao.reports.filling.label_counts import BlankContext, links_of_label
 from daibiao.reports.filling.ranked_counts import LIKELY_PROBABILITY
 from daibiao.reports.filling.row_owners import Owner, code_for, first_owner
@@ -40,7 +51,7 @@ _TOWN = re.compile(r"[\u4e00-\u9fff]{1,6}(?:镇|乡|街道)")
 class TableCell:
     """`place` is B4. Only a cell that is empty or a number can be bound.
 
-    `labels` are the nearest headings to its left and above it, and `owner` is whom its row names.
+    `labels` are the nearest headings to its left and above it, and `owner` is whom it counts.
     It `is_total` in a 合计 row, and `is_addend` in a row that goes into one.
     """
 
@@ -66,7 +77,8 @@ def grid_of(
     """The part of the sheet that is shown, without the cells that others cover.
 
     Nothing is suggested in the line of another town than ours. A line that names one of the
-    `owners` gets its column's figure as it counts for that village, group, home or deputy.
+    `owners` gets its column's figure as it counts for that village, group, home or deputy, and
+    so does every cell under a name that is typed on a card.
     """
     rows = [list(row[:MAX_COLUMNS]) for row in sheet.rows[:MAX_ROWS]]
     width = max((len(row) for row in rows), default=0)
@@ -82,17 +94,41 @@ def grid_of(
     # a line of one text is a title, and heads no column
     heads: list[list[Any]] = []
     grid: list[list[TableCell]] = []
-    for row, line in enumerate(full):
+    months = next((one.months for one in times_above(sheet) if one.months), "")
+    form = _Form(town, owners or {}, months)
+    shown = [
+        ["" if (row, at) in hidden else str(cell).strip() or BLANK for at, cell in enumerate(line)]
+        for row, line in enumerate(rows)
+    ]
+    for row, (line, name) in enumerate(zip(full, _names_over(shown, form.owners), strict=True)):
         grid.append([])
+        is_of_card = name is not None and not heads
         for column, value in enumerate(line):
             if (row, column) not in hidden:
+                beside = [*_words(line[:column])][-1:] if is_of_card else line[:column]
                 above = [head[column] for head in heads]
-                headings = _CellHeadings(line[:column], above, town, owners or {})
+                headings = _CellHeadings(beside, above, form, name)
                 end = spans.get((row, column), (row, column))
                 grid[-1].append(_cell(value, (row, column), end, headings))
-        if len(set(_words(line))) > 1:
+        if len(set(_words(line))) > 1 and not (is_of_card and _has_entries(shown[row])):
             heads.append(line)
     return grid
+
+
+def _names_over(rows: Sequence[Sequence[str]], owners: Mapping[str, Owner]) -> list[str | None]:
+    """Return for each row the name on its card, or else the one in the title."""
+    texts = ([cell for cell in row if cell not in {"", BLANK}] for row in rows)
+    title = next((words[0] for words in texts if words), "")
+    in_title = max((name for name in owners if name in title), key=len, default=None)
+    return [in_title if name is None else name for name in card_names(rows, is_heading)]
+
+
+def _has_entries(row: Sequence[str]) -> bool:
+    """Whether a card's row has a blank or a value behind a label, which no row of headings has."""
+    cells = [*dropwhile(BLANK.__eq__, filter(None, reversed(row)))][::-1]
+    if BLANK in cells or any(map(is_number, cells)):
+        return True
+    return not any(is_heading(cell) or not is_informative(cell) for cell in cells[1::2])
 
 
 def _covered_cells(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, int]]:
@@ -112,18 +148,30 @@ def _unmerge(
     return full
 
 
+@dataclass(frozen=True)
+class _Form:
+    """`months` are those that its title names, as 7-9."""
+
+    town: str
+    owners: Mapping[str, Owner]
+    months: str
+
+
 class _CellHeadings:
     def __init__(
         self,
         row_labels: Sequence[Any],
         column_labels: Sequence[Any],
-        town: str,
-        owners: Mapping[str, Owner],
+        form: _Form,
+        card_name: str | None,
     ) -> None:
         self.row_labels = list(dict.fromkeys(_words(row_labels)))
-        self.column_labels = list(dict.fromkeys(_words(column_labels)))
-        self.town = town
-        self.owner = first_owner(owners, self.row_labels)
+        quarter = quarter_headings(form.months)
+        self.column_labels = [quarter.get(one, one) for one in dict.fromkeys(_words(column_labels))]
+        self.town, self.months = form.town, form.months
+        self.card_name = card_name
+        self.row_owner = first_owner(form.owners, self.row_labels)
+        self.owner = self.row_owner or form.owners.get(card_name or "")
 
     @property
     def is_bindable(self) -> bool:
@@ -134,15 +182,19 @@ class _CellHeadings:
 
     @property
     def own_labels(self) -> tuple[str, ...]:
-        nearest = (*self.row_labels[-3:], *self.column_labels[-3:])
+        card = [self.card_name] if self.card_name and self.row_owner is None else []
+        nearest = (*card, *self.row_labels[-3:], *self.column_labels[-3:])
         own = (label for label in nearest if not label.endswith(_FORM_LABEL_ENDINGS))
         return tuple(label for label in own if label != self.town)
 
     @property
     def figure(self) -> str:
-        if is_of_another_town(self.row_labels, self.town):
+        is_of_other_time = self.months and names_whole_year(self.own_labels)
+        if is_of_other_time or is_of_another_town(self.row_labels, self.town):
             return ""
         figure = suggest_figure(self.row_labels, self.column_labels, self.town)
+        if self.card_name is not None and self.row_owner is None:
+            return code_for(self.owner, figure)
         if self.owner is None or (figure and code_for(self.owner, figure) == figure):
             return figure
         # Any further words in the row may narrow it in a way that nobody has read.
@@ -188,7 +240,7 @@ def _words(cells: Any) -> Iterator[str]:
 
 def suggest_figure(row_labels: Sequence[str], column_labels: Sequence[str], town: str = "") -> str:
     """Return the code that all headings describe together, or ""."""
-    labels = [label for label in (*row_labels[-3:], *column_labels[-3:]) if label != town]
+    labels = [label for label in (*row_labels, *column_labels[-3:]) if label != town]
     if not row_labels or any(map(_is_not_counted, labels)):
         return ""
     if column_labels and kind_of(column_labels[-1]) is not CellKind.NUMBER:

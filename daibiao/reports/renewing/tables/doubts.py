@@ -11,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from daibiao.figures.catalogue.places import UNLISTED
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.cells import Cell, caption_of, tables_in, with_tabs
@@ -67,7 +68,7 @@ def _row_bindings(
 
 def _duplicate_doubts(bound: Sequence[_CellBinding]) -> Iterator[tuple[int, str]]:
     by_figure = defaultdict(list)
-    for number in bound:
+    for number in (one for one in bound if one.figure not in UNLISTED):  # these match as a whole
         by_figure[number.figure].append(number.binding.slot)
     for slots in by_figure.values():
         if len({slot.start if slot.is_placeholder else slot.text for slot in slots}) > 1:
