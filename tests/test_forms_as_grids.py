@@ -122,7 +122,8 @@ def test_a_total_follows_the_records_and_a_written_one_that_differs_is_an_error(
     reception = Reception.objects.filter(event__township=town).earliest("pk")
     reception.visitors = (reception.visitors or 0) + 4
     save(row=reception, township=town.pk, by=OPERATOR)
-    press(clerk, report, refresh="")
+    clerk.get(f"/report/{report.pk}/values/")
+    report.refresh_from_db()
     assert rows_in(report)[7] == "合计||6|70|__"
 
     press(clerk, report, **{field(clerk, report, "填写：合计 · 自评分"): "12"})

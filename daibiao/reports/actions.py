@@ -5,8 +5,8 @@ Each reads and computes first. Only `write_draft` takes the write lock, and chec
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, dataclass, replace
 
 from django.db import transaction
 
@@ -16,7 +16,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.checking.paper_reader import reader_of
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
-from daibiao.reports.drafts.chip_values import number_of, refresh_chips
+from daibiao.reports.drafts.chip_values import ChipChange, number_of, refresh_chips
 from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.findings import Remark
@@ -25,6 +25,7 @@ from daibiao.reports.drafts.review import blank_at
 from daibiao.reports.drafts.sentence_notes import own_spans
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.drafts.subject_tracking import reassign_recipes
+from daibiao.reports.drafts.template_places import held_starts
 from daibiao.reports.editing.authorship import has_sentences_by_model, is_by_program
 from daibiao.reports.editing.paragraph_edits import (
     replanned,
@@ -33,6 +34,7 @@ from daibiao.reports.editing.paragraph_edits import (
 )
 from daibiao.reports.editing.settling import dismiss, settle
 from daibiao.reports.editing.storage import (
+    Conflict,
     UndoableAction,
     log_report_event,
     store_links,
@@ -42,6 +44,7 @@ from daibiao.reports.facts.phrase_meanings import remember_figure
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.last_year_marks import with_edits_unmarked
 from daibiao.reports.linking.carrying import carry_links
@@ -60,6 +63,8 @@ from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.values import FigureValue, format_for_slot
+
+_PROGRAM = Author(name="按台账自动更新", townships=None)
 
 
 class Gone(Refused):
@@ -189,33 +194,81 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
 
 
 def refresh(*, report: Report, version: int, by: Author) -> int:
-    """Follow today's records and return how many chips, or else paragraphs, changed.
+    """Correct a text by today's records, and return how many chips, or else paragraphs, changed.
+
+    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed.
+    """
+    report.must_be_written_by(by)
+    if _record_is_gone(report):
+        raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
+    draft, changes, reworded = _by_todays_records(report, held=())
+    if changes or reworded:
+        action = UndoableAction(words=_describe_update(len(changes), reworded), changes=changes)
+        write_draft(report, version, draft, by, action, is_verified=True)
+    return len(changes) or reworded
+
+
+def follow_records(report: Report) -> None:
+    """Bring a draft up to date before anybody reads it. A text that is signed stays as it is.
+
+    What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
+    """
+    followed = recent_facts(Scope.of_report(report)).derived.setdefault("followed drafts", {})
+    if followed.get(report.pk) == report.paragraphs:
+        return
+    if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
+        return
+    draft, changes, reworded = _by_todays_records(report, held_starts(report.places))
+    if changes or reworded:
+        moved = _with_earlier_moves(report, changes)
+        words = _describe_update(len(changes), reworded)
+        action = UndoableAction(words=words, changes=moved, is_automatic=True)
+        try:
+            write_draft(report, report.version, draft, _PROGRAM, action, is_verified=True)
+        except Conflict:
+            report.refresh_from_db()
+            follow_records(report)
+    followed[report.pk] = report.paragraphs
+
+
+def _record_is_gone(report: Report) -> bool:
+    scope = Scope.of_report(report)
+    return scope.is_of_event and not confirmed(report.book, scope).filter(pk=report.row).exists()
+
+
+def _by_todays_records(
+    report: Report, held: Collection[int]
+) -> tuple[Draft, tuple[ChipChange, ...], int]:
+    """Return the draft, its changed chips, and how many paragraphs were written again.
 
     Sentences written from the records are written again. In those of a person or a model, only
     numbers and figures change.
     """
-    report.must_be_written_by(by)
     with snapshot():
-        facts = recent_facts(Scope.of_report(report))
-        scope = facts.scope
-        if scope.is_of_event and not confirmed(report.book, scope).filter(pk=report.row):
-            raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有刷新。请先核对那条记录。")
-        counted = chip_values_of(report, facts)
-        old = draft_of_report(report)
+        facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
         own = own_spans(old, stored_notes(report.paragraphs))
-        recounted, changes = refresh_chips(old, counted, own)
+        recounted, changes = refresh_chips(old, chip_values_of(report, facts), own, held)
         draft = rewrite_generated(recounted, facts, may_grow=not has_sentences_by_model(report))
     texts = {paragraph.text for paragraph in draft.paragraphs}
-    reworded = sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
-    if changes or reworded:
-        done = []
-        if changes:
-            done.append(f"刷新了 {len(changes)} 个数")
-        if reworded:
-            done.append(f"重写了{reworded}段")
-        pressed = UndoableAction(words="，".join(done), changes=changes)
-        write_draft(report, version, draft, by, pressed, is_verified=True)
-    return len(changes) or reworded
+    return draft, changes, sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
+
+
+def _describe_update(values: int, paragraphs: int) -> str:
+    done = (f"更新了{values}处" if values else "", f"重写了{paragraphs}段" if paragraphs else "")
+    return "已按台账" + "，".join(filter(None, done))
+
+
+def _with_earlier_moves(report: Report, changes: Sequence[ChipChange]) -> tuple[ChipChange, ...]:
+    """Return the figures that moved since the last edit, each with the value that it had then.
+
+    A record's former words are left out: they may have been corrected because they named somebody.
+    """
+    earlier = report.moved.get("changes", ())
+    moves = {(one["code"], one["paragraph"]): ChipChange(**one) for one in earlier}
+    for change in (one for one in changes if figure_of(one.code) or one.code == COLUMN_SUM):
+        first = moves.get((change.code, change.paragraph), change)
+        moves[change.code, change.paragraph] = replace(change, old=first.old)
+    return tuple(one for one in moves.values() if one.old != one.new)
 
 
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
@@ -249,13 +302,13 @@ def take_in_statements(*, report: Report, codes: Collection[str], by: Author) ->
 def take_back(*, report: Report, version: int, by: Author) -> str:
     """Undo the last action if nothing was written since. Raises Gone or Conflict."""
     pressed = report.pressed
-    if not pressed or pressed["version"] != version:
+    if not pressed or pressed["version"] != version or report.moved:
         raise Gone
     own = None
     if pressed.get("has_notes"):
         own = stored_notes(pressed["before"])
     before = from_stored(pressed["before"])
-    write_draft(report, version, before, by, None, is_verified=True, own=own)
+    write_draft(report, version, before, by, None, is_verified=True, holds_numbers=True, own=own)
     return str(pressed["words"])
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 from hashlib import sha256
+from typing import Any
 from unicodedata import normalize
 
 from django.db import models
@@ -242,6 +243,14 @@ class Report(SealingModel):
     def is_described(self) -> bool:
         """Whether the paper has no outline, but only the clerk's line."""
         return self.form == "other" and bool(self.about)
+
+    @property
+    def moved(self) -> dict[str, Any]:
+        """The last action, if it was the program's own following of the records."""
+        is_automatic = self.pressed.get("version") == self.version and not self.pressed.get(
+            "before"
+        )
+        return self.pressed if is_automatic else {}
 
     @property
     def place(self) -> Township | County:

@@ -130,7 +130,7 @@ def test_a_speech_goes_round_and_loses_no_edit(desk: Desk) -> None:
         township=town, kind=EventKind.RECEPTION, title="接待日", held_on=date(2025, 9, 9), home=home
     )
     record(row=Reception(event=late, visitors=12), by=OPERATOR)
-    decide(desk, "刷新数字")
+    page.reload()
     expect(sheet(desk)).to_contain_text("310人次")
     page.get_by_role("link", name="定稿", exact=True).click()
     page.get_by_label("还没有经审阅同意").check()

@@ -58,8 +58,6 @@ def test_from_last_years_text_to_this_years_word_file(writing: Desk, tmp_path: P
     expect(sheet(writing)).to_contain_text("部署下一步工作")
     a_training(Township.objects.get(name="青山镇"), title="档案管理")
     page.reload()
-    writing.reads("与台账不符 1")
-    page.get_by_role("button", name="刷新数字").click()
     expect(page.locator(".diff .was")).to_have_text("14场次")
     expect(page.locator(".diff .now")).to_have_text("15场次")
     page.get_by_role("tab", name="数字 1").click()

@@ -86,4 +86,4 @@ def take_back_his_file(desk: Desk, file: Path) -> None:
     expect(page.locator(".revision")).to_have_count(2)
     desk.submit("采用勾选的修改")
     expect(sheet(desk).locator(".is-changed")).to_have_text("20")
-    decide(desk, "刷新数字")
+    decide(desk, "按台账更正")

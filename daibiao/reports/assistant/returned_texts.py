@@ -300,7 +300,9 @@ def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by
         unchanged = {sentence.identity for sentence in sentences_of(draft)}
         revised, notes = link_numbers(revised, notes, book, unchanged, load_links(report.links))
     action = UndoableAction(words=f"采用了{len(changes)}处修改")
-    write_draft(report, version, revised, by, action, is_verified=True, own=notes)
+    write_draft(
+        report, version, revised, by, action, is_verified=True, holds_numbers=True, own=notes
+    )
     if (order := last_order(report)) and any(change.model for change in changes):
         # The same chat knows what it wrote, if it is asked for one more try.
         order.answered += set(fingerprints_of(revised)) - set(fingerprints_of(draft))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -93,14 +93,22 @@ def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | N
     return chip(HOMES_FIGURE, "、".join(names)).text or None
 
 
+def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[Placed, str]]:
+    """Yield each number that today's records give otherwise, with what they give."""
+    for placed in (one for one in draft.chips if one.chip.is_quantity):
+        now = current_text(draft, placed, context)
+        if now not in {None, placed.chip.text}:
+            yield placed, now or ""
+
+
 def refresh_chips(
-    draft: Draft, context: ReportContext, own: Sequence[range] = ()
+    draft: Draft, context: ReportContext, own: Sequence[range] = (), held: Collection[int] = ()
 ) -> tuple[Draft, tuple[ChipChange, ...]]:
     """Return the draft with current numbers, dates and names in its chips, and the changes.
 
     Quoted wording is left alone: other words would not fit the sentence around it. At the
     offsets `own` stand the sentences of a person or a model, in which what quotes a record's
-    words stays too: only numbers and figures change.
+    words stays too: only numbers and figures change. The chips at the offsets `held` stay.
     """
 
     def is_quoted_by_author(placed: Placed) -> bool:
@@ -111,6 +119,7 @@ def refresh_chips(
         placed.start: current_text(draft, placed, context)
         for placed in draft.chips
         if placed.chip.code not in context.prose and not is_quoted_by_author(placed)
+        if placed.start not in held
     }
     changes: list[ChipChange] = []
     paragraphs = []

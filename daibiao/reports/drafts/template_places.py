@@ -32,6 +32,7 @@ class TemplatePlace:
     that the program left open there, whatever has been written into it since. It is also kept for
     a filled blank such as XX多, whose 多 gave way to the exact number, and for any other that
     the program filled. `link` is what the clerk said the blank is (`filling/template_blanks.py`).
+    A chip that `is_held` has a number that a person wrote against the records, and does not follow.
     """
 
     start: int
@@ -41,6 +42,7 @@ class TemplatePlace:
     is_declined: bool = False
     blank: str = ""
     link: str = ""
+    is_held: bool = False
 
 
 def load_places(stored: Iterable[Sequence[Any]]) -> list[TemplatePlace]:
@@ -53,6 +55,10 @@ def dump_places(places: Iterable[TemplatePlace]) -> list[list[Any]]:
 
 def left_spans(stored: Iterable[Sequence[Any]]) -> frozenset[Span]:
     return frozenset((one.start, one.end) for one in load_places(stored) if one.is_left)
+
+
+def held_starts(stored: Iterable[Sequence[Any]]) -> frozenset[int]:
+    return frozenset(one.start for one in load_places(stored) if one.is_held)
 
 
 def replaced_values(template: str, text: str) -> list[TemplatePlace]:

@@ -17,12 +17,17 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
 from daibiao.people.visibility import may_see_all
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.chip_values import ChipChange, verify_chips
+from daibiao.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes, with_notes
 from daibiao.reports.drafts.sentence_notes import sentence_notes_after
 from daibiao.reports.drafts.serialization import NoDraft, as_stored
-from daibiao.reports.drafts.template_places import dump_places, follow_edit, load_places
+from daibiao.reports.drafts.template_places import (
+    TemplatePlace,
+    dump_places,
+    follow_edit,
+    load_places,
+)
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.facts.typed_values import keep_typed_values
 from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM
@@ -45,13 +50,17 @@ class Conflict(Refused):
 
 @dataclass(frozen=True, kw_only=True)
 class UndoableAction:
-    """An editor action: its description, and the chips that it changed."""
+    """An editor action: its description, and the chips that it changed.
+
+    One that `is_automatic` is nobody's edit, and cannot be undone.
+    """
 
     words: str
     changes: tuple[ChipChange, ...] = field(default=())
+    is_automatic: bool = False
 
 
-def write_draft(  # noqa: PLR0913 - the last three say where the text comes from
+def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     report: Report,
     version: int,
     draft: Draft,
@@ -60,6 +69,7 @@ def write_draft(  # noqa: PLR0913 - the last three say where the text comes from
     *,
     is_verified: bool = False,
     is_by_hand: bool = False,
+    holds_numbers: bool = False,
     own: Sequence[MarginNote] | None = None,
 ) -> None:
     """Raises NotAllowed, Conflict, NoDraft, UnknownMask, ValidationError; then nothing is written.
@@ -67,6 +77,7 @@ def write_draft(  # noqa: PLR0913 - the last three say where the text comes from
     New chips are checked against the registers, unless the server made them (`is_verified`).
     Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They take
     the facts of those that they replace, unless the notes of all `own` sentences are given.
+    With `holds_numbers`, a new chip that differs from the records is not to follow them.
     The write lock is taken only after the checks.
     """
     report.must_be_written_by(by)
@@ -83,13 +94,16 @@ def write_draft(  # noqa: PLR0913 - the last three say where the text comes from
         own = sentence_notes_after(stored, verified, notes, is_by_hand=is_by_hand)
     paragraphs = _with_all_notes(report, verified, own)
     pressed = _undo_record(action, report, version + 1)
-    places = dump_places(follow_edit(load_places(report.places), stored.text, verified.text))
+    places = follow_edit(load_places(report.places), stored.text, verified.text)
+    places += _held_places(report, verified, stored) if holds_numbers else ()
     with transaction.atomic():
         if _load_new_notes(report):
             paragraphs = _with_all_notes(report, verified, own)
-        report.paragraphs, report.pressed, report.places = paragraphs, pressed, places
+        report.paragraphs, report.pressed, report.places = paragraphs, pressed, dump_places(places)
         report.name = verified.title[:MAX_NAME_CHARS] or report.name
-        report.version, report.edited_by, report.edited_at = version + 1, by.name, timezone.now()
+        report.version = version + 1
+        if not (action and action.is_automatic):
+            report.edited_by, report.edited_at = by.name, timezone.now()
         report.full_clean()
         Report.objects.filter(pk=report.pk).update(
             paragraphs=report.paragraphs,
@@ -103,6 +117,14 @@ def write_draft(  # noqa: PLR0913 - the last three say where the text comes from
         keep_typed_values(report, verified.text, by)
         words = action.words if action else "改正文"
         log_report_event(report, "change", by, {"version": report.version, "did": words})
+
+
+def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePlace]:
+    before = {placed.chip for placed in stored.chips}
+    new = [placed.chip.code for placed in draft.chips if placed.chip not in before]
+    outdated = outdated_chips(draft, wanted_of(report, new)) if new else ()
+    held = (placed for placed, _ in outdated if placed.chip not in before)
+    return [TemplatePlace(placed.start, placed.end, is_held=True) for placed in held]
 
 
 def _load_new_notes(report: Report) -> bool:
@@ -190,7 +212,7 @@ def _undo_record(action: UndoableAction | None, before: Report, version: int) ->
         "version": version,
         "words": action.words,
         "changes": [asdict(change) for change in action.changes],
-        "before": before.paragraphs,
+        "before": None if action.is_automatic else before.paragraphs,
         "has_notes": True,  # earlier releases kept the text without them
     }
 

@@ -59,7 +59,7 @@ class NotReady(Refused):
     def __init__(self, blockers: SignOffBlockers) -> None:
         reasons = [
             f"{blockers.open} 处还没有数或名称" if blockers.open else "",
-            f"{blockers.changed} 个数台账已变，请先刷新数字" if blockers.changed else "",
+            f"{blockers.changed} 处与台账不符，请先更正" if blockers.changed else "",
             f"{blockers.errors} 处错误还没有改" if blockers.errors else "",
             f"{blockers.proposals}段不足和任务还没有审定" if blockers.proposals else "",
         ]

@@ -138,7 +138,7 @@ def test_open_or_stale_numbers_block_sign_off(town: Township) -> None:
         sign(a_report(town, "青山镇2025年工作报告\n编发简报XX期。"))
     changed = a_report(town, "青山镇2025年工作报告\n组织培训XX场次。")
     a_training(town, date(2025, 6, 1), "安全生产")
-    with pytest.raises(NotReady, match="请先刷新数字"):
+    with pytest.raises(NotReady, match="与台账不符，请先更正"):
         sign(changed)
     assert not Edition.objects.exists()
 

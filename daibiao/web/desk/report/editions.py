@@ -18,7 +18,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
 from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.actions import note_export
+from daibiao.reports.actions import follow_records, note_export
 from daibiao.reports.assistant.returned_texts import remember_export
 from daibiao.reports.borrowing.source import PaperSource
 from daibiao.reports.drafts.diff import diff_drafts
@@ -312,6 +312,7 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
         raise PermissionDenied("您的账号只能看，不能定稿。")
     if request.method == "POST":
         return _handle_post(request, desk, row)
+    follow_records(row)
     return _page(request, desk, row, SignOffForm())
 
 

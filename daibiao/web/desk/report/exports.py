@@ -15,12 +15,13 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.id_numbers import MASK
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
-from daibiao.reports.actions import note_export
+from daibiao.reports.actions import follow_records, note_export
 from daibiao.reports.assistant.returned_texts import remember_export
-from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.chip_values import outdated_chips
+from daibiao.reports.drafts.draft import Draft, Placed
 from daibiao.reports.drafts.note_findings import sentence_remark
 from daibiao.reports.drafts.review import open_places, unseen_cases
-from daibiao.reports.drafts.template_places import left_spans
+from daibiao.reports.drafts.template_places import held_starts, left_spans
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
@@ -30,7 +31,14 @@ from daibiao.reports.paper.masking import hide_in_draft, mask_draft
 from daibiao.reports.paper.pictures import pictures_of
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.paper.word_files import filled_file, require_readable
-from daibiao.reports.queries import check_report, draft_of_report, dress_of, kept_of, names_of
+from daibiao.reports.queries import (
+    check_report,
+    chip_values_of,
+    draft_of_report,
+    dress_of,
+    kept_of,
+    names_of,
+)
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.public_numbers import hidden_numbers_of
 from daibiao.web.desk.report.access import get_desk_and_report
@@ -56,14 +64,16 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
     if ending not in TYPES:
         raise Http404
     is_public = request.GET.get("copy") == "public"
+    follow_records(row)
     draft = draft_of_report(row)
     places = () if is_public else open_places(draft, left_spans(row.places))
-    masks = [] if is_public else MASK.findall(draft.text)
-    if (places or masks) and "anyway" not in request.GET:
+    masks, outdated = ([], []) if is_public else (MASK.findall(draft.text), _outdated(row, draft))
+    if (places or masks or outdated) and "anyway" not in request.GET:
         context = {
             "desk": desk,
             "report": row,
             "places": places,
+            "outdated": outdated,
             "kind": NAMES[ending],
             "hidden_numbers": hidden_numbers_of(row, masks, author_of(request.user)),
             "is_standard": wants_standard_layout(request),
@@ -82,7 +92,8 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
             f"{row.year}年报告（公开稿）",
         )
     else:
-        open_spans = [(place.start, place.end) for place in places] + _unsettled(row, draft)
+        marked = (*places, *(placed for placed, _ in outdated))
+        open_spans = [(one.start, one.end) for one in marked] + _unsettled(row, draft)
         shown = hide_in_draft(draft, current_reader().star)
         paper, name = paper_of(shown, open_spans, dress_of(row), pictures_of(row, draft)), row.name
     try:
@@ -94,8 +105,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         )
     if ending == "docx" and not is_public:
         remember_export(row, data)
-    kind = "（公开稿）" if is_public else ""
-    note_export(report=row, ending=f"{kind}.{ending}", by=author_of(request.user))
+    note_export(report=row, ending=f"{'（公开稿）' if is_public else ''}.{ending}", by=desk.author)
     return file_response(data, name, ending)
 
 
@@ -118,6 +128,13 @@ def offer_standard_layout(
 ) -> HttpResponse:
     context = {"desk": desk, "report": report, "why": str(reason), "offers_standard": True}
     return render(request, "desk/report/export.html", context)
+
+
+def _outdated(report: Report, draft: Draft) -> list[tuple[Placed, str]]:
+    """Return the numbers that a person changed against the records, each with the recorded one."""
+    if not held_starts(report.places) or report.editions.filter(version=report.version).exists():
+        return []
+    return [*outdated_chips(draft, chip_values_of(report, recent_facts(Scope.of_report(report))))]
 
 
 def _unsettled(report: Report, draft: Draft) -> list[tuple[int, int]]:

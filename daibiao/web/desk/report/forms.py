@@ -201,6 +201,8 @@ class NewReportForm(forms.Form):
             cleaned |= {"file": file, "name": sample_template.NAME}
         if cleaned.get("source") == FILE:
             self._read(cleaned.get("file"), cleaned.get("text", ""))
+        elif cleaned.get("file") or cleaned.get("text"):
+            self.add_error("file", "上传或粘贴了一份，又另选了一份。请只留一样，再试一次。")
         if not self.errors:
             cleaned["chosen"] = self._chosen(cleaned)
         if cleaned.get("each") and not self.errors:

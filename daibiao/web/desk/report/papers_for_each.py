@@ -16,7 +16,7 @@ from daibiao.documents import docx
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.actions import note_export
+from daibiao.reports.actions import follow_records, note_export
 from daibiao.reports.drafts.template_places import load_places
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
@@ -37,6 +37,7 @@ def _papers_of(report: Report, by: Author) -> list[PaperForOne]:
     """Raises Refused."""
     if report.form:
         raise Refused("这一份是照台账起草的，写的是本人的事，不能套给别人。请用“填一份模板”。")
+    follow_records(report)
     facts, places = recent_facts(Scope.of_report(report)), load_places(report.places)
     draft, links = draft_of_report(report), load_links(report.links)
     return [*SettledPaper(draft, facts, links, places, by).papers()]

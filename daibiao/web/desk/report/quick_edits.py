@@ -144,7 +144,7 @@ def refresh_figures(request: HttpRequest, report: int) -> HttpResponse:
 
 def _refresh_figures(form: VersionForm, report: Report, by: Author) -> str:
     changed = actions.refresh(report=report, version=form.cleaned_data["version"], by=by)
-    return f"重新数过，有{changed}处变了。" if changed else "重新数过，数字都没有变。"
+    return f"已按台账更正{changed}处。" if changed else "没有能自动更正的，请在正文里改写。"
 
 
 @require_POST

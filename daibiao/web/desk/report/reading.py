@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
 from daibiao.registers.author import Author, NotAllowed
+from daibiao.reports.actions import follow_records
 from daibiao.reports.drafts.draft import ROWS, Draft, Paragraph
 from daibiao.reports.drafts.margin_notes import MarginNote
 from daibiao.reports.drafts.sentences import sentences_of
@@ -80,6 +81,7 @@ class ReadParagraph:
 def read_report(request: HttpRequest, report: int) -> HttpResponse:
     if request.method != "POST":
         desk, row = get_desk_and_report(request, report)
+        follow_records(row)
         return _page(request, desk, row, ReadingForm())
     desk, row = get_writable_report(request, report)
     form = ReadingForm(request.POST)

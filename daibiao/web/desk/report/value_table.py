@@ -216,7 +216,9 @@ def _facts_of(row: ValueRow, paper: Paper) -> list[ShownFact]:
 def edit_values(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_writable_report(request, report)
     form = TableForm(posted_data(request))
-    if form.is_valid():
+    if not form.is_bound:
+        actions.follow_records(row)
+    elif form.is_valid():
         try:
             return _go_to(request, _take(request, form, row, desk.author), row)
         except ValidationError as error:
@@ -232,7 +234,7 @@ def edit_values(request: HttpRequest, report: int) -> HttpResponse:
         **scope_context(row),
         "why": describe_errors(form) if form.is_bound else "",
         "unplaced": [] if is_same_text else form.typed.values(),
-        "can_undo": row.pressed.get("version") == row.version,
+        "can_undo": row.pressed.get("version") == row.version and not row.moved,
         "reading": request_of(row, RequestPurpose.READING, desk.author),
         **_rendered_table(request, row, desk.author, form if is_same_text else None),
     }

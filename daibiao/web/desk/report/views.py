@@ -21,6 +21,7 @@ from daibiao.lib.excerpts import excerpt
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
+from daibiao.reports.actions import follow_records
 from daibiao.reports.assistant.fact_sheets import Sheet, form_of, make_sheet
 from daibiao.reports.assistant.returned_texts import is_as_drafted
 from daibiao.reports.creation import start_report
@@ -65,7 +66,7 @@ from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.account_notes import account_context
 from daibiao.web.desk.report.draft_html import evidence_url_builder, render_draft
 from daibiao.web.desk.report.editor_payload import build_editor_payload
-from daibiao.web.desk.report.forms import NewReportForm
+from daibiao.web.desk.report.forms import FILE, NewReportForm
 from daibiao.web.desk.report.paragraphs import decisions_context
 from daibiao.web.desk.report.sidebar import build_sidebar
 from daibiao.web.desk.report_notices import desk_notices, request_notices
@@ -200,7 +201,8 @@ def create_report(request: HttpRequest) -> HttpResponse:
 def _as_county_table(request: HttpRequest, desk: Desk, form: NewReportForm) -> CountyTable | None:
     """Store an Excel form as 上级报表 does. Why it was refused becomes the form's error."""
     file = request.FILES.get("file")
-    if file is None or not (file.name or "").lower().endswith((".xlsx", ".xls", ".et")):
+    is_chosen = form["source"].data == FILE
+    if not (is_chosen and file and (file.name or "").lower().endswith((".xlsx", ".xls", ".et"))):
         return None
     name, data = PurePath(file.name or "").stem[:MAX_NAME_CHARS], file.read(MAX_WORKBOOK_BYTES + 1)
     try:
@@ -249,6 +251,7 @@ def _start(request: HttpRequest, form: NewReportForm) -> Report | None:
 def show_editor(request: HttpRequest, report: int) -> HttpResponse:
     """Show the text at once. The page then fetches the sidebar, which brings the findings."""
     desk, row = get_desk_and_report(request, report)
+    follow_records(row)
     text = unreviewed(draft_of_report(row))
     context = {
         **_report_context(desk, row),
@@ -265,6 +268,8 @@ def show_sidebar(request: HttpRequest, report: int) -> HttpResponse:
     """Render the sidebar for the editor's script, or else the whole page with its findings."""
     desk, row = get_desk_and_report(request, report)
     is_full_page = "HX-Request" not in request.headers
+    if is_full_page:  # an open editor keeps the text that it has
+        follow_records(row)
     name = "desk/report/page.html" if is_full_page else "desk/report/sidebar.html"
     context = _report_context(desk, row)
     context |= _review_context(row, context["edition"], has_text=is_full_page)

@@ -69,7 +69,7 @@ def test_reader_cannot_create_or_edit_reports(town: Township, report: Report) ->
     county.force_login(an_account(Role.COUNTY, town))
     asked = {"town": town.code}
     page = county.get(at(report), asked).content.decode()
-    assert "刷新数字" not in page
+    assert "按台账更正" not in page
     assert "data-may-write" not in page
     assert county.post("/report/new/", {"source": "summary", **TIMES}).status_code == 403
     for verb in ("text", "mend", "bind", "unbind", "refresh", "undo", "keep", "heed"):
@@ -177,10 +177,11 @@ def test_finding_can_be_dismissed_and_reopened(clerk: Client, report: Report) ->
 def test_numbers_are_counted_again_and_shown_old_and_new(
     clerk: Client, report: Report, town: Township
 ) -> None:
-    assert "没有变" in press(clerk, report, "refresh")
+    assert "没有能自动更正的" in press(clerk, report, "refresh")
     a_training(town, date(2025, 6, 1), "另一场")
-    assert "与台账不符 1" in unindented(shown(clerk, at(report, "side/")))
-    assert "有1处变了" in press(clerk, report, "refresh")
+    of_open_editor = clerk.get(at(report, "side/"), headers={"HX-Request": "true"})
+    assert "与台账不符 1" in unindented(of_open_editor.text)
+    assert "已按台账更正1处" in press(clerk, report, "refresh")
     page = unindented(shown(clerk, at(report, "side/")))
     assert '<td class="n was">1场次</td><td class="n now">2场次</td>' in page
 
