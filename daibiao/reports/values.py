@@ -17,6 +17,8 @@ from daibiao.prose.quantities.slots import Slot
 Number = int | Decimal
 
 MULTIPLES = (("亿", 100_000_000), ("万", 10_000))
+_NO_COUNT = re.compile(r"^[-−－]\s*\d|^(?![Xx]+$)[A-Za-z]+$")
+_MAY_BE_NEGATIVE = ("%", "％", "百分点", "元")
 _ABOUT = "余多"
 
 
@@ -50,12 +52,15 @@ def format_for_slot(slot: Slot, counted: FigureValue, per: str = "") -> str | No
 def with_typed_number(blank: str, typed: str) -> str:
     """Return the blank with the typed words in it: 60 makes XX份 60份.
 
-    Words that bring their own measure word take the place of the whole blank.
+    Words that bring their own measure word take the place of the whole blank. Raises Refused for
+    what no count can be, such as -3 or abc.
     """
     if BLANK_DAY.fullmatch(blank):
         return _typed_day(blank, typed)
     # A gap is a blank only behind a word.
     quantity = QUANTITY.match(blank) or GAP.match(f"共有{blank}", 2)
+    if quantity and _NO_COUNT.search(typed) and not blank.endswith(_MAY_BE_NEGATIVE):
+        raise Refused(f"“{typed}”不能填在“{blank}”里，没有保存。请填0或正数。")
     if quantity is None or any(one["measure"] for one in QUANTITY.finditer(typed)):
         return typed
     start, end = quantity.span("number")

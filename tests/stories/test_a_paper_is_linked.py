@@ -117,6 +117,6 @@ def test_blanks_are_finished_with_the_keys_of_an_input_method(desk: Desk) -> Non
     for key in ("Enter", "6", "0", "Enter", "Tab", "ArrowDown", "Enter"):
         page.keyboard.press(key)
     desk.reads("已办好3处")
-    page.get_by_role("link", name="看正文").click()
+    page.get_by_role("button", name="看正文").click()
     desk.reads("乡亲有298人次。订报刊60份，修路XX公里。6月12日，代表视察")
     assert desk.complaints == []

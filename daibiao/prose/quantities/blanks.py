@@ -44,6 +44,7 @@ _MAY_BEGIN = lazy_re(
 _TOWN = lazy_re(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
 _VILLAGE = lazy_re(r"\s?(?:村|社区|居委)")
 _OTHER_PLACE = lazy_re(r"\s?[县区市省]")
+_PERSONAL_LABEL = lazy_re(r"(?:姓名|性别|民族|籍贯|学历|文化程度|政治面貌|职务)[：:]?$")
 _VALID_PRECEDING = lazy_re(r"[^0-9A-Za-z.@_*+&-]$")
 _RUNNING_TEXT = lazy_re(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
 
@@ -114,8 +115,10 @@ def _is_name_placeholder(text: str, match: re.Match[str]) -> bool:
     if match[0] == "×" and before.isalpha() and after == "”":
         return False  # part of a quoted name, like the plus in “互联网+”
     at_start = not before or before == "\n"
-    if len(match[0]) == 1 and _kind(text, match) == "name" and match[0] not in "\u00d7○□":
-        return False
+    if len(match[0]) == 1 and _kind(text, match) == "name" and match[0] not in "\u00d7○":
+        # A single X is a letter and a single □ a tick box, unless it is all that follows a label.
+        has_label = _PERSONAL_LABEL.search(text, max(0, match.start() - 6), match.start())
+        return bool(has_label) and (after == "族" or not after.isalnum())
     return (at_start or bool(_VALID_PRECEDING.search(before))) and bool(_RUNNING_TEXT.match(after))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import cache, partial
@@ -64,7 +64,8 @@ def own_columns(kind: SubjectKind) -> Mapping[str, OwnColumn]:
     if kind is SubjectKind.DEPUTY:
         village = columns["village"]
         labels = tuple(label for label in village.labels if label != "选区")
-        columns |= {"village": OwnColumn(labels, village.write), **_OF_A_DEPUTY}
+        name = replace(columns[NAME], labels=(*columns[NAME].labels, "述职人", "述职代表"))
+        columns |= {NAME: name, "village": OwnColumn(labels, village.write), **_OF_A_DEPUTY}
     return columns
 
 

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from daibiao.figures.subjects import Subject
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.reports.drafts.template_places import TemplatePlace
@@ -27,6 +28,11 @@ from daibiao.reports.queries import wanted_in
 from daibiao.reports.values import with_typed_number
 
 Choices = list[tuple[str, str]]  # links with their labels
+_NOUNS = {
+    f"{COLUMN}village": lazy_re("村(?![民干委两组])|社区"),
+    f"{COLUMN}group": lazy_re("(?:代表)?小组"),
+    f"{COLUMN}district": lazy_re("选区"),
+}
 
 
 class LinkGone(Refused):
@@ -73,12 +79,22 @@ class BlankLinker:
         blanks = {blank.span: blank for blank in self.template.blanks}
         if not blanks.keys() >= {*answers.retyped, *answers.linked}:
             raise LinkGone
-        linked = {blanks[span]: link for span, link in answers.linked.items()}
+        linked = {self._widened(blanks[span], link): link for span, link in answers.linked.items()}
         written: dict[Blank, Sequence[Piece]] = dict(self._linked(linked))
         for span, typed in answers.retyped.items():
             blank, words = blanks[span], " ".join(typed.split())
             written[blank] = (with_typed_number(blank.mark, words) if words else blank.mark,)
         return [Filling(one.start, one.end, tuple(pieces)) for one, pieces in written.items()]
+
+    def _widened(self, blank: Blank, link: str) -> Blank:
+        """Take in the noun that the column's value brings along: 河湾村 fills all of XXX村."""
+        noun = _NOUNS.get(link)
+        match = noun.match(self.template.paper.text, blank.end) if noun and not blank.chip else None
+        if match is None:
+            return blank
+        return replace(
+            blank, end=match.end(), words=blank.words + match[0], mark=blank.mark + match[0]
+        )
 
     def _linked(self, linked: Mapping[Blank, str]) -> Iterator[tuple[Blank, Sequence[Piece]]]:
         """Yield the new words of each blank; without a value it is empty again."""
@@ -112,10 +128,11 @@ class BlankLinker:
     def places(self, places: Iterable[TemplatePlace], answers: GridAnswers) -> set[TemplatePlace]:
         """Return the report's places with the chosen links. A chip holds a figure's itself."""
         kept = set(places)
-        for blank in (one for one in self.template.blanks if one.span in answers.linked):
-            link = answers.linked[blank.span]
+        for given in (one for one in self.template.blanks if one.span in answers.linked):
+            link = answers.linked[given.span]
+            blank = self._widened(given, link)
             own = {one for one in kept if one.start < blank.end and blank.start < one.end}
-            kept -= {one for one in own if one.link or one.is_left}
+            kept -= {one for one in own if one.link or one.is_left or blank != given}
             said = "" if link.startswith(FIGURE) else link
             kept.add(TemplatePlace(blank.start, blank.end, blank=blank.mark, link=said))
         return kept

@@ -26,6 +26,7 @@ from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.names import TOWN_FIGURE
 
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})[：:]\s*$")
+_LABEL_WITHOUT_COLON = lazy_re("(?:姓名|性别|学历|文化程度|政治面貌)$")
 _BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
 _MAX_LOOKBACK = 20  # characters
 _HOME = "代表之家"
@@ -103,7 +104,8 @@ class SubjectColumns:
         if (subject := self.scope.subject) is None:
             return
         for blank in find_name_blanks(text):
-            label = _label_before(text, blank.start)
+            bare = _LABEL_WITHOUT_COLON.search(text, max(0, blank.start - 4), blank.start)
+            label = bare[0] if bare else _label_before(text, blank.start)
             born = _BORN.match(text, blank.end) if subject.kind is SubjectKind.DEPUTY else None
             # 联系电话 below a form is that of whoever sent or fills it.
             is_own = blank.kind == "name" and "联系" not in label

@@ -19,7 +19,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.models import Report
 from daibiao.reports.paper.own_file import CannotCarry, fill_own_file, with_hidden_words
-from daibiao.reports.uploads.reader import UploadedReport
+from daibiao.reports.uploads.reader import UploadedReport, read_template
 
 FILE_NAME = "原文件.docx"  # the uploaded name may be a person's
 
@@ -37,6 +37,15 @@ def store_upload(upload: UploadedReport, shown_text: str) -> Attachment | None:
         with suppress(FileRejected, NotFillable, UnreadableDocument):
             hidden = mask_id_numbers(shown_text)
             return store_word_file(with_hidden_words(upload.package, upload.text, hidden))
+    return None
+
+
+def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
+    """Store the .docx that a draft was read from, if writing the draft back loses none of it."""
+    with suppress(Refused):
+        if all_words(fill_own_file(package, draft)) == all_words(package):
+            upload = read_template(package)
+            return store_upload(upload, upload.text)
     return None
 
 

@@ -87,7 +87,7 @@
     var next = all[all.indexOf(box) + 1];
     if (next) return focusOn(next);
     var form = document.getElementById("values");
-    form.requestSubmit(form.elements.save);
+    form.requestSubmit(form.querySelector('[name="save"]'));
   }
 
   function onKey(event) {
@@ -145,7 +145,10 @@
 
   window.addEventListener("beforeunload", function (event) {
     var isSending = document.querySelector("#values.htmx-request");
-    if (!isSending && document.querySelector(".value-box.is-picked")) event.preventDefault();
+    var fields = Array.from(document.querySelectorAll('input[form="values"]'));
+    var isTyped = fields.some((one) => one.type === "text" && one.value !== one.defaultValue);
+    var isPicked = document.querySelector(".value-box.is-picked");
+    if (!isSending && (isTyped || isPicked)) event.preventDefault();
   });
 
   /* After a press in the chooser it opens again for the next blank, on the same register. */

@@ -84,6 +84,7 @@ class TableForm(VersionForm):
     accept = PresenceField()
     ask = PresenceField()
     each = PresenceField()
+    read = PresenceField()
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
@@ -284,8 +285,8 @@ def _take(request: HttpRequest, form: TableForm, report: Report, by: Author) -> 
         rescope_paragraph(report=report, index=cleaned["rescope"], scope=scope, by=by)
     if cleaned["paragraph"] is not None:
         following = {"paragraph": cleaned["paragraph"]}
-    if cleaned["each"]:
-        return reverse("report-each", args=[report.pk])
+    if cleaned["each"] or cleaned["read"]:
+        return reverse("report-each" if cleaned["each"] else "report-page", args=[report.pk])
     if cleaned["ask"]:
         return reverse("report-second-reading", args=[report.pk]) + "?table"
     if cleaned["other"] and (place := table_of(report).reader.places.get(cleaned["other"])):

@@ -30,6 +30,7 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.filling.paper_scope import scope_of
 from daibiao.reports.filling.verification import VerifiedPaper, verify_upload
 from daibiao.reports.links import Linker
+from daibiao.reports.paper.word_files import store_checked_upload
 from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.report.exports import file_response
@@ -161,6 +162,8 @@ def _take_in(
 ) -> HttpResponse:
     if not desk.may_write:
         raise PermissionDenied("您的账号只能看，不能起草报告。")
+    package = paper.upload.package
+    own_file = store_checked_upload(package, paper.draft) if package else None
     start = Start(
         township=desk.town,
         year=desk.year,
@@ -169,6 +172,7 @@ def _take_in(
         row=paper.facts.scope.row,
         written=paper.draft,
         brought=paper.upload.pictures,
+        word_file=own_file,
     )
     report = start_report(start=start, by=desk.author)
     messages.success(request, f"已存为《{report.name}》，可以接着修改、定稿。")
@@ -181,6 +185,8 @@ def _take_in(
         )
     for why in form.non_field_errors():
         messages.warning(request, str(why))
-    for thing in paper.upload.left_out:
+    if package and not own_file:
+        messages.warning(request, "这个文件的版式不能保留，导出时会按公文版式重排。")
+    for thing in () if own_file else paper.upload.left_out:
         messages.warning(request, f"没有带过来：{thing}")
     return redirect("report-page", report.pk)

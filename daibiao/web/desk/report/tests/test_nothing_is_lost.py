@@ -1,0 +1,90 @@
+"""What is typed or uploaded for a paper is kept, or refused with its reason."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.filling.stored_table import table_of
+from daibiao.reports.models import Report
+from daibiao.reports.paper.word_files import word_file_of
+from daibiao.reports.tests.drafting import text_of
+from daibiao.reports.tests.small_town import TITLE, YEAR, of_deputy, recorded_town, template, town
+from daibiao.reports.tests.word_files import add_table, document_of
+from daibiao.web.desk.report.form_grid import LINK_PREFIX
+from tests.support.builders import an_account
+from tests.support.word_templates import canonical
+
+__all__ = ["recorded_town", "town"]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+
+
+@pytest.fixture
+def clerk(town: Township) -> Client:
+    client = Client()
+    client.force_login(an_account(Role.CLERK, town))
+    return client
+
+
+def papers_of(clerk: Client, report: Report) -> dict[str, str]:
+    papers = clerk.get(f"/report/{report.pk}/each/").context["papers"]
+    return {paper.subject.name: paper.draft.text.partition("\n")[2] for paper, _ in papers}
+
+
+@pytest.mark.parametrize(("typed", "stored"), [("12", "12"), ("-3", "XX"), ("abc", "XX")])
+def test_a_typed_count_is_saved_on_the_way_to_the_text_or_refused(
+    clerk: Client, town: Township, typed: str, stored: str
+) -> None:
+    report = template(Scope(town, YEAR), f"{TITLE}全年栽树XX棵。")
+    row = table_of(report).rows[0]
+    sent = {"version": report.version, f"typed.{row.span}": typed, "read": ""}
+    answer = clerk.post(f"/report/{report.pk}/values/", sent)
+    report.refresh_from_db()
+    assert text_of(report).endswith(f"栽树{stored}棵。")
+    if typed == stored:
+        assert answer["Location"] == f"/report/{report.pk}/"
+    else:
+        assert f"“{typed}”不能填在" in answer.text
+        assert f'value="{typed}"' in answer.text
+
+
+def test_each_deputy_gets_their_own_name_and_sex(clerk: Client, town: Township) -> None:
+    report = template(of_deputy(town, "周林"), "述职报告\n述职人：XXX，性别X，履职一年。")
+    assert text_of(report).endswith("述职人：周林，性别男，履职一年。")
+    assert papers_of(clerk, report)["吴梅"] == "述职人：吴梅，性别女，履职一年。"
+
+
+def test_a_linked_name_does_not_double_the_noun_behind_its_blank(
+    clerk: Client, town: Township
+) -> None:
+    report = template(of_deputy(town, "周林"), "述职报告\n我家住XXX村，编在XXX代表小组。")
+    blanks = zip(table_of(report).template.blanks, ("village", "group"), strict=True)
+    links = {LINK_PREFIX + blank.span: f"column:{column}" for blank, column in blanks}
+    clerk.post(f"/report/{report.pk}/values/", {"version": report.version, **links})
+    papers = papers_of(clerk, report)
+    assert papers["周林"] == "我家住柳湾村，编在第一代表小组。"
+    assert papers["郑兰"] == "我家住上堡村，编在第二代表小组。"
+
+
+def test_a_checked_word_file_comes_back_as_it_was(clerk: Client) -> None:
+    document, file = document_of(TITLE.strip(), "全年共收到代表建议4件。"), BytesIO()
+    add_table(document, "项目|数量|备注\n代表建议（件）|4|")
+    document.save(file)
+    sent = {"file": SimpleUploadedFile("总结.docx", file.getvalue()), "do": "edit"}
+    address = clerk.post("/report/verify/?year=2025", sent)["Location"]
+    assert canonical(clerk.get(f"{address}export/docx/").content) == canonical(file.getvalue())
+
+
+def test_a_checked_file_never_loses_its_header_unannounced(clerk: Client) -> None:
+    document, file = document_of(TITLE.strip(), "全年共收到代表建议4件。"), BytesIO()
+    document.sections[0].header.paragraphs[0].text = "2025年会议材料"
+    document.save(file)
+    sent = {"file": SimpleUploadedFile("总结.docx", file.getvalue()), "do": "edit"}
+    assert "版式不能保留" in clerk.post("/report/verify/?year=2025", sent, follow=True).text
+    assert word_file_of(Report.objects.get()) is None
