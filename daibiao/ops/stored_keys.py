@@ -152,6 +152,7 @@ DECLARED: dict[str, Holds | Keys] = {
     "reports.RecordNote.corrections": Holds.NO_KEYS,
     "reports.RecordNote.row": Holds.ONE_KEY,
     "reports.RecordNote.verdicts": Holds.NO_KEYS,
+    "reports.Edition.dress": Holds.NO_KEYS,
     "reports.Report.dress": Holds.NO_KEYS,
     "reports.Report.held_user": Holds.ONE_KEY,
     "reports.Report.links": Holds.KEYS_FROM_THE_TOWN,

@@ -9,9 +9,12 @@ from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass, replace
 
 from django.db import transaction
+from django.db.models import F
+from django.utils import timezone
 
 from daibiao.audit.reading import snapshot, store_if_current
 from daibiao.figures.codes import figure_of
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.checking.paper_reader import reader_of
@@ -37,6 +40,7 @@ from daibiao.reports.editing.storage import (
     Conflict,
     UndoableAction,
     log_report_event,
+    store_fields,
     store_links,
     write_draft,
 )
@@ -54,6 +58,7 @@ from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.queries import (
     chip_values_of,
     draft_of_report,
+    dress_of,
     period_of,
     review_of,
     wanted,
@@ -227,7 +232,8 @@ def follow_records(report: Report) -> None:
             write_draft(report, report.version, draft, _PROGRAM, action, is_verified=True)
         except Conflict:
             report.refresh_from_db()
-            follow_records(report)
+            if report.deleted_at is None:
+                follow_records(report)
     followed[report.pk] = report.paragraphs
 
 
@@ -361,12 +367,35 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
 
 @transaction.atomic
 def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
-    """Save the letterhead and closing used for exports, without changing the text."""
+    """Save the letterhead and closing used for exports, without changing the text.
+
+    A signed edition keeps its own, so with another the report can be signed again.
+    """
     report.must_be_written_by(by)
+    is_new = dress != dress_of(report)
     report.dress = asdict(dress)
     report.full_clean()
-    Report.objects.filter(pk=report.pk).update(dress=report.dress)
+    own = Report.objects.filter(pk=report.pk)
+    own.update(dress=report.dress)
+    if is_new and own.filter(editions__version=F("version")).update(version=F("version") + 1):
+        report.refresh_from_db(fields=["version"])
     log_report_event(report, "change", by, {"dress": report.dress})
+
+
+def rename_report(*, report: Report, name: str, by: Author) -> None:
+    """Give it a name that holds until its title is changed. Raises NotAllowed."""
+    store_fields(report, by, "改名", name=mask_id_numbers(" ".join(name.split())))
+
+
+@transaction.atomic
+def set_report_deleted(*, report: Report, is_deleted: bool, by: Author) -> None:
+    """Take a report off every list, or bring it back. Raises NotAllowed, Refused if signed."""
+    report.must_be_written_by(by)
+    if report.editions.exists():
+        raise Refused(f"《{report.name}》定过稿，不能删除。")
+    report.deleted_at = timezone.now() if is_deleted else None
+    Report.with_deleted.filter(pk=report.pk).update(deleted_at=report.deleted_at)
+    log_report_event(report, "change", by, {"did": "删除" if is_deleted else "恢复"})
 
 
 def note_export(*, report: Report, ending: str, by: Author) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 from hashlib import sha256
-from typing import Any
+from typing import Any, TypeVar
 from unicodedata import normalize
 
 from django.db import models
@@ -25,6 +25,16 @@ def towns_of(place: Township | County) -> models.QuerySet[Township]:
     """Return the town itself, or all towns of a county."""
     name = "pk" if isinstance(place, Township) else "county"
     return Township.objects.filter(**{name: place.pk})
+
+
+RowT = TypeVar("RowT", bound=models.Model)
+
+
+class NotDeleted(models.Manager[RowT]):
+    """Leaves out the rows that a clerk has deleted, and may still bring back."""
+
+    def get_queryset(self) -> models.QuerySet[RowT]:
+        return super().get_queryset().filter(deleted_at=None)
 
 
 class Template(SealingModel):
@@ -48,6 +58,10 @@ class Template(SealingModel):
     beside = models.JSONField("图片和脚注的位置", default=dict, blank=True)
     is_borrowed = models.BooleanField("借来的", null=True, blank=True)
     kept_at = models.DateTimeField("收入时间", auto_now_add=True)
+    deleted_at = models.DateTimeField("删除时间", null=True, blank=True)
+
+    with_deleted = models.Manager()  # the default, so that backups and merges take every row
+    objects = NotDeleted["Template"]()
 
     class Meta:
         verbose_name = "报告模板"
@@ -213,6 +227,10 @@ class Report(SealingModel):
     )
     approval_by = models.CharField("送审或审阅的人", max_length=60, blank=True, default="")
     approval_version = models.PositiveIntegerField("审阅时第几次保存", default=0)
+    deleted_at = models.DateTimeField("删除时间", null=True, blank=True)
+
+    with_deleted = models.Manager()  # the default, so that backups and merges take every row
+    objects = NotDeleted["Report"]()
 
     SAVE_COUNTER = "version"
 
@@ -309,8 +327,8 @@ class Edition(SealingModel):
 
     `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings`
     what proofreading said and why it was left, `typed` the numbers that no register counts, each
-    with where it comes from. `seal` covers all of it, so a join cannot renumber the rows in
-    `figures`: it raises `key_offset` instead.
+    with where it comes from. `seal` covers all but the letterhead `dress`, so a join cannot
+    renumber the rows in `figures`: it raises `key_offset` instead.
     """
 
     report = models.ForeignKey(
@@ -322,6 +340,7 @@ class Edition(SealingModel):
     first = models.DateField("期初")
     last = models.DateField("截止日")
     paragraphs = models.JSONField("正文")
+    dress = models.JSONField("版头和版记", default=dict, blank=True)
     figures = models.JSONField("数字和它们的行")
     findings = models.JSONField("留下的提醒", default=list, blank=True)
     typed = models.JSONField("人工填报的数", default=list, blank=True)

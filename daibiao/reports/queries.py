@@ -206,6 +206,15 @@ def templates_of(township: Township) -> QuerySet[Template]:
     return templates.order_by(F("county").asc(nulls_first=True), "-pk")
 
 
+def deleted_of(township: Township) -> tuple[QuerySet[Report], QuerySet[Template]]:
+    """Return the town's deleted reports and templates, the latest first."""
+    deleted = Q(township=township, deleted_at__isnull=False)
+    return (
+        Report.with_deleted.filter(deleted).only("name").order_by("-deleted_at"),
+        Template.with_deleted.filter(deleted).only("name").order_by("-deleted_at"),
+    )
+
+
 def templates_given_by(county: County) -> QuerySet[Template]:
     return Template.objects.filter(county=county).only("name", "kept_at", "county")
 
@@ -421,8 +430,8 @@ def places_of(place: Township | County) -> dict[Holds, list[str]]:
     }
 
 
-def dress_of(report: Report) -> Dress:
-    return Dress(**report.dress)
+def dress_of(paper: Report | Edition) -> Dress:
+    return Dress(**paper.dress)
 
 
 def is_borrowed(template: Template) -> bool:

@@ -42,6 +42,7 @@ from tests.support.url_examples import (
     a_second_seat,
     a_standard,
     a_suggestion,
+    a_template,
     a_token,
     an_edition,
     an_objection,
@@ -209,6 +210,11 @@ WHO: dict[str, Who] = {
     "report/tables/<int:pk>/file/": Who(examples=A_TABLE),
     "report/tables/<int:pk>/name/": A_TABLE_BY_POST,
     "report/tables/<int:pk>/delete/": A_TABLE_BY_POST,
+    "report/templates/<int:pk>/delete/": Who(
+        writes=WRITERS, answer=405, examples={"<int:pk>": of_town(a_template)}
+    ),
+    "report/<int:report>/name/": replace(WRITTEN, posts={"name": "半年小结"}),
+    "report/<int:report>/delete/": Who(writes=WRITERS, answer=405, posts={"restore": ""}),
     "report/verify/": Who(writes=READERS, posts={"text": "全年召开主席团会议3次。"}),
     "report/new/": Who(writes=WRITERS, posts={"source": "summary", "span": "office"}),
     "report/<int:report>/text/": Who(writes=WRITERS, posts={"version": "1", "text": "字"}),

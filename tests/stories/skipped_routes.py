@@ -72,6 +72,8 @@ BY_POST = frozenset(
         "entry-code",
         "end-device",
         "report-publish",
+        "report-delete",
+        "report-template-delete",
         "report-table-name",
         "report-table-delete",
         "report-hold",

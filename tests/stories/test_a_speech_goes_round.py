@@ -18,7 +18,7 @@ from daibiao.registers.row_creation import record
 from daibiao.reports.models import Report
 from daibiao.reports.tests.cited_town import a_cited_report, with_numbers
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE, WIDE, decide, saved, sheet, type_after
+from tests.stories.report_sheet import PHONE, WIDE, saved, sheet, type_after
 from tests.support.builders import OPERATOR, PASSWORD, a_township, an_account
 
 PADDING = "一年来，全体代表尽心尽力，认真履行职责。"

@@ -91,6 +91,12 @@ def a_standard_of_the_county(town: Township) -> HomeStandard:
     return set_standard(standard=standard, items=[], by=OPERATOR)
 
 
+def a_template(town: Township) -> Template:
+    """The same whenever it is asked for."""
+    own = {"township": town, "name": "旧模板"}
+    return Template.with_deleted.get_or_create(**own, defaults={"text": "培训XX场次。"})[0]
+
+
 def a_template_of_the_county(town: Township) -> Template:
     """The same whenever it is asked for."""
     assert town.county is not None

@@ -94,13 +94,16 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
         own = sentence_notes_after(stored, verified, notes, is_by_hand=is_by_hand)
     paragraphs = _with_all_notes(report, verified, own)
     pressed = _undo_record(action, report, version + 1)
-    places = follow_edit(load_places(report.places), stored.text, verified.text)
-    places += _held_places(report, verified, stored) if holds_numbers else ()
+    places = [
+        *follow_edit(load_places(report.places), stored.text, verified.text),
+        *(_held_places(report, verified, stored) if holds_numbers else ()),
+    ]
     with transaction.atomic():
         if _load_new_notes(report):
             paragraphs = _with_all_notes(report, verified, own)
         report.paragraphs, report.pressed, report.places = paragraphs, pressed, dump_places(places)
-        report.name = verified.title[:MAX_NAME_CHARS] or report.name
+        if verified.title != stored.title:
+            report.name = verified.title[:MAX_NAME_CHARS] or report.name
         report.version = version + 1
         if not (action and action.is_automatic):
             report.edited_by, report.edited_at = by.name, timezone.now()
@@ -115,8 +118,8 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
             edited_at=report.edited_at,
         )
         keep_typed_values(report, verified.text, by)
-        words = action.words if action else "改正文"
-        log_report_event(report, "change", by, {"version": report.version, "did": words})
+        change = {"version": report.version, "did": action.words if action else "改正文"}
+        log_report_event(report, "change", by, change)
 
 
 def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePlace]:
@@ -135,7 +138,7 @@ def _load_new_notes(report: Report) -> bool:
     unchanged = Report.objects.select_for_update().filter(pk=report.pk, version=report.version)
     stored = unchanged.values_list("paragraphs", flat=True).first()
     if stored is None:
-        raise Conflict(Report.objects.get(pk=report.pk))
+        raise Conflict(Report.with_deleted.get(pk=report.pk))
     has_new = stored_notes(stored) != stored_notes(report.paragraphs)
     if has_new:
         report.paragraphs = stored

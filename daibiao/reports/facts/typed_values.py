@@ -67,7 +67,9 @@ def _numbers_by_phrase(text: str) -> dict[str, str]:
 
 def stated_rows(scope: Scope) -> list[StatedRow]:
     """Return all that the scope's towns have stated."""
-    rows = StatedFact.objects.filter(township__in=scope.towns).order_by("pk")
+    rows = StatedFact.objects.filter(township__in=scope.towns, report__deleted_at=None).order_by(
+        "pk"
+    )
     fields = ("code", "first", "last", "value", "report__name", "pk", "stated_at")
     return [*rows.values_list(*fields)]
 

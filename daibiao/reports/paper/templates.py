@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from django.db import transaction
+from django.utils import timezone
 
 from daibiao.catalogue.reader import OUTSIDER, Reader
 from daibiao.files.actions import attach_picture, detach_from_county_row, link_attachment
@@ -30,7 +31,7 @@ def save_town_template(
     """Store a template, replacing one of the same name. Raises ValidationError or NotAllowed."""
     given = past
     name, past = without_residents(name, past, [township.pk])
-    existing = Template.objects.filter(township=township, name=name).first()
+    existing = Template.with_deleted.filter(township=township, name=name).first()
     template = existing or Template(township=township, name=name)
     _fill(template, past)
     save(row=template, township=township.pk, by=by)
@@ -103,6 +104,12 @@ def say_whose(*, template: Template, is_borrowed: bool, by: Author) -> None:
         save(row=template, township=template.township_id, by=by)
 
 
+def set_template_deleted(*, template: Template, is_deleted: bool, by: Author) -> None:
+    """Take a town's template off every list, or bring it back. Raises NotAllowed."""
+    template.deleted_at = timezone.now() if is_deleted else None
+    save(row=template, township=template.township_id or 0, by=by)
+
+
 def words_to_fill(template: Template) -> tuple[str, SourceStructure]:
     """Return a template's text and structure. Its Word file has the words without masks."""
     with suppress(Refused):
@@ -115,6 +122,7 @@ def words_to_fill(template: Template) -> tuple[str, SourceStructure]:
 def _fill(template: Template, past: UploadedReport) -> None:
     template.text, template.beside = past.text, past.carried.as_json
     template.headings, template.is_borrowed = dict(past.carried.headings), None
+    template.deleted_at = None
 
 
 @transaction.atomic

@@ -178,6 +178,7 @@ def _store(checked: _Checked, by: Author) -> Edition:
         dismiss(report, remark, reason, by)
     edition.findings = [*_findings(report, checked.review), *checked.caveats]
     edition.findings += _authorship(checked.review, by)
+    edition.dress = report.dress
     edition.number = before.number + 1 if before else 1
     take_numbers(edition)  # the seal covers the texts as they are stored
     edition.seal = seal_of(edition)

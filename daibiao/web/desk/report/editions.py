@@ -269,7 +269,7 @@ def export_edition(request: HttpRequest, report: int, edition: int, ending: str)
         except Refused as error:
             return offer_standard_layout(request, desk, row.report, error)
     draft = hide_in_draft(from_stored(row.paragraphs), current_reader().star)
-    paper = paper_of(draft, (), dress_of(row.report), pictures_of(row.report, draft))
+    paper = paper_of(draft, (), dress_of(row), pictures_of(row.report, draft))
     data = WRITERS[f".{ending}"](paper)
     if ending == "docx":
         remember_export(row.report, data)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
+from itertools import islice
 from pathlib import PurePath
 from typing import Any
 
@@ -44,6 +45,7 @@ from daibiao.reports.queries import (
     spans,
     templates_of,
 )
+from daibiao.reports.renewing.compose import is_template
 from daibiao.reports.uploads.reader import UploadedReport, read_template
 from daibiao.reports.uploads.structure import load_structure
 from daibiao.reports.writing.drafting import (
@@ -133,7 +135,7 @@ class NewReportForm(forms.Form):
 
     def _likeliest(self, asked: str) -> Iterator[str]:
         """Yield default sources: the requested one, the term's review before a first session,
-        last year's of like length, the newest template.
+        last year's of like length, the newest upload unless it is a template with blanks.
         """
         if asked in self.reports or asked in BY_SLUG:
             yield asked
@@ -144,7 +146,8 @@ class NewReportForm(forms.Form):
                 self.desk.period
             ):
                 yield key
-        yield from (key for key, template in self.templates.items() if template.county_id is None)
+        own = ((key, one) for key, one in self.templates.items() if one.county_id is None)
+        yield from (key for key, one in islice(own, 1) if not is_template(one.text))
         yield main_form(self.desk.town)
 
     @cached_property

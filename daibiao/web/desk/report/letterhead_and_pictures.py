@@ -78,7 +78,8 @@ def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
         if form.is_valid():
             cleaned = {field.name: form.cleaned_data[field.name].strip() for field in fields(Dress)}
             dress_report(report=row, dress=Dress(**cleaned), by=desk.author)
-            messages.success(request, "版头和版记已存，导出时就在纸上。")
+            signed = "已定稿的各版不变，要带上请再定稿一版。" if row.editions.exists() else ""
+            messages.success(request, f"版头和版记已存，导出时就在纸上。{signed}")
             return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form}
     context["may_write"] = row.is_written_by(desk.author)

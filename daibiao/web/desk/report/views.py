@@ -44,6 +44,7 @@ from daibiao.reports.forms.form import parts_in
 from daibiao.reports.models import CountyTable, Edition, Report
 from daibiao.reports.paper.word_files import word_file_of
 from daibiao.reports.queries import (
+    deleted_of,
     draft_of_report,
     kept_of,
     period_of,
@@ -147,11 +148,14 @@ def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceE
 @require_safe
 def list_reports(request: HttpRequest) -> HttpResponse:
     desk = get_reporting_desk(request)
+    reports, templates = deleted_of(desk.town)
+    deleted = {"report-delete": reports, "report-template-delete": templates}
     context = {
         "desk": desk,
         "reports": reports_of(desk.town, desk.year)[:MAX_LISTED],
         "others": reports_of_other_years(desk.town, desk.year)[:MAX_LISTED],
         "templates": templates_of(desk.town)[:MAX_LISTED],
+        "deleted": [(route, row) for route, rows in deleted.items() for row in rows[:MAX_LISTED]],
         "report_notices": desk_notices(desk),
         "main_form": main_form(desk.town),
         "budget_review": offer_budget_review(desk.town),

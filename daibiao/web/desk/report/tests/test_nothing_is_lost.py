@@ -12,13 +12,16 @@ from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.models import Report
+from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.models import Report, Template
 from daibiao.reports.paper.word_files import word_file_of
+from daibiao.reports.queries import templates_of
+from daibiao.reports.signing.sign_off import SignOff, sign_off
 from daibiao.reports.tests.drafting import text_of
 from daibiao.reports.tests.small_town import TITLE, YEAR, of_deputy, recorded_town, template, town
 from daibiao.reports.tests.word_files import add_table, document_of
 from daibiao.web.desk.report.form_grid import LINK_PREFIX
-from tests.support.builders import an_account
+from tests.support.builders import OPERATOR, an_account
 from tests.support.word_templates import canonical
 
 __all__ = ["recorded_town", "town"]
@@ -88,3 +91,58 @@ def test_a_checked_file_never_loses_its_header_unannounced(clerk: Client) -> Non
     sent = {"file": SimpleUploadedFile("总结.docx", file.getvalue()), "do": "edit"}
     assert "版式不能保留" in clerk.post("/report/verify/?year=2025", sent, follow=True).text
     assert word_file_of(Report.objects.get()) is None
+
+
+def signed(clerk: Client, report: Report, why: str = "") -> None:
+    caveats = clerk.get(f"/report/{report.pk}/sign-off/").context["caveats"]
+    report.refresh_from_db()
+    wish = SignOff(version=report.version, accepted=[one.identity for one in caveats], why=why)
+    sign_off(report=report, wish=wish, by=OPERATOR)
+
+
+def test_a_signed_edition_keeps_its_letterhead(clerk: Client, town: Township) -> None:
+    report = template(Scope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
+    address = f"/report/{report.pk}/"
+    for number in (1, 2):
+        clerk.post(f"{address}dress/", {"mark": "镇人大文件", "number": f"青人〔2025〕{number}号"})
+        signed(clerk, report, "改了文号")
+    for number in (1, 2):
+        assert f"〕{number}号" in clerk.get(f"{address}editions/{number}/export/html/").text
+
+
+def test_a_draft_is_deleted_and_restored_but_a_signed_paper_stays(
+    clerk: Client, town: Township
+) -> None:
+    report = template(Scope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
+    address = f"/report/{report.pk}/"
+    listed = clerk.post(f"{address}delete/?year=2025", follow=True).context
+    assert ([*listed["reports"]], listed["deleted"]) == ([], [("report-delete", report)])
+    assert clerk.get(address).status_code == 404
+    clerk.post(f"{address}delete/", {"restore": ""})
+    signed(clerk, report)
+    assert "不能删除" in clerk.post(f"{address}delete/", follow=True).text
+    assert clerk.get(address).status_code == 200
+
+
+def test_a_new_name_outlasts_an_edit(clerk: Client, town: Township) -> None:
+    report = template(Scope(town, YEAR), f"{TITLE}全年栽树XX棵。")
+    assert clerk.post(f"/report/{report.pk}/name/", {"name": " "}).status_code == 422
+    clerk.post(f"/report/{report.pk}/name/", {"name": "给县里的"})
+    sent = {"version": report.version, f"typed.{table_of(report).rows[0].span}": "12"}
+    clerk.post(f"/report/{report.pk}/values/", sent)
+    report.refresh_from_db()
+    assert (report.name, text_of(report)) == ("给县里的", f"{TITLE}全年栽树12棵。")
+
+
+def test_a_deleted_template_comes_back_by_a_press_or_by_its_upload(
+    clerk: Client, town: Township
+) -> None:
+    sent = {"source": "file", "text": f"{TITLE}代表XX名，建议XX件。"}
+    clerk.post("/report/new/?template&year=2025", sent)
+    assert clerk.get("/report/new/?year=2025").context["form"]["source"].value() in BY_SLUG
+    address = f"/report/templates/{Template.objects.get().pk}/delete/"
+    for again in ((address, {"restore": ""}), ("/report/new/?template&year=2025", sent)):
+        clerk.post(address)
+        assert not templates_of(town)
+        clerk.post(*again)
+        assert len(templates_of(town)) == 1
