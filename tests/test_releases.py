@@ -33,6 +33,7 @@ from daibiao.audit.models import DatabaseIdentity
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.configuration import Configuration
 from daibiao.congress.models import Candidate
+from daibiao.documents.docx import write as write_docx
 from daibiao.entries.decisions import records_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event
 from daibiao.figures.catalogue import FIGURES
@@ -49,6 +50,7 @@ from daibiao.registers.actions import values_of
 from daibiao.registers.former_values import column_on
 from daibiao.registers.number_reading import unsealed_copy
 from daibiao.reports.models import Edition, FactSheet, KeptFinding, RecordNote, Report, StatedFact
+from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.signing.editions import is_seal_intact
 from daibiao.reports.stories.story import story_of
@@ -350,14 +352,19 @@ class TestEncryptedCopy:
         result = ask("import", str(WORK / "workbook-later.xlsx"), *TOWN_YEAR, "--commit")
         assert_same_rows(result["batch"], "rows-later.json")
 
-    def test_its_draft_opens_and_exports_the_same_text(self, clerk: Client) -> None:
+    def test_its_draft_has_the_same_text_until_it_follows_the_records(self, clerk: Client) -> None:
         expected = word_paragraphs((WORK / "draft.docx").read_bytes())
         assert len(expected) > 20
-        page = clerk.get(f"/report/{DRAFT}/side/")
-        assert page.status_code == 200
-        assert "坚持党的领导，依法行使职权" in page.text
-        exported = clerk.get(f"/report/{DRAFT}/export/docx/?anyway=1")
-        assert word_paragraphs(exported.content) == expected
+        stored = paper_of(draft_of_report(Report.objects.get(pk=DRAFT)))
+        assert word_paragraphs(write_docx(stored)) == expected
+        with transaction.atomic():
+            page = clerk.get(f"/report/{DRAFT}/side/").text
+            assert "坚持党的领导，依法行使职权" in page
+            assert "已按台账更新" in page
+            exported = clerk.get(f"/report/{DRAFT}/export/docx/?anyway=1")
+            # That release did not see that the next session opens a new term.
+            assert "第十九届人民代表大会第一次会议" in word_paragraphs(exported.content)[1]
+            transaction.set_rollback(True)
 
     def test_its_word_export_comes_back_unchanged(self, clerk: Client) -> None:
         file = SimpleUploadedFile("draft.docx", (WORK / "draft.docx").read_bytes())

@@ -19,13 +19,14 @@ from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.checking.paper_reader import reader_of
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
-from daibiao.reports.drafts.chip_values import ChipChange, number_of, refresh_chips
+from daibiao.reports.drafts.chip_values import ChipChange, current_text, number_of, refresh_chips
 from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.findings import Remark
 from daibiao.reports.drafts.margin_notes import stored_notes
 from daibiao.reports.drafts.review import blank_at
 from daibiao.reports.drafts.sentence_notes import own_spans
+from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.reports.drafts.template_places import held_starts
@@ -66,6 +67,7 @@ from daibiao.reports.queries import (
 )
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.values import FigureValue, format_for_slot
 
@@ -201,12 +203,13 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
 def refresh(*, report: Report, version: int, by: Author) -> int:
     """Correct a text by today's records, and return how many chips, or else paragraphs, changed.
 
-    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed.
+    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed,
+    and adds sentences on new records.
     """
     report.must_be_written_by(by)
     if _record_is_gone(report):
         raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
-    draft, changes, reworded = _by_todays_records(report, held=())
+    draft, changes, reworded = _by_todays_records(report, is_asked=True)
     if changes or reworded:
         action = UndoableAction(words=_describe_update(len(changes), reworded), changes=changes)
         write_draft(report, version, draft, by, action, is_verified=True)
@@ -223,7 +226,7 @@ def follow_records(report: Report) -> None:
         return
     if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
         return
-    draft, changes, reworded = _by_todays_records(report, held_starts(report.places))
+    draft, changes, reworded = _by_todays_records(report, is_asked=False)
     if changes or reworded:
         moved = _with_earlier_moves(report, changes)
         words = _describe_update(len(changes), reworded)
@@ -243,20 +246,39 @@ def _record_is_gone(report: Report) -> bool:
 
 
 def _by_todays_records(
-    report: Report, held: Collection[int]
+    report: Report, *, is_asked: bool
 ) -> tuple[Draft, tuple[ChipChange, ...], int]:
     """Return the draft, its changed chips, and how many paragraphs were written again.
 
     Sentences written from the records are written again. In those of a person or a model, only
-    numbers and figures change.
+    numbers and figures change. Unless it `is_asked` for, that happens only once a value has moved,
+    so that a release with other wordings leaves a draft alone.
     """
     with snapshot():
         facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
         own = own_spans(old, stored_notes(report.paragraphs))
-        recounted, changes = refresh_chips(old, chip_values_of(report, facts), own, held)
-        draft = rewrite_generated(recounted, facts, may_grow=not has_sentences_by_model(report))
+        counted, held = (
+            chip_values_of(report, facts),
+            () if is_asked else held_starts(report.places),
+        )
+        recounted, changes = refresh_chips(old, counted, own, held)
+        if not (is_asked or changes or _quotes_changed_record(old, counted)):
+            return old, (), 0
+        may_grow = is_asked and not has_sentences_by_model(report)
+        draft = rewrite_generated(recounted, facts, may_grow=may_grow)
     texts = {paragraph.text for paragraph in draft.paragraphs}
     return draft, changes, sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
+
+
+def _quotes_changed_record(draft: Draft, counted: ReportContext) -> bool:
+    """Whether a sentence that the program wrote quotes a record that is corrected or gone."""
+    quoted = (
+        one for span in written_spans(draft) for one in draft.chips if one.start in range(*span)
+    )
+    return any(
+        one.chip.cites_record and current_text(draft, one, counted) != one.chip.text
+        for one in quoted
+    )
 
 
 def _describe_update(values: int, paragraphs: int) -> str:

@@ -88,7 +88,7 @@ def unwritten_stars(draft: Draft, facts: Facts) -> list[tuple[RecordNote, str]]:
 
 def _why_unwritten(note: RecordNote, facts: Facts) -> str:
     if sentences_about(note, facts):
-        return "请在那一段的“调整本段”里加入"
+        return "点“写入新登记的事”；删掉过的，在那一段的“调整本段”里加回"
     return "记录里没有可以引用的话（如要求保密、写有群众姓名），请打开记录补写事例"
 
 

@@ -231,7 +231,7 @@ def _save(
 ) -> HttpResponse:
     changed = state_facts(scope=facts.scope, values=values, by=desk.author)
     if report is None:
-        messages.success(request, "已保存。新起草的和还没有定稿的报告会写入。")
+        messages.success(request, "已保存。新起草的报告会写入；已有的报告请点“写入新登记的事”。")
         return redirect("report-material")
     # The answers may have been saved earlier, without this report.
     codes = [*changed, *(code for code in values if code.startswith("year."))]

@@ -144,7 +144,7 @@ def refresh_figures(request: HttpRequest, report: int) -> HttpResponse:
 
 def _refresh_figures(form: VersionForm, report: Report, by: Author) -> str:
     changed = actions.refresh(report=report, version=form.cleaned_data["version"], by=by)
-    return f"已按台账更正{changed}处。" if changed else "没有能自动更正的，请在正文里改写。"
+    return f"已按台账更新{changed}处。" if changed else "没有可以更新的内容，正文没有改动。"
 
 
 @require_POST

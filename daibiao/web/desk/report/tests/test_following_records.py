@@ -15,6 +15,7 @@ from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.reports.actions import Gone, follow_records, take_back
 from daibiao.reports.assistant.returned_texts import Origin, apply_changes, compare_file
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.models import Report, Template
 from daibiao.reports.signing.sign_off import SignOff, sign_off
@@ -139,3 +140,12 @@ def test_a_file_is_not_dropped_for_a_saved_template(
     sent = {"source": saved.pk, "file": SimpleUploadedFile(name, "总结".encode())}
     assert "请只留一样" in clerk.post("/report/new/?template&year=2025", sent).text
     assert not Report.objects.exists()
+
+
+def test_a_paper_drafted_from_the_records_follows_them(clerk: Client, town: Township) -> None:
+    start = Start(township=town, year=2025, period=YEAR, form="suggestions")
+    report = start_report(start=start, by=OPERATOR)
+    assert "建议4件" in text_of(report)
+    add_suggestion(town)
+    text = clerk.get(f"/report/{report.pk}/export/txt/?anyway").text
+    assert "建议5件" in text

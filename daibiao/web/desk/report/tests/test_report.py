@@ -177,11 +177,11 @@ def test_finding_can_be_dismissed_and_reopened(clerk: Client, report: Report) ->
 def test_numbers_are_counted_again_and_shown_old_and_new(
     clerk: Client, report: Report, town: Township
 ) -> None:
-    assert "没有能自动更正的" in press(clerk, report, "refresh")
+    assert "没有可以更新的" in press(clerk, report, "refresh")
     a_training(town, date(2025, 6, 1), "另一场")
     of_open_editor = clerk.get(at(report, "side/"), headers={"HX-Request": "true"})
     assert "与台账不符 1" in unindented(of_open_editor.text)
-    assert "已按台账更正1处" in press(clerk, report, "refresh")
+    assert "已按台账更新1处" in press(clerk, report, "refresh")
     page = unindented(shown(clerk, at(report, "side/")))
     assert '<td class="n was">1场次</td><td class="n now">2场次</td>' in page
 

@@ -291,11 +291,9 @@ def test_a_models_link_waits_in_a_plan_and_a_quotient_fills_no_count(clerk: Clie
     assert not ticks_of(table)
 
 
-def test_a_stale_number_is_refreshed_in_its_row(clerk: Client, recorded_town: Township) -> None:
+def test_a_number_follows_the_records_in_its_row(clerk: Client, recorded_town: Township) -> None:
     table = Table(clerk, "全年举办培训XX场次。")
     a_training(recorded_town)
-    assert table.row("1场次").is_stale
-    table.press(refresh="")
     assert table.row("2场次").state is ValueState.FILLED
 
 
