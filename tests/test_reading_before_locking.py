@@ -122,7 +122,7 @@ def test_a_refresh_keeps_a_comment_that_came_in_between(report: Report) -> None:
 
 def test_a_figure_that_changes_during_signing_is_not_signed(report: Report) -> None:
     wish = SignOff(version=report.version, accepted=ticks(report))
-    with meanwhile(void_an_opinion), pytest.raises(NotReady, match="1 个数台账已变"):
+    with meanwhile(void_an_opinion), pytest.raises(NotReady, match="1 处与台账不符"):
         sign_off(report=report, wish=wish, by=OPERATOR)
     assert not Edition.objects.exists()
 

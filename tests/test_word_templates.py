@@ -232,7 +232,8 @@ def test_a_name_that_was_filled_in_does_not_stay_beside_anothers_numbers(clerk: 
     sent = {"version": report.version, "subject": f"deputies:{other.pk}", "span": "office"}
     clerk.post(f"/report/{report.pk}/scope/", sent)
     report.refresh_from_db()
-    assert [row.suggestion for row in rows_of(report) if row.words == "XXX"] == ["马成栋"] * 2
+    assert [row.suggestion for row in rows_of(report) if row.words == "XXX"] == ["马成栋"]
+    assert "述职人：马成栋" in draft_of_report(report).text
 
 
 @pytest.mark.parametrize("heading", ["领衔建议（件）", "领衔建议件数"])

@@ -44,7 +44,7 @@ _MAY_BEGIN = lazy_re(
 _TOWN = lazy_re(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
 _VILLAGE = lazy_re(r"\s?(?:村|社区|居委)")
 _OTHER_PLACE = lazy_re(r"\s?[县区市省]")
-_PERSONAL_LABEL = lazy_re(r"(?:姓名|性别|民族|籍贯|学历|文化程度|政治面貌|职务)[：:]?$")
+_PERSONAL_LABEL = lazy_re(r"(?:姓名|性别|民族|籍贯|学历|文化程度|政治面貌|职务)[：:]?\Z")
 _VALID_PRECEDING = lazy_re(r"[^0-9A-Za-z.@_*+&-]$")
 _RUNNING_TEXT = lazy_re(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
 

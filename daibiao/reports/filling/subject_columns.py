@@ -26,7 +26,7 @@ from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.names import TOWN_FIGURE
 
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})[：:]\s*$")
-_LABEL_WITHOUT_COLON = lazy_re("(?:姓名|性别|学历|文化程度|政治面貌)$")
+_LABEL_WITHOUT_COLON = lazy_re(r"(?:姓名|性别|学历|文化程度|政治面貌)\Z")
 _BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
 _MAX_LOOKBACK = 20  # characters
 _HOME = "代表之家"

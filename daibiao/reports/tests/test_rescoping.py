@@ -35,7 +35,7 @@ from tests.support.builders import OPERATOR
 __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
 RECEIVED = "suggestions.received"
-OWN_REPORT = "述职报告\n述职人：{}\n我领衔提出建议{}件。全镇共有镇人大代表{}名。我捐款XX元。"
+OWN_REPORT = "述职报告\n报告人：{}\n我领衔提出建议{}件。全镇共有镇人大代表{}名。我捐款XX元。"
 
 
 def rescoped(report: Report, scope: Scope) -> str:
