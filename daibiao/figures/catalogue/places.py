@@ -135,7 +135,8 @@ def _with_vacant_seats(townships: QuerySet[Township], period: Period) -> QuerySe
     sitting = Mandate.objects.filter(in_office(counted_until(period)), district=OuterRef("pk"))
     held = Subquery(sitting.order_by().values("district").annotate(all=Count("pk")).values("all"))
     vacant = Greatest(F("seats") - Coalesce(held, 0), 0, output_field=IntegerField())
-    return _DISTRICTS.rows(townships, period).annotate(vacant_seats=vacant)
+    rows: QuerySet[Any] = _DISTRICTS.rows(townships, period).annotate(vacant_seats=vacant)
+    return rows
 
 
 _SEATS = replace(_DISTRICTS, name="district_seats", rows=_with_vacant_seats)

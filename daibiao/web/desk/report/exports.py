@@ -92,8 +92,8 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
             f"{row.year}年报告（公开稿）",
         )
     else:
-        marked = (*places, *(placed for placed, _ in outdated))
-        open_spans = [(one.start, one.end) for one in marked] + _unsettled(row, draft)
+        open_spans = [(place.start, place.end) for place in places] + _unsettled(row, draft)
+        open_spans += [(placed.start, placed.end) for placed, _ in outdated]
         shown = hide_in_draft(draft, current_reader().star)
         paper, name = paper_of(shown, open_spans, dress_of(row), pictures_of(row, draft)), row.name
     try:
