@@ -172,6 +172,7 @@ class StoryOffice:
         """One that is written, and one that was signed off."""
         parts = ("", "sign-off/", "dress/", "chart/", "word/", "paragraph/", "paragraph/?unused")
         parts += ("cases/", "sheet/", "sources/", "second-reading/", "polish/", "read/", "values/")
+        parts += ("name/",)
         yield from ("/report/material/", "/report/new/?template")
         yield from (f"/report/{self.report}/{part}" for part in parts)
         yield f"/report/tables/{a_county_table(self.town).pk}/"

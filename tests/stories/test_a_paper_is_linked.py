@@ -120,3 +120,16 @@ def test_blanks_are_finished_with_the_keys_of_an_input_method(desk: Desk) -> Non
     page.get_by_role("button", name="看正文").click()
     desk.reads("乡亲有298人次。订报刊60份，修路XX公里。6月12日，代表视察")
     assert desk.complaints == []
+
+
+def test_the_last_blank_of_a_grid_is_saved(desk: Desk) -> None:
+    town, page = a_township(code="grid", name="引渠镇"), desk.page
+    an_account(Role.CLERK, town, "biaoge")
+    desk.open("/report/new/?template&year=2025")
+    desk.log_in("biaoge", PASSWORD)
+    page.get_by_label("或者粘贴全文").fill("2025年情况表\n项目\t数量\n栽树\t__")
+    desk.submit("照台账填上")
+    page.locator(".value-box input").first.fill("7")
+    page.keyboard.press("Enter")
+    desk.reads("已办好1处")
+    assert desk.complaints == []
