@@ -29,6 +29,7 @@ from tests.support.url_examples import (
     OF_SETTINGS,
     a_case,
     a_county_table,
+    a_deleted_template,
     a_file,
     a_finding,
     a_follow_up,
@@ -42,7 +43,6 @@ from tests.support.url_examples import (
     a_second_seat,
     a_standard,
     a_suggestion,
-    a_template,
     a_token,
     an_edition,
     an_objection,
@@ -211,7 +211,7 @@ WHO: dict[str, Who] = {
     "report/tables/<int:pk>/name/": A_TABLE_BY_POST,
     "report/tables/<int:pk>/delete/": A_TABLE_BY_POST,
     "report/templates/<int:pk>/delete/": Who(
-        writes=WRITERS, answer=405, examples={"<int:pk>": of_town(a_template)}
+        writes=WRITERS, answer=405, examples={"<int:pk>": of_town(a_deleted_template)}
     ),
     "report/<int:report>/name/": replace(WRITTEN, posts={"name": "半年小结"}),
     "report/<int:report>/delete/": Who(writes=WRITERS, answer=405, posts={"restore": ""}),

@@ -91,10 +91,10 @@ def a_standard_of_the_county(town: Township) -> HomeStandard:
     return set_standard(standard=standard, items=[], by=OPERATOR)
 
 
-def a_template(town: Township) -> Template:
+def a_deleted_template(town: Township) -> Template:
     """The same whenever it is asked for."""
-    own = {"township": town, "name": "旧模板"}
-    return Template.with_deleted.get_or_create(**own, defaults={"text": "培训XX场次。"})[0]
+    rest = {"text": "培训XX场次。", "deleted_at": timezone.now()}
+    return Template.with_deleted.get_or_create(township=town, name="旧模板", defaults=rest)[0]
 
 
 def a_template_of_the_county(town: Township) -> Template:
