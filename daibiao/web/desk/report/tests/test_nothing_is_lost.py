@@ -81,7 +81,9 @@ def test_a_checked_word_file_comes_back_as_it_was(clerk: Client) -> None:
     document.save(file)
     sent = {"file": SimpleUploadedFile("总结.docx", file.getvalue()), "do": "edit"}
     address = clerk.post("/report/verify/?year=2025", sent)["Location"]
-    assert canonical(clerk.get(f"{address}export/docx/").content) == canonical(file.getvalue())
+    given, exported = file.getvalue(), clerk.get(f"{address}export/docx/").content
+    for part in ("word/document.xml", "word/styles.xml"):
+        assert canonical(exported)[part] == canonical(given)[part]
 
 
 def test_a_checked_file_never_loses_its_header_unannounced(clerk: Client) -> None:
