@@ -9,6 +9,7 @@ from django.db.models import Model
 from daibiao.catalogue.reader import Reader
 from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.reader_docx import all_words
+from daibiao.documents.word_cleaning import without_hidden_content
 from daibiao.documents.word_filling import NotFillable
 from daibiao.files.actions import IncomingFile, store_file
 from daibiao.files.models import Attachment
@@ -42,8 +43,9 @@ def store_upload(upload: UploadedReport, shown_text: str) -> Attachment | None:
 
 def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
     """Store the .docx that a draft was read from, if writing the draft back loses none of it."""
-    with suppress(Refused):
-        if all_words(fill_own_file(package, draft)) == all_words(package):
+    with suppress(Refused, NotFillable):
+        shown = all_words(without_hidden_content(package).package)
+        if shown is not None and all_words(fill_own_file(package, draft)) == shown:
             upload = read_template(package)
             return store_upload(upload, upload.text)
     return None
