@@ -104,7 +104,6 @@ def requests(clerk: Client, times: int) -> dict[str, Request]:
     sheet_page, answer = a_cited_speech(speech)
     make_sheet = partial(clerk.post, sheet_page, {"do": "make"}, follow=True)
     check_answer = partial(clerk.post, sheet_page, {"do": "answer", "answer": answer})
-    fill = partial(on_a_blank, "fill", said="3条")
     choose = partial(on_a_blank, "bind", code="opinions.received")
     return {
         UNIT: lambda: clerk.get("/registers/opinions/", {"year": speech.year}),
@@ -120,9 +119,7 @@ def requests(clerk: Client, times: int) -> dict[str, Request]:
         "another case, with the lists": lambda: press("steer", decision="case", index=index),
         "refresh, with the lists": lambda: press("refresh"),
         "refresh after a write": partial(after_a_write, lambda: press("refresh")),
-        "fill a blank": partial(fill, has_lists=False),
         "choose a figure": partial(choose, has_lists=False),
-        "fill a blank, with the lists": fill,
         "choose a figure, with the lists": choose,
     }
 
