@@ -21,7 +21,7 @@ from django.test import TransactionTestCase, override_settings
 from django.test.utils import setup_databases, teardown_databases
 from pytest_django import DjangoDbBlocker
 
-from daibiao.registers import wordtable
+from daibiao.core.registers import wordtable
 from tests.support.direct_writes import clear_caches, watch_writes
 
 # Examples of each property by profile: (for every change, at night). A "slow" one takes seconds,
@@ -97,7 +97,7 @@ def sample_towns(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> I
 @pytest.fixture
 def chat_server(db: None) -> Iterator[Any]:
     """Run the server of `tests/support/chat_server.py`, and set it as the model service."""
-    from daibiao.model_service.actions import save_service  # noqa: PLC0415 - as above
+    from daibiao.core.model_service.actions import save_service  # noqa: PLC0415 - as above
     from tests.support.builders import OPERATOR  # noqa: PLC0415
     from tests.support.chat_server import running_chat_server  # noqa: PLC0415
 
@@ -179,8 +179,8 @@ def existing_data_folder() -> None:
 @pytest.fixture(scope="session", autouse=True)
 def fixed_id_number_key(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Use one identity-number key in all processes, because they share cached databases."""
+    from daibiao.core.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above
     from daibiao.lib.encryption import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
-    from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above
 
     file = tmp_path_factory.mktemp("key") / "id_number_key"
     with override_settings(CONFIGURATION=replace(settings.CONFIGURATION, id_key=file)):

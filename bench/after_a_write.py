@@ -24,12 +24,12 @@ from django.test import Client
 from django.utils import timezone
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
 from daibiao.demo.county import DemoOptions, generate_county
+from daibiao.office.reminders.queries import dues_on
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.reminders.queries import dues_on
-from daibiao.reports.models import Report
+from daibiao.papers.reports.models import Report
 from tests.support.builders import a_township, some_opinions
 
 RUNS = 7

@@ -60,8 +60,8 @@ def measure(times: int) -> dict[str, float]:
     from django.db.migrations.loader import MigrationLoader
     from django.test import Client, override_settings
 
+    from daibiao.core.people.models import Role
     from daibiao.ops.schema_setup import atomic_schema_change, migrate
-    from daibiao.people.models import Role
     from tests.support.builders import a_county, a_township, an_account, some_opinions
 
     with atomic_schema_change():

@@ -25,13 +25,13 @@ from pypdf import PdfReader
 
 from tests.support.standalone import FOLDER
 from bench.report import daibiao
-from daibiao.binder.sheets import PHOTO_SIDE
-from daibiao.events.models import Attendance, Presence
-from daibiao.files import store
-from daibiao.files.models import Attachment
-from daibiao.files.pictures import shrink_picture
-from daibiao.files.rules import FileKind
-from daibiao.reports.models import RecordNote
+from daibiao.core.files import store
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.pictures import shrink_picture
+from daibiao.core.files.rules import FileKind
+from daibiao.papers.binder.sheets import PHOTO_SIDE
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.events.models import Attendance, Presence
 from tests.support.builders import a_deputy, a_township, a_training, some_opinions
 
 YEAR = 2025

@@ -24,20 +24,20 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from django.db import connection
 
 from tests.support.standalone import FOLDER
-from daibiao.matters.models import Opinion
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
 from daibiao.ops.schema_setup import make_tables
-from daibiao.places.queries import period_of
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
-from daibiao.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.reports.drafts.review import review
-from daibiao.reports.facts import recent
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.verification import verify_paper
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.linking.request import LinkRequest
-from daibiao.reports.queries import wanted_for_draft
-from daibiao.reports.writing.drafting import draft_paper
+from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.facts import recent
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.verification import verify_paper
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.linking.request import LinkRequest
+from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town
 
 SIZE = 3000

@@ -62,10 +62,10 @@ def measure(towns: int, times: int) -> Times:
     from django.test import Client  # noqa: PLC0415
 
     from bench.lists import log_in  # noqa: PLC0415
+    from daibiao.core.people.models import Role  # noqa: PLC0415
+    from daibiao.core.places.models import Township  # noqa: PLC0415
     from daibiao.demo.county import DemoOptions, generate_county  # noqa: PLC0415
     from daibiao.ops.schema_setup import drop_tables, make_tables  # noqa: PLC0415
-    from daibiao.people.models import Role  # noqa: PLC0415
-    from daibiao.places.models import Township  # noqa: PLC0415
     from daibiao.web.county.views import MAIN, NUMBERS  # noqa: PLC0415
     from tests.support.builders import an_account, some_opinions  # noqa: PLC0415
 

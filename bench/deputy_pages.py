@@ -20,9 +20,9 @@ from django.utils import timezone
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import log_in
-from daibiao.households.models import AssistancePlan, Household, Pairing, Visit
-from daibiao.people.models import Person, Role
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import Person, Role
+from daibiao.core.registers.row_creation import record
+from daibiao.records.households.models import AssistancePlan, Household, Pairing, Visit
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 PAGES = ("/m/", "/m/charges/", "/m/me/")

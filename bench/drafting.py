@@ -26,19 +26,19 @@ from django.test import Client
 
 from tests.support.standalone import FOLDER
 from bench.lists import log_in
+from daibiao.core.people.models import User
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.matters.models import Opinion
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import User
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
-from daibiao.reports.actions import save_text
-from daibiao.reports.assistant import fact_sheets
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.drafts.draft import Paragraph
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report, period_of
+from daibiao.papers.reports.actions import save_text
+from daibiao.papers.reports.assistant import fact_sheets
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.drafts.draft import Paragraph
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, period_of
+from daibiao.records.matters.models import Opinion
 
 UNIT = "list page"
 Request = Callable[[], HttpResponseBase]

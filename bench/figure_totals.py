@@ -56,11 +56,11 @@ def measure(rows: int, times: int) -> dict[str, float]:
     from django.db import connection
 
     from bench.town_year import FIRST, LAST, fill
+    from daibiao.core.places.models import Township
     from daibiao.figures.count import count
     from daibiao.lib.periods import Period
     from daibiao.ops.commands import figures
     from daibiao.ops.schema_setup import make_tables
-    from daibiao.places.models import Township
 
     make_tables()
     town = fill("town", rows)

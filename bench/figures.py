@@ -29,11 +29,11 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
 from bench.town_year import FIRST, LAST, fill
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 Statement = tuple[str, Any]
 

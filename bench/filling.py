@@ -22,14 +22,14 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from django.test import Client
 
 from tests.support.standalone import FOLDER
-from daibiao.documents import docx
-from daibiao.documents.text_to_paper import paper_from_text
+from daibiao.core.people.models import Role
 from daibiao.ops.commands import report as command
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import Role
-from daibiao.reports.filling.value_answers import rows_of
-from daibiao.reports.filling.value_table import ValueState
-from daibiao.reports.models import Report
+from daibiao.papers.reports.filling.value_answers import rows_of
+from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.models import Report
+from daibiao.text.documents import docx
+from daibiao.text.documents.text_to_paper import paper_from_text
 from tests.support.builders import an_account
 from tests.support.example_town import EXAMPLE, load_example_town
 

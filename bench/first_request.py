@@ -85,8 +85,8 @@ def measure() -> dict[str, float]:
     from django.test import Client, override_settings
 
     from bench.shortcuts import migrate_everything
-    from daibiao.people.models import Role
-    from daibiao.reports.models import RecordNote
+    from daibiao.core.people.models import Role
+    from daibiao.papers.reports.models import RecordNote
     from tests.support.builders import a_township, an_account
 
     migrate_everything()

@@ -22,8 +22,8 @@ from django.utils import timezone
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import log_in
-from daibiao.matters.models import Opinion
-from daibiao.people.models import HandlingUnit, Person, Role
+from daibiao.core.people.models import HandlingUnit, Person, Role
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_county, a_township, an_account, some_opinions
 
 MATTERS = 10_000

@@ -42,8 +42,8 @@ def measure(name: str) -> None:
     django.setup()
     from django.test import Client  # noqa: PLC0415 - needs the settings
 
-    from daibiao.people.models import User  # noqa: PLC0415
-    from daibiao.reports.models import Report  # noqa: PLC0415
+    from daibiao.core.people.models import User  # noqa: PLC0415
+    from daibiao.papers.reports.models import Report  # noqa: PLC0415
 
     clerk = Client(headers={"host": "localhost"})
     clerk.force_login(User.objects.get(username="maxiaoyun"))

@@ -21,12 +21,12 @@ from django.utils import timezone
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.first_screens import cost
 from bench.lists import log_in
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.registers.row_creation import record
-from daibiao.supervision.actions import follow_ups, hand_over, list_follow_ups
-from daibiao.supervision.handling import take_step
-from daibiao.supervision.models import FollowUp, FollowUpStep, SpecialReport
-from daibiao.supervision.steps import Verb
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.registers.row_creation import record
+from daibiao.records.supervision.actions import follow_ups, hand_over, list_follow_ups
+from daibiao.records.supervision.handling import take_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep, SpecialReport
+from daibiao.records.supervision.steps import Verb
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 VERBS = (Verb.PROGRESS, Verb.ANSWER, Verb.ACCEPT)

@@ -27,9 +27,9 @@ from import_export.widgets import CachedForeignKeyWidget
 
 from tests.support.standalone import FOLDER
 from bench.import_stage import Clock, empty_office, peak
-from daibiao.matters.models import Opinion
-from daibiao.people.models import HandlingUnit, Person
-from daibiao.places.models import Home, Township, Village
+from daibiao.core.people.models import HandlingUnit, Person
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.records.matters.models import Opinion
 from tests.support.ledger import CLEAN, HOMES, UNITS, VILLAGES, deputies
 
 BATCH = 2000

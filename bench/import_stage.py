@@ -22,11 +22,11 @@ from django.db import connection
 from python_calamine import CalamineWorkbook
 
 from tests.support.standalone import FOLDER
-from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.matters.models import Opinion
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.actions import ImportRequest, confirm, preview
 from daibiao.ops.schema_setup import make_tables
-from daibiao.places.models import Township, Village
-from daibiao.registers.author import Author
+from daibiao.records.matters.models import Opinion
 from tests.support.ledger import VILLAGES, YEAR
 
 Took = tuple[float, float]

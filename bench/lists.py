@@ -31,15 +31,15 @@ from django.db import connection, transaction
 from django.test import Client
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
-from daibiao.activities.models import Training
-from daibiao.events.models import Event
-from daibiao.files.models import Attachment
-from daibiao.matters.kinds.opinion_choices import Channel, Result, Topic
-from daibiao.matters.kinds.opinions import Opinion
-from daibiao.people.models import HandlingUnit, Role, User
-from daibiao.places.models import ReportYear, Township, Village
-from daibiao.registers.bulk_insert import insert
-from daibiao.registers.search import build
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import HandlingUnit, Role, User
+from daibiao.core.places.models import ReportYear, Township, Village
+from daibiao.core.registers.bulk_insert import insert
+from daibiao.core.registers.search import build
+from daibiao.records.activities.models import Training
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models.opinion_choices import Channel, Result, Topic
+from daibiao.records.matters.models.opinions import Opinion
 from tests.support.builders import a_deputy, a_home, a_township, an_account
 from tests.support.ledger import MATTERS, ROUTES, UNITS, VILLAGES
 

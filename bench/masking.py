@@ -22,11 +22,11 @@ from django.test import Client
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import log_in
 from bench.pages import pages
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.demo.vocabulary import MAIN_TOWN
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import Role
-from daibiao.places.models import Township
 from tests.support.builders import an_account
 
 ROLES = (Role.CLERK, Role.PRESIDIUM, Role.COUNTY)

@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from tests.support.standalone import FOLDER
 from bench.binder import a_grainy_photo, with_its_own_pixels
 from bench.shortcuts import migrate_everything
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
 from tests.support.builders import a_township, an_account
 from tests.support.news_items import word_file
 

@@ -36,10 +36,10 @@ from tests.support.standalone import FOLDER
 from bench.crash_safety import free_port
 from bench.lists import fill, log_in, middle_and_95
 from bench.public import spent
+from daibiao.core.people.models import Role, User
+from daibiao.core.registers.search import build
 from daibiao.ops.commands.serve import THREADS
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import Role, User
-from daibiao.registers.search import build
 from tests.support.builders import an_account
 
 WORKERS = 2

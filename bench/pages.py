@@ -24,12 +24,12 @@ from django.test.utils import CaptureQueriesContext
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import fill, log_in, middle_and_95, timed
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.search import build
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.demo.vocabulary import MAIN_TOWN
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
-from daibiao.registers.search import build
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_report, an_account
 
 GOAL = 100  # ms, p95

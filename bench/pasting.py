@@ -17,7 +17,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
 from bench.shortcuts import median_seconds, migrate_everything
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
 from tests.support.builders import a_deputy, a_township, an_account
 
 NAMES = ["".join(parts) for parts in product("赵钱孙李周吴郑王", "建春秀文", "国梅英海生")]

@@ -21,10 +21,10 @@ from django.test.utils import CaptureQueriesContext
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.first_screens import cost
 from bench.lists import log_in
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Event, Presence
-from daibiao.people.models import Role
-from daibiao.places.models import LocalValue
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import LocalValue
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Event, Presence
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_training, an_account
 
 DEPUTIES = 20

@@ -20,11 +20,11 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
 from bench.shortcuts import migrate_everything
-from daibiao.exchange import tasks
-from daibiao.exchange.jobs import lifecycle
-from daibiao.people.models import Role
-from daibiao.people.queries import author_of
-from daibiao.places.models import Township
+from daibiao.core.people.models import Role
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import Township
+from daibiao.office.importing import tasks
+from daibiao.office.importing.jobs import lifecycle
 from tests.support import towns, truth
 from tests.support.builders import an_account
 

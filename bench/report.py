@@ -22,14 +22,14 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from django.db import connection
 
 from tests.support.standalone import FOLDER
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.documents import docx, html, pdf, txt
-from daibiao.documents.reader import read
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.paper.exporting import export
-from daibiao.reports.queries import wanted
-from daibiao.reports.renewing.compose import compose
+from daibiao.papers.reports.paper.exporting import export
+from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.renewing.compose import compose
+from daibiao.text.documents import docx, html, pdf, txt
+from daibiao.text.documents.reader import read
 
 CODE, YEAR = "qingshan", 2025
 

@@ -26,14 +26,14 @@ from django.utils import timezone
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
 from daibiao.figures.catalogue import FIGURES
 from daibiao.ops.schema_setup import atomic_schema_change, migrate
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township, Village
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
-from daibiao.reports.models import Edition
-from daibiao.reports.signing.editions import dump_figures, freeze_figure
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
 from tests.support.builders import a_report, a_session, a_township, an_account
 from tests.support.forms import form_having
 

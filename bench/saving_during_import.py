@@ -41,10 +41,10 @@ def save_on(folder: str, clerks: int, ended: Any, queue: Any) -> None:
 def clerk(number: int, ended: Any, waits: list[float], failed: list[str]) -> None:
     from django.db import connection  # noqa: PLC0415
 
-    from daibiao.matters.models import Opinion  # noqa: PLC0415
-    from daibiao.places.models import Township  # noqa: PLC0415
-    from daibiao.registers.actions import save  # noqa: PLC0415
-    from daibiao.registers.author import Author  # noqa: PLC0415
+    from daibiao.core.places.models import Township  # noqa: PLC0415
+    from daibiao.core.registers.actions import save  # noqa: PLC0415
+    from daibiao.core.registers.author import Author  # noqa: PLC0415
+    from daibiao.records.matters.models import Opinion  # noqa: PLC0415
 
     town, saved = Township.objects.get(), 0
     while not ended.is_set():
@@ -74,8 +74,8 @@ def main() -> None:
     from tests.support.standalone import FOLDER  # noqa: PLC0415 - sets Django up
     from bench.import_stage import Clock, calamine, peak, wish  # noqa: PLC0415
     from bench.importing import in_a_process  # noqa: PLC0415
-    from daibiao.exchange.actions import confirm  # noqa: PLC0415
-    from daibiao.registers.author import Author  # noqa: PLC0415
+    from daibiao.core.registers.author import Author  # noqa: PLC0415
+    from daibiao.office.importing.actions import confirm  # noqa: PLC0415
     from tests.support.ledger import book  # noqa: PLC0415
 
     file = Path(FOLDER.name) / "ledger.xlsx"

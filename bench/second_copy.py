@@ -17,12 +17,12 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
 from bench.town_year import fill
-from daibiao.files import store
+from daibiao.core.files import store
+from daibiao.core.people.models import Role
 from daibiao.ops.backup import second_copy
 from daibiao.ops.id_key import select_key
 from daibiao.ops.schema_setup import make_tables
 from daibiao.ops.tests.backup_fixtures import add_opinion
-from daibiao.people.models import Role
 from tests.support.builders import OPERATOR, an_account
 
 PHOTO_BYTES = 1_600_000  # of noise, because a JPEG does not compress either

@@ -23,8 +23,8 @@ from django.db import connection
 
 from tests.support.standalone import FOLDER
 from bench.report import daibiao
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.output import papers_of
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.output import papers_of
 from tests.support.builders import a_township
 from tests.support.first_session import hold_session, prepare_session
 

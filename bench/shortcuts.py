@@ -22,11 +22,11 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
 from bench.town_year import FIRST, LAST, fill
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.ops.schema_setup import atomic_schema_change, migrate
-from daibiao.places.models import Township
 from tests.support.databases import use_database
 from tests.support.plain_django import without_fast_migration_state, without_sql_cache
 

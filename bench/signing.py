@@ -21,9 +21,9 @@ from django.test.utils import CaptureQueriesContext
 from lxml import html
 
 from tests.support.standalone import FOLDER
+from daibiao.core.people.models import Role
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import Role
-from daibiao.reports.models import Report
+from daibiao.papers.reports.models import Report
 from tests.support.builders import an_account
 from tests.support.example_town import EXAMPLE, load_example_town
 

@@ -20,11 +20,11 @@ from django.db import connection
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
-from daibiao.matters.models import Opinion
-from daibiao.matters.similarity import SimilarityQuery, find_similar
-from daibiao.places.models import Township, Village
-from daibiao.registers.bulk_insert import insert
-from daibiao.registers.search import build
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.bulk_insert import insert
+from daibiao.core.registers.search import build
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.similarity import SimilarityQuery, find_similar
 from tools.evaluate.likeness.__main__ import matters
 
 VILLAGES = 20

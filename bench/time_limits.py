@@ -19,14 +19,14 @@ from django.db import connection
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
-from daibiao.documents import docx
-from daibiao.documents.text_to_paper import paper_from_text
-from daibiao.elections.models import Voter
-from daibiao.elections.voter_comparison import ListedVoter, compare_voter_lists
-from daibiao.elections.voter_list import find_possible_duplicates
 from daibiao.ops.schema_setup import make_tables
-from daibiao.proofreading.run import proofread
-from daibiao.prose.quantities.slots import find_slots
+from daibiao.records.elections.models import Voter
+from daibiao.records.elections.voter_comparison import ListedVoter, compare_voter_lists
+from daibiao.records.elections.voter_list import find_possible_duplicates
+from daibiao.text.documents import docx
+from daibiao.text.documents.text_to_paper import paper_from_text
+from daibiao.text.proofreading.run import proofread
+from daibiao.text.prose.quantities.slots import find_slots
 from tests.support.builders import a_township
 from tests.support.election import an_election
 
@@ -53,7 +53,9 @@ def measure_texts() -> Iterator[Measurement]:
     paper = paper_from_text("报告\n" + ("全镇人大代表积极参加活动。" * 25 + "\n") * 8)
     yield "Word file of six pages, seconds", seconds(partial(docx.write, paper), 3), 0.1
 
-    text = ((PROJECT / "daibiao/proofreading/tests/clean.txt").read_text("utf-8") * 10)[:10_000]
+    text = ((PROJECT / "daibiao/text/proofreading/tests/clean.txt").read_text("utf-8") * 10)[
+        :10_000
+    ]
     # Load patterns and word lists with other lines, which keeps these out of the per-line cache.
     proofread(text.replace("\n", "好。\n"))
     yield "proofreading 10,000 characters, seconds", seconds(partial(proofread, text)), 2

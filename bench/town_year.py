@@ -9,13 +9,13 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.activities.models import Activity, Training
-from daibiao.events.models import Attendance, Event
-from daibiao.households.models import Visit
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Home, Township, Village
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.events.models import Attendance, Event
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.money.models import Subsidy
 
 FIRST, LAST = date(2025, 1, 1), date(2025, 11, 20)
 DAYS = 365

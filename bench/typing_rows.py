@@ -23,8 +23,8 @@ from django.test import Client
 from django.utils import timezone
 
 from tests.support.standalone import FOLDER
+from daibiao.core.people.models import Role
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import Role
 from tests.support.builders import a_deputy, a_township, an_account, some_visits
 
 TIMES = 20

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.contrib import admin
 from django.urls import path
 
-from daibiao.matters.models import Opinion
+from daibiao.records.matters.models import Opinion
 from daibiao.urls import urlpatterns as ours
 
 

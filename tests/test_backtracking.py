@@ -8,16 +8,16 @@ from collections.abc import Iterator
 import pytest
 from hypothesis import strategies as st
 
-from daibiao.exchange.layouts.parsers.ending_columns import _GONE
-from daibiao.exchange.layouts.presets.measure_columns import _ALL_TICKED
-from daibiao.exchange.layouts.tables.column_fit import _A_GROUP
 from daibiao.lib.amounts import _NUMBER_FIRST
 from daibiao.lib.names import read_name
-from daibiao.proofreading.run import proofread
-from daibiao.prose.quantities.blanks import find_name_blanks
-from daibiao.reading.cells import _POSTS
-from daibiao.reading.choice_matching import _SENT
-from daibiao.reports.drafts.draft import TOKEN
+from daibiao.office.importing.layouts.parsers.ending_columns import _GONE
+from daibiao.office.importing.layouts.presets.measure_columns import _ALL_TICKED
+from daibiao.office.importing.layouts.tables.column_fit import _A_GROUP
+from daibiao.office.parsing.cells import _POSTS
+from daibiao.office.parsing.choice_matching import _SENT
+from daibiao.papers.reports.drafts.draft import TOKEN
+from daibiao.text.proofreading.run import proofread
+from daibiao.text.prose.quantities.blanks import find_name_blanks
 from tests.support import fuzz
 
 RUN = 60

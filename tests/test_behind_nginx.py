@@ -27,12 +27,12 @@ from django.test import Client
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.exchange.jobs.lifecycle import MAX_UPLOAD_BYTES
+from daibiao.core.people.models import FailedLogin, Role
+from daibiao.core.places.models import Township
+from daibiao.office.importing.jobs.lifecycle import MAX_UPLOAD_BYTES
 from daibiao.ops.backup import manual
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.ops.tests.test_town_merge import an_office
-from daibiao.people.models import FailedLogin, Role
-from daibiao.places.models import Township
 from tests.support.builders import a_township, an_account
 from tests.support.nginx import HOST, PACKAGE, free_ports, nginx
 

@@ -10,10 +10,10 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.audit.versions import versions
-from daibiao.people.models import Role
-from daibiao.places.holiday_table import set_holiday
-from daibiao.places.models import Holiday, Township
+from daibiao.core.audit.versions import versions
+from daibiao.core.people.models import Role
+from daibiao.core.places.holiday_table import set_holiday
+from daibiao.core.places.models import Holiday, Township
 from tests.support.builders import OPERATOR, a_report, a_township, an_account, some_opinions
 from tests.support.query_budget import count_queries
 

@@ -14,22 +14,22 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.documents.reader import read
-from daibiao.documents.tests.test_word_comments import commented_words
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.ops.cli import main
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.check_results import Level, Verdict
-from daibiao.reports.drafts.draft import MARKS
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.renewal import renew_text
-from daibiao.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
-from daibiao.reports.models import CountyTable, Edition, Report
-from daibiao.reports.queries import review_of
+from daibiao.papers.reports.check_results import Level, Verdict
+from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.renewal import renew_text
+from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
+from daibiao.papers.reports.models import CountyTable, Edition, Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import an_account
 from tests.support.chat_server import ChatServer
 from tests.support.example_town import load_example_town
@@ -43,7 +43,7 @@ VERIFY = "/report/verify/?town=liuxi&year=2026"
 TITLE = "柳溪镇2026年人大工作总结\n"
 PAPER = TITLE + "上门找代表的乡亲有86人次。全镇新修公路5公里。\n"
 LINKS = ("<代表接待群众66>|66人次", "无")
-LABELLED = Path(__file__).parents[1] / "daibiao/reports/tests/which_figure.txt"
+LABELLED = Path(__file__).parents[1] / "daibiao/papers/reports/tests/which_figure.txt"
 Run = Callable[..., tuple[int, Any]]
 
 

@@ -20,8 +20,8 @@ MAX_OWN_MODULES = 950
 MAX_PATTERNS_AT_IMPORT = 345
 MAX_PATTERNS = 1650
 NOT_FOR_A_DRAFT = (
-    *(f"daibiao.exchange.{stage}" for stage in ("layouts", "detect", "resolve", "write")),
-    *("daibiao.reading.cells", "daibiao.lib.sheets", "daibiao.documents.reader_docx"),
+    *(f"daibiao.office.importing.{stage}" for stage in ("layouts", "detect", "resolve", "write")),
+    *("daibiao.office.parsing.cells", "daibiao.lib.sheets", "daibiao.text.documents.reader_docx"),
     *("pypdf", "python_calamine", "typst", "xlrd", "xlsxwriter"),
 )
 DRAFT = """
@@ -42,7 +42,7 @@ from daibiao.ops import cli
 cli.set_up(cli.Needs.DJANGO)
 import daibiao.urls
 from daibiao.lib.lazy_regex import LazyPattern
-from daibiao.proofreading.run import warm_up
+from daibiao.text.proofreading.run import warm_up
 warm_up()
 patterns = [one.compiled for one in gc.get_objects() if type(one) is LazyPattern]
 print(json.dumps({"patterns": len(patterns)}))

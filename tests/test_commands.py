@@ -24,9 +24,9 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
-from daibiao.documents.reader import read
-from daibiao.exchange.review.questions.question_workbook import ANSWER, HEADING, MESSAGE
+from daibiao.office.importing.review.questions.question_workbook import ANSWER, HEADING, MESSAGE
 from daibiao.ops.commands import COMMANDS
+from daibiao.text.documents.reader import read
 from tests.support.command_line import TIMEOUT, Installation, clean_environment
 from tests.support.data_folders import demo_office, empty_office
 

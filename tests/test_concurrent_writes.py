@@ -9,8 +9,10 @@ from datetime import date
 import pytest
 from django.db import close_old_connections, connection
 
-from daibiao.audit.queries import first_broken
-from daibiao.entries.actions import (
+from daibiao.core.audit.queries import first_broken
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.office.entries.actions import (
     EditConflict,
     InvalidForm,
     SubmittedForm,
@@ -18,12 +20,10 @@ from daibiao.entries.actions import (
     load,
     register_row,
 )
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_township, some_opinions
 
 pytestmark = pytest.mark.django_db(transaction=True)

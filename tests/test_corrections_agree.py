@@ -11,13 +11,13 @@ from datetime import date
 
 import pytest
 
-from daibiao.catalogue import REGISTERS
-from daibiao.congress.models import Tenure
-from daibiao.entries.actions import InvalidForm
-from daibiao.entries.decisions import bills_without_record
-from daibiao.entries.next_records import make_next_record
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
+from daibiao.office.entries.actions import InvalidForm
+from daibiao.office.entries.decisions import bills_without_record
+from daibiao.office.entries.next_records import make_next_record
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.congress.models import Tenure
 from tests.support.builders import OPERATOR
 from tests.support.corrections.allowed import wrong_among
 from tests.support.corrections.examples import Clerk

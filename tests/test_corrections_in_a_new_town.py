@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.households.models import Household
-from daibiao.matters.models import Suggestion
-from daibiao.registers.row_creation import record
+from daibiao.core.registers.row_creation import record
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_unit, a_village
 from tests.support.corrections.allowed import wrong_among
 from tests.support.corrections.examples import Clerk

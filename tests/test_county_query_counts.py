@@ -9,18 +9,18 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.exchange.models import ImportBatch
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.county.circulars import confirm_read, send_circular
+from daibiao.county.models import Circular, Receipt
+from daibiao.county.table_requests import build_request_form, send_back
 from daibiao.lib.periods import Period
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.reports.facts.material import save_note
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import MAX_CANDIDATES, Facts
-from daibiao.reports.models import RecordNote
-from daibiao.rollup.circulars import confirm_read, send_circular
-from daibiao.rollup.models import Circular, Receipt
-from daibiao.rollup.table_requests import build_request_form, send_back
+from daibiao.office.importing.models import ImportBatch
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import MAX_CANDIDATES, Facts
+from daibiao.papers.reports.models import RecordNote
 from tests.permissions.county import a_matter_above, a_taken_file
 from tests.support.builders import (
     OPERATOR,

@@ -13,39 +13,39 @@ from django.apps import apps
 from django.forms import ModelForm
 from django.urls import get_resolver
 
-from daibiao.catalogue import REGISTERS
-from daibiao.entries.form_fields import field_at
+from daibiao.office.entries.form_fields import field_at
+from daibiao.records.catalogue import REGISTERS
 
 PRODUCT = Path(__file__).parent.parent / "daibiao"
 NOT_THE_PRODUCT = {"demo", "tests", "migrations"}
 # Modules that write columns by their names, or from outside the columns' own package.
 WRITTEN_IN = {
-    "audit/actions.py": """
+    "core/audit/actions.py": """
         audit.Entry.township audit.Entry.verb audit.Entry.table
     """,
-    "congress/roles.py": """
+    "records/congress/roles.py": """
         congress.Sitting.chief_scrutineer congress.Sitting.scrutineers congress.Sitting.tellers
     """,
-    "elections/voting.py": "elections.Poll.candidates elections.Poll.elected",
-    "entries/event_groups.py": "events.Event.group",
-    "entries/meeting_results.py": "congress.AgendaItem.number",
-    "entries/session_links.py": "matters.Suggestion.session",
-    "matters/kinds/disputes.py": "matters.Dispute.outcome_on",
-    "people/accounts.py": "people.User.password",
-    "people/kinds/groups.py": "people.Group.villages",
-    "places/parameter_values.py": "places.LocalValue.township",
-    "registers/derived_columns.py": """
+    "records/elections/voting.py": "elections.Poll.candidates elections.Poll.elected",
+    "office/entries/event_groups.py": "events.Event.group",
+    "office/entries/meeting_results.py": "congress.AgendaItem.number",
+    "office/entries/session_links.py": "matters.Suggestion.session",
+    "records/matters/models/disputes.py": "matters.Dispute.outcome_on",
+    "core/people/accounts.py": "people.User.password",
+    "core/people/models/groups.py": "people.Group.villages",
+    "core/places/parameter_values.py": "places.LocalValue.township",
+    "core/registers/derived_columns.py": """
         places.Home.filled activities.Activity.filled matters.Dispute.filled matters.Opinion.filled
         matters.Suggestion.filled congress.PresidiumMeeting.filled congress.Session.filled
         supervision.Inspection.filled
     """,
-    "reports/signing/publishing.py": "reports.Publication.published_on",
-    "reports/stories/story.py": """
+    "papers/reports/signing/publishing.py": "reports.Publication.published_on",
+    "papers/reports/stories/story.py": """
         reports.RecordNote.outcome reports.RecordNote.proposals reports.RecordNote.situation
     """,
-    "rollup/actions.py": "rollup.TownKey.secret rollup.Sender.township",
-    "rollup/circulars.py": "rollup.Receipt.read_at rollup.Receipt.reader",
-    "session_papers/actions.py": "congress.Sitting.signed_on",
+    "county/actions.py": "rollup.TownKey.secret rollup.Sender.township",
+    "county/circulars.py": "rollup.Receipt.read_at rollup.Receipt.reader",
+    "papers/meetings/actions.py": "congress.Sitting.signed_on",
     "web/desk/accounts/forms.py": "people.Identity.person people.Identity.unit",
     "web/desk/elections/list_definitions.py": """
         elections.Contest.listed elections.Contest.came_of_age elections.Contest.voter_groups
@@ -134,8 +134,10 @@ def written_names(tree: ast.AST) -> Iterator[tuple[str, str]]:
 def in_code() -> Iterator[tuple[str, str]]:
     """Yield each written column with its class, or else with the package that assigns it."""
     for path in PRODUCT.rglob("*.py"):
-        package, *rest = path.relative_to(PRODUCT).parts
-        if NOT_THE_PRODUCT.isdisjoint((package, *rest)):
+        parts = path.relative_to(PRODUCT).parts
+        if NOT_THE_PRODUCT.isdisjoint(parts):
+            app = apps.get_containing_app_config(".".join(("daibiao", *parts)))
+            package = app.label if app else ""
             names = written_names(ast.parse(path.read_text(encoding="utf-8")))
             yield from ((owner or package, column) for owner, column in names)
 
@@ -148,7 +150,7 @@ def test_the_product_writes_every_column_that_the_demo_fills() -> None:
     declared, coded = {*in_registers(), *in_model_forms(), *listed}, {*in_code()}
     unwritten = []
     for field in filled_by_the_demo():
-        owners = (field.model.__name__, field.model.__module__.split(".")[1])
+        owners = (field.model.__name__, field.model._meta.app_label)
         if label(field) not in declared and all((one, field.name) not in coded for one in owners):
             unwritten.append(label(field))
     assert not unwritten, " ".join(unwritten)

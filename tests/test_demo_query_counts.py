@@ -8,8 +8,8 @@ import os
 import pytest
 from django.test import Client
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.people.models import User
+from daibiao.core.people.models import User
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from tests.support.query_budget import BUDGET, FILE, GROWING, count_queries
 
 pytestmark = pytest.mark.django_db

@@ -6,12 +6,12 @@ import re
 from pathlib import Path
 from urllib.parse import unquote
 
-from daibiao.catalogue import REGISTERS
+from daibiao.core.places.parameters import PARAMETERS
 from daibiao.environment import INTERNAL, SETTINGS
 from daibiao.figures.catalogue import FIGURES
 from daibiao.ops.commands import COMMANDS
-from daibiao.places.parameters import PARAMETERS
-from daibiao.proofreading.rules import RULES
+from daibiao.records.catalogue import REGISTERS
+from daibiao.text.proofreading.rules import RULES
 
 PROJECT = Path(__file__).parent.parent
 MANUAL = PROJECT / "docs/manual"
@@ -105,7 +105,7 @@ def anchors_of(page: Path) -> set[str]:
 
 def test_every_anchor_of_a_link_is_a_heading() -> None:
     checked, broken = 0, []
-    for page in (*PAGES, *PROJECT.glob("daibiao/*/README.md"), PROJECT / "SECURITY.md"):
+    for page in (*PAGES, *PROJECT.glob("daibiao/**/README.md"), PROJECT / "SECURITY.md"):
         for link in LINK.findall(FENCED.sub("", page.read_text(encoding="utf-8"))):
             path, _, anchor = unquote(link).partition("#")
             target = page.parent / path if path else page
@@ -117,7 +117,7 @@ def test_every_anchor_of_a_link_is_a_heading() -> None:
     assert broken == []
 
 
-PACKAGES = sorted(path.parent for path in (PROJECT / "daibiao").glob("*/__init__.py"))
+PACKAGES = sorted(path.parent for path in (PROJECT / "daibiao").glob("**/README.md"))
 TERM = re.compile(r"^\|.*\| ([^|]+) \|$", re.MULTILINE)
 DEFINED = re.compile(r"^ *(?:class |def )?(\w+)(?=[(:]| =|: )", re.MULTILINE)
 

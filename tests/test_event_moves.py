@@ -12,25 +12,25 @@ from django.db import transaction
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.activities.models import Activity, Training
-from daibiao.congress.models import AgendaItem, PresidiumMeeting
-from daibiao.entries.actions import load
-from daibiao.entries.attendance_counts import event_register_rows, main_register_slug
-from daibiao.entries.lookups import TownLookups
-from daibiao.events.models import Event
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.write.undo import undo
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.figures.count import count
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
-from daibiao.homes.models import Reception
 from daibiao.lib.refusal import Refused
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.attendance_counts import event_register_rows, main_register_slug
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.write.undo import undo
 from daibiao.ops.checks.database import check_event_kinds, check_search_index
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.plans.models import PlanItem
-from daibiao.reports.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.congress.models import AgendaItem, PresidiumMeeting
+from daibiao.records.events.models import Event
+from daibiao.records.homes.models import Reception
+from daibiao.records.plans.models import PlanItem
 from tests.support import desk
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 from tests.support.forms import form_having, open_form

@@ -9,9 +9,9 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
+from daibiao.core.files import store
+from daibiao.core.people.models import User
 from daibiao.demo.accounts import ACCOUNTS
-from daibiao.files import store
-from daibiao.people.models import User
 from tests.support.builders import PASSWORD
 from tests.support.databases import bring_files
 from tests.support.form_checks import FormChecks

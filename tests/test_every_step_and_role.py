@@ -9,10 +9,10 @@ from datetime import date
 
 import pytest
 
-from daibiao.matters.models import Bill
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.people.models import Role
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import Role
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Bill
+from daibiao.records.matters.steps import WORKFLOWS
 from tests.support.builders import OPERATOR, a_deputy
 from tests.support.office import ROLES, WRITERS, TwoTowns
 from tests.support.permission_walk import client_of, skip_rendering, written

@@ -16,16 +16,16 @@ from django.test import Client
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
-from daibiao.catalogue import BY_SLUG
+from daibiao.core.people.models import Group, GroupRole
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
-from daibiao.households.models import Household, Pairing
 from daibiao.lib.periods import Period
-from daibiao.matters.assignments import Assignment, assign_units
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.people.models import Group, GroupRole
-from daibiao.places.models import Township, Village
-from daibiao.registers.row_creation import record
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.households.models import Household, Pairing
+from daibiao.records.matters.assignments import Assignment, assign_units
+from daibiao.records.matters.steps import WORKFLOWS
 from tests.support.builders import OPERATOR, a_home, a_village
 from tests.support.desk import imported, write_workbook
 from tests.support.five_roles import Roles, submit

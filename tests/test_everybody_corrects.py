@@ -7,20 +7,20 @@ from typing import Any
 
 import pytest
 
-from daibiao.activities.models import Activity
-from daibiao.events.models import Event
-from daibiao.households.models import Household, Pairing, Visit
-from daibiao.jottings.models import Jotting
-from daibiao.matters.assignments import Assignment, assign_units
-from daibiao.matters.kinds.opinion_choices import Told
-from daibiao.matters.kinds.outcomes import Outcome
-from daibiao.matters.models import Commitment, Letter, Opinion, Suggestion
-from daibiao.messages.models import Notice
-from daibiao.places.models import Village
-from daibiao.plans.models import PlanItem
-from daibiao.registers.row_creation import record
-from daibiao.session_papers.opinion_letters import build_slip
-from daibiao.slips.holder_actions import add_details
+from daibiao.core.notifications.models import Notice
+from daibiao.core.places.models import Village
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.meetings.opinion_letters import build_slip
+from daibiao.records.activities.models import Activity
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.matters.assignments import Assignment, assign_units
+from daibiao.records.matters.models import Commitment, Letter, Opinion, Suggestion
+from daibiao.records.matters.models.opinion_choices import Told
+from daibiao.records.matters.models.outcomes import Outcome
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.submissions.holder_actions import add_details
 from tests.support.builders import OPERATOR, a_deputy
 from tests.support.corrections.observer import Observer, differences
 from tests.support.file_texts import text_of

@@ -15,10 +15,10 @@ from typing import Any
 import pytest
 from pytest_django import Settings
 
-from daibiao.documents.reader import read
-from daibiao.documents.tests.test_word_comments import commented_words
 from daibiao.ops.cli import main
-from daibiao.reports.models import RecordNote
+from daibiao.papers.reports.models import RecordNote
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.example_town import load_example_town
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]

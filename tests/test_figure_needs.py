@@ -12,15 +12,15 @@ from django.db import connection, transaction
 from django.db.models import BooleanField, DateField, Field, Model
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.catalogue import BY_SLUG
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counts, count, sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
-from daibiao.reports.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
+from daibiao.records.catalogue import BY_SLUG
 
 pytestmark = [
     pytest.mark.django_db,

@@ -10,15 +10,15 @@ import time_machine
 from django.core.cache import cache
 from django.test import Client
 
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.actions import create_wall_code
+from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
-from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Person, Role
-from daibiao.places.actions import create_wall_code
-from daibiao.places.models import Home, Township
-from daibiao.reports.filling.renewal import renew_text
-from daibiao.reports.queries import wanted
-from daibiao.reports.renewing.compose import compose
+from daibiao.papers.reports.filling.renewal import renew_text
+from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.renewing.compose import compose
+from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from tests.support.html import unindented
 

@@ -18,7 +18,8 @@ from django.db.models import Case, DateField, DateTimeField, Field, Model, Query
 from django.test.utils import CaptureQueriesContext
 from pytest_django import DjangoDbBlocker
 
-from daibiao.catalogue import REGISTERS
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Row, Standing
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
@@ -28,8 +29,7 @@ from daibiao.figures.register_queries.query import Query
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.standing import Row, Standing
+from daibiao.records.catalogue import REGISTERS
 from tests.support.corrections.observer import rolled_back
 from tests.support.databases import in_a_county
 from tests.support.row_copies import Change, copy_row

@@ -10,14 +10,14 @@ import pytest
 from django.db import transaction
 from django.test import Client
 
-from daibiao.households.models import Visit
-from daibiao.matters.models import Dispute
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.filling.value_table import ValueState
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute
 from tests.support.builders import an_account
 from tests.support.example_town import load_example_town
 from tests.support.shared_samples import SAMPLES

@@ -13,8 +13,8 @@ from tests.support.databases import NOT_IN_DIGEST, PROJECT, digest_of, digested_
 @pytest.mark.parametrize(
     ("name", "matters"),
     [
-        ("daibiao/reading/words/headings/activities.tsv", True),
-        ("daibiao/reports/sentences/opening.toml", True),
+        ("daibiao/office/parsing/words/headings/activities.tsv", True),
+        ("daibiao/papers/reports/sentences/opening.toml", True),
         ("daibiao/demo/photo.jpg", True),
         ("daibiao/api/models.py", True),
         ("tests/samples/registers/dev/town/registers/book.xlsx", True),

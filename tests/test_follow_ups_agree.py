@@ -10,15 +10,15 @@ from typing import Any
 
 import pytest
 
-from daibiao.catalogue.follow_ups import ledger_of
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.supervision.actions import list_follow_ups
-from daibiao.supervision.models import (
+from daibiao.records.catalogue.follow_ups import ledger_of
+from daibiao.records.supervision.actions import list_follow_ups
+from daibiao.records.supervision.models import (
     FollowUp,
     SpecialReport,
 )

@@ -12,21 +12,21 @@ from django.db import transaction
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import SubmittedForm, load, register_row, void_row
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.exchange.resolve.verdicts import RowState, Verdict
-from daibiao.exports.rows import rows_of
-from daibiao.exports.sheet import SheetPart, export, part_of
+from daibiao.core.people.models import MandateChange
+from daibiao.core.places.models import ReportYear, Township, Village
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.count import count
-from daibiao.homes.kinds.standards import HomeStandard, StandardItem
 from daibiao.lib.sheets.table import write
-from daibiao.people.models import MandateChange
-from daibiao.places.models import ReportYear, Township, Village
-from daibiao.places.queries import period_of
-from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
+from daibiao.office.entries.actions import SubmittedForm, load, register_row, void_row
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.exports.rows import rows_of
+from daibiao.office.exports.sheet import SheetPart, export, part_of
+from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.homes.models.standards import HomeStandard, StandardItem
 from tests.support.desk import imported
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]

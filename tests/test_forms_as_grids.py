@@ -16,25 +16,25 @@ from django.db import transaction
 from django.test import Client
 from docx.document import Document
 
-from daibiao.documents.reader import read
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import District, Township
+from daibiao.core.registers.actions import save
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.homes.models import Reception
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
 from daibiao.ops.commands import report as command
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.people.queries import author_of
-from daibiao.places.models import District, Township
-from daibiao.registers.actions import save
-from daibiao.reports.facts.own_columns import own_columns
-from daibiao.reports.facts.scope import SUBJECT_MODELS, Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.paper_scope import subjects_of
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.filling.subject_columns import SubjectColumns
-from daibiao.reports.models import CountyTable, Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.word_files import add_table, document_of
+from daibiao.papers.reports.facts.own_columns import own_columns
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.paper_scope import subjects_of
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.models import CountyTable, Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.word_files import add_table, document_of
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Suggestion
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
 from tests.support.word_templates import parts_of

@@ -9,17 +9,17 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from daibiao.events.models import Event
+from daibiao.core.people.models import Mandate, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.rules import describe_excess
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import paste
 from daibiao.ops.parser import Parser
-from daibiao.people.models import Mandate, Role
-from daibiao.places.models import Township
-from daibiao.registers.rules import describe_excess
-from daibiao.reports.check_results import Level
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.verification import verify_text
+from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.records.events.models import Event
 from tests.support.builders import a_deputy, a_township, a_training, an_account
 from tests.support.forms import open_form
 

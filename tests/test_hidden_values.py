@@ -14,9 +14,9 @@ from django.db import transaction
 from pytest_django import Settings
 
 from daibiao.api.models import Scope
-from daibiao.households.models import Household, Visit
-from daibiao.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.reports.sheet.request import FACTS_HEADING
+from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.sheet.request import FACTS_HEADING
+from daibiao.records.households.models import Household, Visit
 from tests.support.builders import OPERATOR
 from tests.support.hidden_values import (
     RecordingWalk,

@@ -15,28 +15,28 @@ from django.test import Client
 from lxml import html
 from pytest_django import DjangoDbBlocker
 
-from daibiao.audit.models import Entry
-from daibiao.audit.versions import versions
-from daibiao.binder.evidence import Scope, rows_in_volume
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.dossier.parts import Basics
-from daibiao.dossier.queries import dossiers_of, mandates_of_all
-from daibiao.entries.actions import load
-from daibiao.entries.form_fields import InputType, get_form_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.exports.printed_rows import format_printed_rows
-from daibiao.exports.sheet import SheetPart
+from daibiao.core.audit.models import Entry
+from daibiao.core.audit.versions import versions
+from daibiao.core.people.models import Group, Person, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count_periods
-from daibiao.homes.kinds.standards import Result
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.people.models import Group, Person, User
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.office.dossier.parts import Basics
+from daibiao.office.dossier.queries import dossiers_of, mandates_of_all
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.form_fields import InputType, get_form_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.exports.printed_rows import format_printed_rows
+from daibiao.office.exports.sheet import SheetPart
+from daibiao.papers.binder.evidence import Scope, rows_in_volume
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.homes.models.standards import Result
 from tests.clock import clock_on
 from tests.support.form_walk import FoundForm, crawl_forms, plausible_input, rolled_back
 from tests.support.forms import PageForm, open_form

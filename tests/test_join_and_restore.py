@@ -20,9 +20,10 @@ from django.test import Client
 from django.urls import Resolver404, resolve
 from pytest_django import Settings
 
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
+from daibiao.county.models import Circular, Sender, TakenIn
 from daibiao.demo.county import DemoOptions
-from daibiao.elections.models import Tally
-from daibiao.homes.kinds.standards import HomeStandard
 from daibiao.ops.backup.archive import open_reader
 from daibiao.ops.backup.create import create_backup
 from daibiao.ops.backup.restore import load_tables
@@ -31,10 +32,9 @@ from daibiao.ops.stored_keys import DECLARED, Keys
 from daibiao.ops.stray_keys import mend_joined_towns
 from daibiao.ops.town_merge.merge import merge_backup
 from daibiao.ops.town_merge.plan import OFFSET_STEP
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.reports.models import Edition, Template
-from daibiao.rollup.models import Circular, Sender, TakenIn
+from daibiao.papers.reports.models import Edition, Template
+from daibiao.records.elections.models import Tally
+from daibiao.records.homes.models.standards import HomeStandard
 from tests.support.builders import a_county, a_deputy, a_home, a_township, some_opinions
 from tests.support.databases import copy, demo_database, drop, use_database
 from tests.support.file_texts import text_of

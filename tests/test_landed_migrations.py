@@ -18,7 +18,7 @@ def listed() -> dict[str, str]:
 def current_digests() -> dict[str, str]:
     return {
         path.relative_to(PROJECT).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
-        for path in (PROJECT / "daibiao").glob("*/migrations/[0-9]*.py")
+        for path in (PROJECT / "daibiao").glob("**/migrations/[0-9]*.py")
     }
 
 

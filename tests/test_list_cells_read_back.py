@@ -7,10 +7,10 @@ from django.db import transaction
 from django.test import Client
 from lxml import html
 
-from daibiao.catalogue import REGISTERS
-from daibiao.people.models import User
-from daibiao.registers.columns import Kind
-from daibiao.registers.register import Register
+from daibiao.core.people.models import User
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.register import Register
+from daibiao.records.catalogue import REGISTERS
 from daibiao.web.desk.registers.table_rows import shown_columns
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -12,27 +12,27 @@ from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
-from daibiao.entries.pasted_roster import parse_roster
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.models import PublicNumber
+from daibiao.core.registers.number_migration import seal_more_numbers
+from daibiao.core.registers.number_reading import unsealed_copy
+from daibiao.core.registers.text_fields import text_fields
+from daibiao.core.registers.town_texts import tables_with_texts
+from daibiao.county.submission_content import _cells
 from daibiao.lib.masks import mask_long_numbers, mask_mobiles, mask_phones
 from daibiao.lib.personal_numbers import find_numbers, fold_digits
 from daibiao.lib.sign_up_chain import parse_entry
-from daibiao.matters.models import Opinion
+from daibiao.office.entries.pasted_roster import parse_roster
 from daibiao.ops.backup.tables import all_models
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.models import PublicNumber
-from daibiao.registers.number_migration import seal_more_numbers
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.registers.text_fields import text_fields
-from daibiao.registers.town_texts import tables_with_texts
-from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.reports.drafts.serialization import as_stored
-from daibiao.reports.sheet.cleared_news import without_numbers
-from daibiao.rollup.submission_content import _cells
-from daibiao.walls.queries import is_private
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.sheet.cleared_news import without_numbers
+from daibiao.papers.walls.queries import is_private
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_report, a_township, an_account
 from tests.support.file_texts import text_of
 from tests.support.long_numbers import IDENTITY_OR_CARD, MOBILES, NOT_PERSONAL

@@ -8,10 +8,10 @@ from urllib.parse import quote
 import pytest
 from django.test import Client
 
-from daibiao.people.models import Role
-from daibiao.places.models import Door
-from daibiao.slips.actions import Submission, store_submission
-from daibiao.slips.tests.submissions import request_info
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Door
+from daibiao.records.submissions.actions import Submission, store_submission
+from daibiao.records.submissions.tests.submissions import request_info
 from tests.permissions.interfaces import BEHIND_CODES, COME_IN
 from tests.support.builders import a_home, a_township, a_training, an_account
 

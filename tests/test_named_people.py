@@ -13,22 +13,22 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from daibiao.catalogue.reader import mask_for_outside
-from daibiao.congress.models import ElectionResult, Session
-from daibiao.events.models import Event, EventKind
-from daibiao.exchange.jobs.erasure import _file_names
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.number_reading import unsealed_copy
+from daibiao.core.registers.search import compare
 from daibiao.lib.mentions import names_in
-from daibiao.matters.kinds.secrecy import NO_SUMMARY
-from daibiao.matters.models import Opinion, Rework
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.registers.search import compare
-from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.reports.drafts.serialization import as_stored
-from daibiao.reports.facts.privacy import ResidentNames
-from daibiao.reports.models import Edition, RecordNote, Report, towns_of
+from daibiao.office.importing.jobs.erasure import _file_names
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
+from daibiao.records.catalogue.reader import mask_for_outside
+from daibiao.records.congress.models import ElectionResult, Session
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.models import Opinion, Rework
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from tests.support.builders import (
     OPERATOR,
     a_county,
@@ -159,7 +159,9 @@ def test_the_migration_hides_stored_speakers_and_marks_the_erased(town: Township
     secret = an_opinion(town, "张存禄", phone="13909317777", secret=True)
     erased = an_opinion(town, "匿名7号")
     Opinion.objects.filter(pk=secret.pk).update(answer="已答复张存禄（13909317777）")
-    migration = import_module("daibiao.matters.migrations.0024_erased_and_confidential_speakers")
+    migration = import_module(
+        "daibiao.records.matters.migrations.0024_erased_and_confidential_speakers"
+    )
     migration.mark_erased(apps, None)
     migration.hide_speakers(apps, None)
     secret.refresh_from_db()
@@ -171,7 +173,7 @@ def test_the_migration_keeps_as_summary_only_what_a_handler_was_shown(town: Town
     words = "低保评议不公，身份证620102197103070017"
     waiting, handed = (an_opinion(town, "", content=words, handed_over_on=on) for on in (None, DAY))
     Opinion.objects.update(secret=True)
-    name = "daibiao.matters.migrations.0036_own_words_of_confidential_opinions"
+    name = "daibiao.records.matters.migrations.0036_own_words_of_confidential_opinions"
     import_module(name).set_words_aside(apps, None)
     stored = [unsealed_copy(Opinion.objects.get(pk=one.pk)) for one in (waiting, handed)]
     assert [(one.content, one.own_words) for one in stored] == [(NO_SUMMARY, words), (words, words)]

@@ -10,19 +10,19 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.documents.reader import read
-from daibiao.events.models import Event
-from daibiao.homes.models import Reception
+from daibiao.core.people.models import Mandate, Person, Term
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Mandate, Person, Term
-from daibiao.places.models import Township
-from daibiao.reports.check_results import Verdict
-from daibiao.reports.facts.town_setting import held_sessions
-from daibiao.reports.filling.rescoping import state_total
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.filling.value_table import ValueRow, ValueState
-from daibiao.reports.models import Report, StatedFact
+from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.facts.town_setting import held_sessions
+from daibiao.papers.reports.filling.rescoping import state_total
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.records.events.models import Event
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Suggestion
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR
 from tests.support.word_templates import package, parts_of
 from tests.test_checking_written_papers import Run, checked_text, run  # noqa: F401 - a fixture

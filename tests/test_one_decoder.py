@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.documents.reader_text import plain_text
 from daibiao.lib.sheets.text_files import decode
+from daibiao.text.documents.reader_text import plain_text
 
 TEXTS = (
     "12月3日，代表们视察灌渠。\n邬翊珺、阚骞、逄昶参加。",

@@ -8,13 +8,13 @@ import pytest
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
-from daibiao.prose.document import parse
-from daibiao.reports.figure_matching.binding.binder import bind
-from daibiao.reports.figure_matching.tables.headings import figure_for_headings
-from daibiao.reports.filling.county_tables.grid import suggest_figure
-from daibiao.reports.search.figure_answers import answer_questions
-from daibiao.reports.search.figure_search import offer_figures, search_figures
-from daibiao.reports.tests.test_figure_words import codes_without_words
+from daibiao.papers.reports.figure_matching.binding.binder import bind
+from daibiao.papers.reports.figure_matching.tables.headings import figure_for_headings
+from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
+from daibiao.papers.reports.search.figure_answers import answer_questions
+from daibiao.papers.reports.search.figure_search import offer_figures, search_figures
+from daibiao.papers.reports.tests.test_figure_words import codes_without_words
+from daibiao.text.prose.document import parse
 from tests.support.builders import a_township
 
 NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]

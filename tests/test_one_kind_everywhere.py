@@ -14,28 +14,28 @@ from django.db import transaction
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.activities.kinds.activities import ActivityKind
-from daibiao.activities.models import Activity, Training
 from daibiao.api.tests.test_tokens import Program, a_key
-from daibiao.entries.actions import load
-from daibiao.entries.lookups import TownLookups
-from daibiao.events.models import Attendance, Event, EventKind
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.write.undo import undo
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.count import count
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
-from daibiao.jottings.actions import JottingInput, save_jotting
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.write.undo import undo
 from daibiao.ops.checks.database import check_event_kinds, check_search_index
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.reports.facts.material import note_of
-from daibiao.reports.models import RecordNote, Report
-from daibiao.supervision.models import FollowUp, Inspection, Stop
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.deputy_notes.actions import JottingInput, save_jotting
+from daibiao.records.events.models import Attendance, Event, EventKind
+from daibiao.records.supervision.models import FollowUp, Inspection, Stop
 from tests.support import desk, towns
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_training, an_account
 from tests.support.forms import form_having, open_form

@@ -6,12 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.api.lookups import find_village
-from daibiao.congress.roles import bare_name
-from daibiao.elections.models import Candidate
-from daibiao.elections.rules.signers import Signer, find_unreadable_signers, read_signers
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.places.models import Village
 from daibiao.lib.names import read_names, split_names
-from daibiao.places.models import Village
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.congress.roles import bare_name
+from daibiao.records.elections.models import Candidate
+from daibiao.records.elections.rules.signers import Signer, find_unreadable_signers, read_signers
 from tests.support.builders import a_township
 
 THREE = ["张春山", "李秋水", "王冬梅"]

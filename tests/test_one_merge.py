@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reports.drafts.draft import Draft, Paragraph
-from daibiao.reports.revisions.draft_merge import merge_drafts
-from daibiao.session_papers.minutes import merge_edits
+from daibiao.papers.meetings.minutes import merge_edits
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
+from daibiao.papers.reports.revisions.draft_merge import merge_drafts
 from daibiao.web.form_safety.merging import merge_text
 from daibiao.web.form_safety.versions import digest
 

@@ -10,13 +10,13 @@ from daibiao.figures.codes import filters_of
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.plans.time_windows import parse_time_window
-from daibiao.prose.document import parse
-from daibiao.prose.periods import read_period
-from daibiao.reports.figure_matching.binding.binder import bind
-from daibiao.reports.filling.county_tables.heading import time_in_title
-from daibiao.reports.search.figure_answers import answer_questions
-from daibiao.reports.search.figure_search import search_figures
+from daibiao.papers.reports.figure_matching.binding.binder import bind
+from daibiao.papers.reports.filling.county_tables.heading import time_in_title
+from daibiao.papers.reports.search.figure_answers import answer_questions
+from daibiao.papers.reports.search.figure_search import search_figures
+from daibiao.records.plans.time_windows import parse_time_window
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.periods import read_period
 from tests.support.builders import a_township
 
 YEAR = 2026

@@ -12,26 +12,31 @@ from django.db.models import Model
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import SubmittedForm, load, register_row, restore_row, void_row
-from daibiao.entries.attendance_counts import event_register_rows
-from daibiao.entries.form_fields import ATTENDEES_COLUMN, InputType, field_at, get_form_fields
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.history import history_of
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.prefill import SEVERAL, build_prefill
-from daibiao.entries.queries import format_field_text
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.tests.form_rows import retyped_row
-from daibiao.events.models import Event
-from daibiao.exports.sheet import sheet_of
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.masking import mask_value
 from daibiao.figures.count import count
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.registers.author import Author
-from daibiao.registers.masking import mask_value
+from daibiao.office.entries.actions import SubmittedForm, load, register_row, restore_row, void_row
+from daibiao.office.entries.attendance_counts import event_register_rows
+from daibiao.office.entries.form_fields import (
+    ATTENDEES_COLUMN,
+    InputType,
+    field_at,
+    get_form_fields,
+)
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.history import history_of
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.prefill import SEVERAL, build_prefill
+from daibiao.office.entries.queries import format_field_text
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.tests.form_rows import retyped_row
+from daibiao.office.exports.sheet import sheet_of
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.events.models import Event
 from daibiao.web.desk.rows.figure_impact import FigureImpact, preview_impact
 from tests.support.permission_walk import written
 

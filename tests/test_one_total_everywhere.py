@@ -12,31 +12,35 @@ from django.test import Client
 from openpyxl import load_workbook
 from pydantic import TypeAdapter
 
-from daibiao.events.models import Event
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.county.county_table import build_county_table
+from daibiao.county.submission_content import collect_figures
+from daibiao.county.submission_file import SubmittedFigure
+from daibiao.county.submitted_figures import load_submitted_figures
+from daibiao.county.table_requests import build_request_form
+from daibiao.county.tests.files import a_handed_up, trusted
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import figures as command
 from daibiao.ops.parser import Parser
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.facts.material import state_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.county_tables.workbooks import bind_cells, create_table, fill_workbook
-from daibiao.reports.periods import first_half
-from daibiao.reports.queries import review_of, wanted
-from daibiao.reports.search.figure_answers import count_values
-from daibiao.reports.signing.caveats import caveats_of
-from daibiao.reports.tests.drafting import drafted
-from daibiao.reports.totals.counting import totals_of
-from daibiao.rollup.county_table import build_county_table
-from daibiao.rollup.submission_content import collect_figures
-from daibiao.rollup.submission_file import SubmittedFigure
-from daibiao.rollup.submitted_figures import load_submitted_figures
-from daibiao.rollup.table_requests import build_request_form
-from daibiao.rollup.tests.files import a_handed_up, trusted
-from daibiao.walls.annual_poster import build_poster
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.county_tables.workbooks import (
+    bind_cells,
+    create_table,
+    fill_workbook,
+)
+from daibiao.papers.reports.periods import first_half
+from daibiao.papers.reports.queries import review_of, wanted
+from daibiao.papers.reports.search.figure_answers import count_values
+from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.papers.walls.annual_poster import build_poster
+from daibiao.records.events.models import Event
 from daibiao.web.county.views import build_sheet
 from daibiao.web.desk.figures.term_review import count_term
 from tests.support.builders import OPERATOR, a_county, a_township, a_training, an_account

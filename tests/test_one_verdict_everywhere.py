@@ -14,19 +14,19 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.documents.reader import read
-from daibiao.documents.tests.test_word_comments import commented_words
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.reports.check_results import CheckedSentence, Level, Verdict
-from daibiao.reports.checking.draft_check import check_draft
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.check_results import CheckedSentence, Level, Verdict
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import EXAMPLE, load_example_town
 

@@ -11,25 +11,25 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from daibiao.entries.actions import SubmittedForm, load, restore_row, void_row
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.workflow_steps import apply_step
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.catalogue.opinions import FIGURES
 from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.kinds.opinions import SHARED_FIELDS
-from daibiao.matters.merging import merge, unmerge
-from daibiao.matters.models import Opinion
-from daibiao.matters.steps import WORKFLOWS, step_of
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
+from daibiao.office.entries.actions import SubmittedForm, load, restore_row, void_row
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.workflow_steps import apply_step
+from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
+from daibiao.records.matters.merging import merge, unmerge
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.models.opinions import SHARED_FIELDS
+from daibiao.records.matters.steps import WORKFLOWS, step_of
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_unit
 
 pytestmark = pytest.mark.slow

@@ -7,16 +7,16 @@ import json
 import pytest
 from django.test import Client
 
-from daibiao.catalogue.named_people import NamedPeople, name_columns
-from daibiao.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
-from daibiao.entries.hidden_names import rule_on_name
+from daibiao.core.people.models import Role
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
+from daibiao.office.entries.hidden_names import rule_on_name
 from daibiao.ops.checks.texts import check_stored_masks
-from daibiao.people.models import Role
-from daibiao.people.queries import author_of
-from daibiao.places.models import Township
-from daibiao.reports.models import Report, Template, towns_of
-from daibiao.reports.queries import draft_of_report
+from daibiao.papers.reports.models import Report, Template, towns_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.records.catalogue.named_people import NamedPeople, name_columns
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, a_training, an_account
 from tests.support.every_column import a_row
 from tests.support.forms import form_having, open_form

@@ -10,18 +10,18 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from daibiao.documents.reader import read
+from daibiao.core.people.models import Person, Role, Term
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import filtered_code
 from daibiao.lib.periods import Period
-from daibiao.people.models import Person, Role, Term
-from daibiao.places.models import Township
-from daibiao.reports.check_results import Verdict
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.rescoping import state_total
-from daibiao.reports.models import Report, StatedFact
-from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.rescoping import state_total
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
 from tests.support.forms import open_form

@@ -8,13 +8,13 @@ from datetime import date, timedelta
 
 import pytest
 
-from daibiao.entries.period_subsidies import draw_up_period, pay_period
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Event
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import LocalValue
 from daibiao.lib.periods import Period
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Person
-from daibiao.places.models import LocalValue
+from daibiao.office.entries.period_subsidies import draw_up_period, pay_period
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Event
+from daibiao.records.money.models import Subsidy
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_training
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-07-03")]

@@ -10,18 +10,24 @@ from typing import Any
 import pytest
 from openpyxl import load_workbook
 
-from daibiao.binder.evidence import Scope
-from daibiao.binder.tables import build_bound_table
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.exports.sheet import NoPeriodEndSheet, export, sheet_at_period_end
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.queries import period_of
 from daibiao.figures.count import count
-from daibiao.matters.feedback import Feedback, record_feedback
-from daibiao.matters.models import Bill, Dispute, Opinion, Suggestion
-from daibiao.matters.replies import Reply, ReplyRating, open_next_round, rate_reply, record_reply
-from daibiao.people.models import HandlingUnit
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import period_of
+from daibiao.office.exports.sheet import NoPeriodEndSheet, export, sheet_at_period_end
+from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.papers.binder.evidence import Scope
+from daibiao.papers.binder.tables import build_bound_table
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.feedback import Feedback, record_feedback
+from daibiao.records.matters.models import Bill, Dispute, Opinion, Suggestion
+from daibiao.records.matters.replies import (
+    Reply,
+    ReplyRating,
+    open_next_round,
+    rate_reply,
+    record_reply,
+)
 from daibiao.web.desk.meeting.tests.test_whole_session import Clerk
 from tests.support.builders import OPERATOR, a_county, a_township
 

@@ -13,10 +13,10 @@ from pytest_django import Settings
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope as ApiScope
-from daibiao.audit.models import Entry
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from tests.permissions.interfaces import FOR_PROGRAMS, OPEN
 from tests.permissions.routes import WHO
 from tests.support.office import INSIDE, READERS, ROLES, STRANGERS, TwoTowns

@@ -14,14 +14,14 @@ import pytest
 from django.db import connection
 from pytest_django import Settings
 
-from daibiao.catalogue import REGISTERS
+from daibiao.core.registers.town_texts import find_rows
 from daibiao.ops.backup.create import create_backup
-from daibiao.registers.town_texts import find_rows
-from daibiao.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.reports.assistant.revision_orders import place_order
-from daibiao.reports.assistant.second_readings import request_for_links
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.forms.described import described_form
+from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.revision_orders import place_order
+from daibiao.papers.reports.assistant.second_readings import request_for_links
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.forms.described import described_form
+from daibiao.records.catalogue import REGISTERS
 from tests.support.builders import OPERATOR
 from tests.support.every_column import fill_empty_tables, mark_every_text
 from tests.support.file_texts import text_of

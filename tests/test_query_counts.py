@@ -8,11 +8,11 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.exchange.models import ImportBatch, ImportJob
-from daibiao.households.models import Visit
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.importing.models import ImportBatch, ImportJob
+from daibiao.records.households.models import Visit
 from tests.support.builders import (
     OPERATOR,
     a_report,

@@ -10,23 +10,23 @@ from typing import Any
 import pytest
 from django.db import DatabaseError, connection
 
-from daibiao.audit.reading import snapshot
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.standing import Standing
+from daibiao.county.actions import SubmissionRequest, create_submission
+from daibiao.county.submission_file import read
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.standing import Standing
-from daibiao.reports.actions import refresh, save_text
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.drafts.draft import Draft, Paragraph, chip
-from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
-from daibiao.reports.editing.storage import Conflict, add_notes, write_draft
-from daibiao.reports.models import Edition, Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.signing.sign_off import NotReady, SignOff, sign_off
-from daibiao.reports.tests.drafting import drafted, text_of, ticks
-from daibiao.rollup.actions import SubmissionRequest, create_submission
-from daibiao.rollup.submission_file import read
+from daibiao.papers.reports.actions import refresh, save_text
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
+from daibiao.papers.reports.editing.storage import Conflict, add_notes, write_draft
+from daibiao.papers.reports.models import Edition, Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off
+from daibiao.papers.reports.tests.drafting import drafted, text_of, ticks
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]

@@ -27,35 +27,43 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Count, Sum
 from django.test import Client, override_settings
 from django.utils.html import strip_tags
+from django_tasks_db.models import DBTaskResult, get_date_max
 from pytest_django import DjangoDbBlocker
 
-from daibiao.audit.models import DatabaseIdentity
-from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.configuration import Configuration
-from daibiao.congress.models import Candidate
-from daibiao.documents.docx import write as write_docx
-from daibiao.entries.decisions import records_of
-from daibiao.events.models import ON_LEAVE, Attendance, Event
+from daibiao.core.audit.models import DatabaseIdentity
+from daibiao.core.files.queries import files_of
+from daibiao.core.people.models import Person, User
+from daibiao.core.places.models import MaskAnswer
+from daibiao.core.registers.actions import values_of
+from daibiao.core.registers.former_values import column_on
+from daibiao.core.registers.number_reading import unsealed_copy
 from daibiao.figures.catalogue import FIGURES
-from daibiao.files.queries import files_of
 from daibiao.lib.sheets import read_bytes
-from daibiao.matters.models import Opinion
-from daibiao.money.models import Subsidy
+from daibiao.news.models import NewsItem
+from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
-from daibiao.pasting.models import NewsItem
-from daibiao.people.models import Person, User
-from daibiao.places.models import MaskAnswer
-from daibiao.registers.actions import values_of
-from daibiao.registers.former_values import column_on
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.reports.models import Edition, FactSheet, KeptFinding, RecordNote, Report, StatedFact
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.signing.editions import is_seal_intact
-from daibiao.reports.stories.story import story_of
-from daibiao.supervision.models import FollowUp, Inspection, LivelihoodProject
-from daibiao.supervision.replay import history_of
+from daibiao.papers.reports.models import (
+    Edition,
+    FactSheet,
+    KeptFinding,
+    RecordNote,
+    Report,
+    StatedFact,
+)
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.signing.editions import is_seal_intact
+from daibiao.papers.reports.stories.story import story_of
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.congress.models import Candidate
+from daibiao.records.events.models import ON_LEAVE, Attendance, Event
+from daibiao.records.matters.models import Opinion
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import FollowUp, Inspection, LivelihoodProject
+from daibiao.records.supervision.replay import history_of
+from daibiao.text.documents.docx import write as write_docx
 from tests.support.corrected_figures import expected_figures
 from tests.support.databases import use_database
 from tests.support.forms import open_form
@@ -914,6 +922,26 @@ def test_what_the_user_docs_of_the_last_release_show_still_exists(ask: Ask, tmp_
     assert lost == {part: [] for part in shown}
 
 
+def test_a_task_that_waits_during_the_upgrade_is_found_afterwards(tmp_path: Path) -> None:
+    paths = [f"daibiao.exchange.tasks.{name}" for name in ("look", "preview_file", "write")]
+    paths += ["daibiao.messages.tasks.deliver", "daibiao.model_service.tasks.answer"]
+    paths += ["daibiao.reports.tasks.answer_reading", "daibiao.ops.packing.pack"]
+    with using(unpacked(ELEVENTH, tmp_path)):
+        arguments = {"args": [1], "kwargs": {}}
+        waiting = [
+            DBTaskResult.objects.create(
+                task_path=path,
+                args_kwargs=arguments,
+                backend_name="default",
+                run_after=get_date_max(),
+            ).pk
+            for path in paths
+        ]
+        assert main(["init"]) == 0
+        found = [DBTaskResult.objects.get(pk=key).task.name for key in waiting]
+    assert found == [path.rpartition(".")[2] for path in paths]
+
+
 def test_every_release_among_the_samples_is_tested() -> None:
     assert {path for path in (SAMPLES / "releases").iterdir() if path.is_dir()} == set(RELEASES)
 
@@ -959,7 +987,7 @@ def fails(*_: object) -> None:
     raise RuntimeError("power")
 
 
-AT_THE_END = pytest.param("daibiao.registers.search.build", fails, marks=pytest.mark.nightly)
+AT_THE_END = pytest.param("daibiao.core.registers.search.build", fails, marks=pytest.mark.nightly)
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.catalogue import REGISTERS
-from daibiao.exchange.resolve.verdicts import RowState, Verdict
-from daibiao.exports.sheet import export
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
+from daibiao.office.exports.sheet import export
+from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.records.catalogue import REGISTERS
 from tests.support import towns, truth
 from tests.support.towns import Imported
 

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows
@@ -13,7 +14,6 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands import rows
 from daibiao.ops.commands.figures import as_json
 from daibiao.ops.row_origins import find_origins
-from daibiao.places.models import Township
 from tests.support import truth
 from tests.support.towns import Imported
 

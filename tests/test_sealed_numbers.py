@@ -17,39 +17,39 @@ from django.urls import reverse
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.audit.models import Entry, Head
-from daibiao.audit.queries import first_broken, history_of, split_bulk_entries
-from daibiao.audit.rules import digest_of
-from daibiao.catalogue import REGISTERS
-from daibiao.congress.models import PresidiumMeeting, PresidiumTopic, Sitting
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.tests.clerk import Clerk, counts
-from daibiao.exchange.tests.job_helpers import reload_job, start_job
-from daibiao.exchange.write.undo import undo
-from daibiao.exports.sheet import export, register_named
-from daibiao.households.models import Household
+from daibiao.core.audit.models import Entry, Head
+from daibiao.core.audit.queries import first_broken, history_of, split_bulk_entries
+from daibiao.core.audit.rules import digest_of
+from daibiao.core.people.models import Role
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import Door, Township
+from daibiao.core.registers.actions import save, save_new
+from daibiao.core.registers.id_keys import get_key_ring, mark_of
+from daibiao.core.registers.models import SealedNumber
+from daibiao.core.registers.number_migration import seal_stored_texts, unseal_stored_texts
+from daibiao.core.registers.number_reading import unsealed_copy
+from daibiao.core.registers.number_sealing import delete_orphaned_numbers
+from daibiao.core.registers.resealing import as_stored
+from daibiao.core.registers.sealed import SEALED, FileIsClosed
+from daibiao.core.registers.sealing_model import SealingModel
+from daibiao.core.registers.text_fields import IDENTIFIERS, SKIPPED_APPS, text_fields
+from daibiao.core.registers.wordtable import count_tokens
+from daibiao.county.models import HandedUp
 from daibiao.lib import recovery_code
 from daibiao.lib.sheets import read
-from daibiao.matters.anonymization import anonymize_speaker
-from daibiao.matters.models import Opinion, Rework, Suggestion
+from daibiao.office.exports.sheet import export, register_named
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.tests.clerk import Clerk, counts
+from daibiao.office.importing.tests.job_helpers import reload_job, start_job
+from daibiao.office.importing.write.undo import undo
 from daibiao.ops.backup.tables import all_models, dump_rows
 from daibiao.ops.id_key import add_recovery_code, select_key
-from daibiao.people.models import Role
-from daibiao.people.queries import author_of
-from daibiao.places.models import Door, Township
-from daibiao.registers.actions import save, save_new
-from daibiao.registers.id_keys import get_key_ring, mark_of
-from daibiao.registers.models import SealedNumber
-from daibiao.registers.number_migration import seal_stored_texts, unseal_stored_texts
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.registers.number_sealing import delete_orphaned_numbers
-from daibiao.registers.resealing import as_stored
-from daibiao.registers.sealed import SEALED, FileIsClosed
-from daibiao.registers.sealing_model import SealingModel
-from daibiao.registers.text_fields import IDENTIFIERS, SKIPPED_APPS, text_fields
-from daibiao.registers.wordtable import count_tokens
-from daibiao.rollup.models import HandedUp
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.congress.models import PresidiumMeeting, PresidiumTopic, Sitting
+from daibiao.records.households.models import Household
+from daibiao.records.matters.anonymization import anonymize_speaker
+from daibiao.records.matters.models import Opinion, Rework, Suggestion
 from tests.support import desk
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_training, an_account
 

@@ -125,7 +125,7 @@ class TestWheel:
     @pytest.mark.slow
     def test_wheel_holds_the_built_assets(self, wheel: frozenset[str]) -> None:
         built = {f"daibiao/web/static/built/{name}" for name in ("base.css", "htmx.min.js")}
-        assert built | {"daibiao/prose/name_tagger/built/lac.zip"} <= wheel
+        assert built | {"daibiao/text/prose/name_tagger/built/lac.zip"} <= wheel
 
     @pytest.mark.slow
     def test_wheel_holds_every_template_and_data_file(self, wheel: frozenset[str]) -> None:

@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
-from daibiao.activities.models import Activity
-from daibiao.congress.models import SessionSitting
-from daibiao.events.models import Attendance
-from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMeasure
-from daibiao.matters.models import Commitment, Opinion, Suggestion
-from daibiao.messages.models import Notice
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Person
-from daibiao.plans.models import PlanItem
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import Finding, FollowUp, FollowUpStep, Inspection
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Person
+from daibiao.core.registers.row_creation import record
+from daibiao.records.activities.models import Activity
+from daibiao.records.congress.models import SessionSitting
+from daibiao.records.events.models import Attendance
+from daibiao.records.households.models import AssistancePlan, Household, Pairing, PlanMeasure
+from daibiao.records.matters.models import Commitment, Opinion, Suggestion
+from daibiao.records.money.models import Subsidy
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import Finding, FollowUp, FollowUpStep, Inspection
 from tests.support.builders import OPERATOR, a_deputy, a_session, a_village
 from tests.support.corrections.observer import Observer, differences
 from tests.support.five_roles import Roles, read, submit

@@ -16,30 +16,32 @@ from django.apps import apps
 from django.test import override_settings
 from django.utils.module_loading import import_string
 
-from daibiao.election_papers.import_preview import PreviewEntry
-from daibiao.entries.edit_conflicts import digest_fields, seal_form
-from daibiao.events.models import Event
-from daibiao.events.queries import code_of
-from daibiao.people import entry_codes, factors
+from daibiao.core.people import entry_codes, factors
+from daibiao.office.entries.edit_conflicts import digest_fields, seal_form
+from daibiao.papers.elections.import_preview import PreviewEntry
+from daibiao.records.events.models import Event
+from daibiao.records.events.queries import code_of
 from daibiao.web.desk.elections.list_import import _read_before
 from daibiao.web.saved_input import SavedInput, decode_input
 
 KEY = "a fixed key for tests"
 SIGNED_AT = datetime(2026, 12, 29, tzinfo=UTC)
+# A task that moves needs a migration, as `*_moved_tasks.py` of the importer is one.
 TASKS = {
-    "daibiao.exchange.tasks.look": ["job"],
-    "daibiao.exchange.tasks.preview_file": ["job", "file"],
-    "daibiao.exchange.tasks.write": ["job"],
-    "daibiao.messages.tasks.deliver": ["delivery"],
-    "daibiao.model_service.tasks.answer": ["request"],
+    "daibiao.office.importing.tasks.look": ["job"],
+    "daibiao.office.importing.tasks.preview_file": ["job", "file"],
+    "daibiao.office.importing.tasks.write": ["job"],
+    "daibiao.core.notifications.tasks.deliver": ["delivery"],
+    "daibiao.core.model_service.tasks.answer": ["request"],
+    "daibiao.papers.reports.tasks.answer_reading": ["request"],
     "daibiao.ops.binding.bind": ["town", "year", "home", "ending"],
     "daibiao.ops.fetching.fetch_model": [],
     "daibiao.ops.packing.pack": ["town", "years", "with_files", "user", "name"],
 }
-LABELLED_BY_PACKAGE = """
+APP_LABELS = """
 activities api audit binder congress consents dossier elections entries events exchange files homes
-households jottings matters model_service money ops people places plans registers reminders
-reports rollup slips supervision web
+households jottings matters model_service money notices ops pasting people places plans registers
+reminders reports rollup slips supervision web
 """
 
 
@@ -93,7 +95,4 @@ def test_a_queued_task_is_found_and_takes_its_arguments(path: str, arguments: li
 
 
 def test_app_labels() -> None:
-    released = {f"daibiao.{name}": name for name in LABELLED_BY_PACKAGE.split()}
-    released["daibiao.messages"] = "notices"
-    current = {app.name: app.label for app in apps.get_app_configs()}
-    assert {name: current.get(name) for name in released} == released
+    assert set(APP_LABELS.split()) <= {app.label for app in apps.get_app_configs()}

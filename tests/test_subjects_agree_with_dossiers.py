@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.dossier import counts
-from daibiao.dossier.queries import dossiers_of, mandates_of_all
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import of_subject, require_figure, subject_of, without_subject
 from daibiao.figures.count import count
 from daibiao.figures.subjects import KINDS_WITH_RECORD, Subject, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.people.models import Person
-from daibiao.places.models import Township
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.paper_scope import scope_of, subjects_of
+from daibiao.office.dossier import counts
+from daibiao.office.dossier.queries import dossiers_of, mandates_of_all
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.paper_scope import scope_of, subjects_of
 
 pytestmark = pytest.mark.django_db
 YEAR = Period.year(2025)

@@ -9,19 +9,19 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
-from daibiao.households.models import Household, Pairing
-from daibiao.matters.kinds.opinion_choices import Result, Route
-from daibiao.matters.merging import merge
-from daibiao.matters.models import Opinion
-from daibiao.people.models import ErasedName, Role
-from daibiao.people.queries import author_of
-from daibiao.places.models import Door, Township
-from daibiao.registers.actions import save
-from daibiao.reports.models import Edition, Publication, Report
-from daibiao.reports.paper.templates import save_town_template
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.uploads.reader import UploadedReport
+from daibiao.core.people.models import ErasedName, Role
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import Door, Township
+from daibiao.core.registers.actions import save
+from daibiao.papers.reports.models import Edition, Publication, Report
+from daibiao.papers.reports.paper.templates import save_town_template
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
+from daibiao.records.households.models import Household, Pairing
+from daibiao.records.matters.merging import merge
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result, Route
 from tests.support.builders import (
     OPERATOR,
     a_county,

@@ -21,11 +21,11 @@ import pytest
 import requests
 
 from daibiao.configuration import POOL_SIZE
+from daibiao.core.people.rules import MAX_FAILURES
 from daibiao.ops.server_process import answers
 from daibiao.ops.tests.server_process import PROJECT, SILENT, daibiao
 from daibiao.ops.tests.worker_helpers import run_script, wait_until
-from daibiao.people.rules import MAX_FAILURES
-from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
+from daibiao.records.submissions.rules import LIMIT_WITHOUT_PROOF
 from tests.support import desk
 from tests.support.nginx import HOST, free_ports, nginx
 
@@ -38,8 +38,8 @@ PATIENCE = 240
 OFFICE = """
 import django; django.setup()
 from tests.support.builders import a_home
-from daibiao.people.models import Identity, Role, User
-from daibiao.places.models import Door, Village
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.places.models import Door, Village
 from tests.support import desk
 town = desk.office()
 Village.objects.create(township=town, name="柳湾村")

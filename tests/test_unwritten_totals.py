@@ -6,17 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.models import ImportBatch, LeftBook
-from daibiao.exchange.queries import left_in
-from daibiao.exchange.tests.clerk import Clerk
-from daibiao.exchange.write.unwritten_rows import close
+from daibiao.core.places.models import County, Township
 from daibiao.figures.basis import Basis
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import FigureResult
 from daibiao.lib.periods import Period
-from daibiao.places.models import County, Township
-from daibiao.reports.filling.renewal import renew_text
-from daibiao.reports.totals.counting import totals_of
+from daibiao.office.importing.models import ImportBatch, LeftBook
+from daibiao.office.importing.queries import left_in
+from daibiao.office.importing.tests.clerk import Clerk
+from daibiao.office.importing.write.unwritten_rows import close
+from daibiao.papers.reports.filling.renewal import renew_text
+from daibiao.papers.reports.totals.counting import totals_of
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, some_opinions
 
 YEAR = Period.year(2025)

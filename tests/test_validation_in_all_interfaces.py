@@ -16,16 +16,16 @@ from django.utils import timezone
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.actions import confirm
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township, Village
-from daibiao.registers.actions import save, save_new
-from daibiao.registers.author import Author
-from daibiao.registers.rules import ConfirmationNeeded
-from daibiao.supervision.models import Appraisal, LivelihoodProject
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.actions import save, save_new
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.rules import ConfirmationNeeded
+from daibiao.office.importing.actions import confirm
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import Appraisal, LivelihoodProject
 from tests.support import desk
 from tests.support.builders import an_account
 from tests.support.wrong_rows import ASKED, OPINION, REFUSED, Wrong

@@ -15,21 +15,21 @@ from random import Random
 
 import pytest
 
+from daibiao.core.people.models import Term
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import base_of, figure_of, of_subject, require_figure, subject_of
 from daibiao.lib.periods import Period
 from daibiao.ops.scope_options import choose_scope
-from daibiao.people.models import Term
-from daibiao.places.models import Township
-from daibiao.reports.check_results import CheckedValue, Verdict
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.renewal import renew_for
-from daibiao.reports.filling.rescoping import state_total
-from daibiao.reports.filling.verification import verify_text
-from daibiao.reports.sheet.contents import NUMBER, contents
-from daibiao.reports.totals.term_totals import adds_up_by_year
+from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.renewal import renew_for
+from daibiao.papers.reports.filling.rescoping import state_total
+from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.sheet.contents import NUMBER, contents
+from daibiao.papers.reports.totals.term_totals import adds_up_by_year
 from tests.support.builders import OPERATOR
 from tests.support.example_town import load_example_town
 

@@ -15,31 +15,31 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.binder.assembly import assemble_volume
-from daibiao.binder.checklist import PAPERS, PROOF_NAMES, Item
-from daibiao.binder.evidence import Scope, gather_evidence
-from daibiao.catalogue import REGISTERS
-from daibiao.documents.printed_register import PrintedRegister
-from daibiao.entries.roll import expected_of
-from daibiao.entries.succession.plan import plan_succession
-from daibiao.exports.sheet import sheet_at_period_end, sheet_of
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Door, Township
+from daibiao.core.registers.status import Party
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
-from daibiao.homes.membership import members_of
-from daibiao.homes.queries import coming_days
-from daibiao.households.models import Pairing
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.matters.status import DeadlineContext
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Door, Township
-from daibiao.registers.status import Party
-from daibiao.reminders.worklists import open_in_town
-from daibiao.reports.signing.editions import find_drifts, is_seal_intact
-from daibiao.session_papers.drafts import Draft
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.versions import paper_states
-from daibiao.walls.reception_notice import build_rota_table
+from daibiao.office.entries.roll import expected_of
+from daibiao.office.entries.succession.plan import plan_succession
+from daibiao.office.exports.sheet import sheet_at_period_end, sheet_of
+from daibiao.office.reminders.worklists import open_in_town
+from daibiao.papers.binder.assembly import assemble_volume
+from daibiao.papers.binder.checklist import PAPERS, PROOF_NAMES, Item
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.reports.signing.editions import find_drifts, is_seal_intact
+from daibiao.papers.walls.reception_notice import build_rota_table
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.homes.membership import members_of
+from daibiao.records.homes.queries import coming_days
+from daibiao.records.households.models import Pairing
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.status import DeadlineContext
+from daibiao.text.documents.printed_register import PrintedRegister
 from tests.clock import clock_on
 from tests.support.builders import OPERATOR
 from tests.support.winter import RESIDENT_PHONE, TERM_BEGAN, WinterOffice

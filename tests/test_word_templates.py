@@ -15,21 +15,21 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.test import Client
 
-from daibiao.documents.reader import parse_document, read
-from daibiao.documents.word_cleaning import without_hidden_content
-from daibiao.dossier import counts
-from daibiao.dossier.queries import dossier_of, mandates_of
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.office.dossier import counts
+from daibiao.office.dossier.queries import dossier_of, mandates_of
 from daibiao.ops.commands import report as command
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.actions import save_text
-from daibiao.reports.drafts.draft import BODY, Paragraph
-from daibiao.reports.filling.value_answers import rows_of
-from daibiao.reports.filling.value_table import ValueState
-from daibiao.reports.models import Report
-from daibiao.reports.paper.word_files import read_word_file
-from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.actions import save_text
+from daibiao.papers.reports.drafts.draft import BODY, Paragraph
+from daibiao.papers.reports.filling.value_answers import rows_of
+from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.word_files import read_word_file
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.text.documents.reader import parse_document, read
+from daibiao.text.documents.word_cleaning import without_hidden_content
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
 from tests.support.word_templates import canonical, package, parts_of, run, schema_faults

@@ -23,17 +23,17 @@ from hypothesis import strategies as st
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
+from daibiao.core.places.models import Door, Home
+from daibiao.core.registers.actions import save
 from daibiao.lib.news_layout import widen_stops
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.places.models import Door, Home
-from daibiao.registers.actions import save
-from daibiao.reports.drafts.serialization import for_page
-from daibiao.reports.facts.material import save_story
-from daibiao.reports.models import RecordNote
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.drafting import drafted
-from daibiao.slips.models import Slip
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.facts.material import save_story
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.submissions.models import Slip
+from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR
 from tests.support.desk import imported
 from tests.support.five_roles import Roles, submit

@@ -21,70 +21,102 @@ MANAGERS = frozenset({"objects", "_default_manager", "_base_manager"})
 
 # beside every actions.py: what each of them writes, and why it does not go through one
 WRITERS = {
-    "congress/polls.py": "a secret ballot: the order of audit entries would show who chose what",
-    "documents/docx.py": "a Word file, no row",
-    "files/pictures.py": "a picture, no row",
-    "files/deskew.py": "a picture, no row",
-    "documents/word_comments.py": "a Word file, no row",
-    "documents/word_page.py": "a part of a Word file, no row",
-    "documents/form_docx.py": "a Word file, no row",
-    "documents/certificate.py": "a Word file, no row",
-    "documents/word_register.py": "a Word file, no row",
-    "documents/volume_docx.py": "a Word file, no row",
+    "records/congress/polls.py": (
+        "a secret ballot: the order of audit entries would show who chose what"
+    ),
+    "text/documents/docx.py": "a Word file, no row",
+    "core/files/pictures.py": "a picture, no row",
+    "core/files/deskew.py": "a picture, no row",
+    "text/documents/word_comments.py": "a Word file, no row",
+    "text/documents/word_page.py": "a part of a Word file, no row",
+    "text/documents/form_docx.py": "a Word file, no row",
+    "text/documents/certificate.py": "a Word file, no row",
+    "text/documents/word_register.py": "a Word file, no row",
+    "text/documents/volume_docx.py": "a Word file, no row",
     "lib/qr.py": "a picture, no row",
     "web/desk/access.py": "drops the menu from the cache, no row",
     "ops/static_files.py": "static files, no row",
-    "messages/tasks.py": "keeps what was sent and what was not, no register row",
-    "model_service/tasks.py": "keeps a model's reply as it comes, no register row",
+    "core/notifications/tasks.py": "keeps what was sent and what was not, no register row",
+    "core/model_service/tasks.py": "keeps a model's reply as it comes, no register row",
     "ops/nightly/duties.py": "clears logins that have ended, no register row",
-    "people/accounts.py": "accounts and identities, each noted in the log without their secrets",
-    "people/factors.py": "second factors, whose secrets never stand in the log",
-    "people/entry_codes.py": "a code of a slip and the account it opens, noted in the log",
-    "people/lockout.py": "counts wrong codes of an address, no register row",
-    "people/logins.py": "where an account is logged in, no register row",
-    "registers/number_migration.py": "seals the numbers in stored texts, during a migration",
-    "registers/number_sealing.py": "keeps the numbers of the texts that a row is saved with",
-    "registers/sealing_model.py": "the `save` through which every writer's texts are sealed",
-    "reports/editing/editing_lock.py": "who has a report open just now; no text is changed",
-    "reports/assistant/fact_sheets.py": "keeps the numbers of a sheet's facts, noted in the log",
-    "reports/assistant/second_readings.py": "keeps the second reader's remarks, no register row",
-    "reports/assistant/returned_texts.py": "keeps exported Word files' lines, no register row",
-    "reports/signing/publishing.py": "shows an edition to everybody, noted in the log",
-    "reports/signing/sign_off.py": "freezes a report as an edition, noted in the log by its seal",
-    "reports/creation.py": "begins a report for whoever may write it, noted in the log",
-    "reports/facts/typed_values.py": "numbers of a report's text, whose write is logged",
-    "reports/editing/settling.py": "keeps which findings were read, noted in the log",
-    "reports/editing/storage.py": "takes a report's version only once; the log notes the text",
-    "rollup/table_requests.py": "stores files of notices and returned tables, noted in the log",
-    "rollup/township_list.py": "hands a listed township's rows to the one that joins, in that join",
-    "rollup/circulars.py": "a notice to many townships and their receipts, noted in the log",
-    "entries/actions.py": "tears off a form; the row goes through registers.actions",
-    "exchange/review/recovery/restore.py": "import notes only; records go through the actions",
-    "exchange/write/before_roster.py": "notes which books wait for the roster, no register row",
-    "exchange/write/retained_workbooks.py": "keeps the bytes of workbooks, no register row",
-    "exchange/jobs/erasure.py": "deletes workbooks and previews, no register row",
-    "exchange/jobs/lifecycle.py": "keeps how far an import is, no register row",
-    "exchange/write/unwritten_rows.py": "keeps which lines wait for an answer, no register row",
-    "exchange/resolve/word_meanings.py": "keeps what words mean for a county, noted in the log",
-    "exchange/write/saved_choices.py": "keeps plans and answers, no register row",
-    "exchange/write/source_workbooks.py": "keeps workbooks with their plans, no register row",
-    "exchange/review/questions/trial_run.py": "opens a batch that is rolled back",
-    "exchange/jobs/plan_changes.py": "keeps the plans of a job, no register row",
-    "exchange/review/questions/preview_store.py": "keeps a preview, no register row",
-    "exchange/jobs/crash_recovery.py": "takes up or gives up imports, no register row",
-    "exchange/write/interrupted_batches.py": "closes cut batches; the rows go through actions",
-    "exchange/write/commit.py": "opens and closes a batch; the rows go through actions",
-    "exchange/write/undo.py": "marks a batch as taken back; the rows go through actions",
+    "core/people/accounts.py": (
+        "accounts and identities, each noted in the log without their secrets"
+    ),
+    "core/people/factors.py": "second factors, whose secrets never stand in the log",
+    "core/people/entry_codes.py": "a code of a slip and the account it opens, noted in the log",
+    "core/people/lockout.py": "counts wrong codes of an address, no register row",
+    "core/people/logins.py": "where an account is logged in, no register row",
+    "core/registers/number_migration.py": "seals the numbers in stored texts, during a migration",
+    "core/registers/number_sealing.py": "keeps the numbers of the texts that a row is saved with",
+    "core/registers/sealing_model.py": "the `save` through which every writer's texts are sealed",
+    "papers/reports/editing/editing_lock.py": "who has a report open just now; no text is changed",
+    "papers/reports/assistant/fact_sheets.py": (
+        "keeps the numbers of a sheet's facts, noted in the log"
+    ),
+    "papers/reports/assistant/second_readings.py": (
+        "keeps the second reader's remarks, no register row"
+    ),
+    "papers/reports/assistant/returned_texts.py": (
+        "keeps exported Word files' lines, no register row"
+    ),
+    "papers/reports/signing/publishing.py": "shows an edition to everybody, noted in the log",
+    "papers/reports/signing/sign_off.py": (
+        "freezes a report as an edition, noted in the log by its seal"
+    ),
+    "papers/reports/creation.py": "begins a report for whoever may write it, noted in the log",
+    "papers/reports/facts/typed_values.py": "numbers of a report's text, whose write is logged",
+    "papers/reports/editing/settling.py": "keeps which findings were read, noted in the log",
+    "papers/reports/editing/storage.py": (
+        "takes a report's version only once; the log notes the text"
+    ),
+    "county/table_requests.py": "stores files of notices and returned tables, noted in the log",
+    "county/township_list.py": "hands a listed township's rows to the one that joins, in that join",
+    "county/circulars.py": "a notice to many townships and their receipts, noted in the log",
+    "office/entries/actions.py": "tears off a form; the row goes through registers.actions",
+    "office/importing/review/recovery/restore.py": (
+        "import notes only; records go through the actions"
+    ),
+    "office/importing/write/before_roster.py": (
+        "notes which books wait for the roster, no register row"
+    ),
+    "office/importing/write/retained_workbooks.py": "keeps the bytes of workbooks, no register row",
+    "office/importing/jobs/erasure.py": "deletes workbooks and previews, no register row",
+    "office/importing/jobs/lifecycle.py": "keeps how far an import is, no register row",
+    "office/importing/write/unwritten_rows.py": (
+        "keeps which lines wait for an answer, no register row"
+    ),
+    "office/importing/resolve/word_meanings.py": (
+        "keeps what words mean for a county, noted in the log"
+    ),
+    "office/importing/write/saved_choices.py": "keeps plans and answers, no register row",
+    "office/importing/write/source_workbooks.py": (
+        "keeps workbooks with their plans, no register row"
+    ),
+    "office/importing/review/questions/trial_run.py": "opens a batch that is rolled back",
+    "office/importing/jobs/plan_changes.py": "keeps the plans of a job, no register row",
+    "office/importing/review/questions/preview_store.py": "keeps a preview, no register row",
+    "office/importing/jobs/crash_recovery.py": "takes up or gives up imports, no register row",
+    "office/importing/write/interrupted_batches.py": (
+        "closes cut batches; the rows go through actions"
+    ),
+    "office/importing/write/commit.py": "opens and closes a batch; the rows go through actions",
+    "office/importing/write/undo.py": "marks a batch as taken back; the rows go through actions",
     "ops/text_erasure.py": "a name that a signed paper holds, which the log must not repeat",
     "ops/identity.py": "the token of the database, no register row",
-    "entries/event_groups.py": "a link derived from a text or a group, whose write is logged",
-    "entries/session_links.py": "a link derived from a day or a session, whose write is logged",
-    "entries/hidden_names.py": "a ruling on a name, noted in the log without that name",
+    "office/entries/event_groups.py": (
+        "a link derived from a text or a group, whose write is logged"
+    ),
+    "office/entries/session_links.py": (
+        "a link derived from a day or a session, whose write is logged"
+    ),
+    "office/entries/hidden_names.py": "a ruling on a name, noted in the log without that name",
     "ops/id_key.py": "empties numbers that nobody can open any more, noted in the log",
     "ops/town_merge/merge.py": "a county and towns that come with a backup, each with its log",
     "ops/stray_keys.py": "renumbers keys that a join left behind, noted in the log",
-    "exchange/tasks.py": "keeps how far an import is; the rows go through actions",
-    "exchange/write/rows/writer.py": "notes the cell a row came from; the rows go through actions",
+    "office/importing/tasks.py": "keeps how far an import is; the rows go through actions",
+    "office/importing/write/rows/writer.py": (
+        "notes the cell a row came from; the rows go through actions"
+    ),
 }
 
 

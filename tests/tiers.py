@@ -97,7 +97,7 @@ def skip_pdfs_without_fonts() -> Iterator[None]:
     if not missing_packages(["fonts"]):
         yield
         return
-    from daibiao.documents.pdf import NoChineseFont  # noqa: PLC0415 - Django is ready only now
+    from daibiao.text.documents.pdf import NoChineseFont  # noqa: PLC0415 - Django is ready only now
 
     with patch.object(NoChineseFont, "__init__", lambda _: require("fonts")):
         yield

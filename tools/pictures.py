@@ -12,7 +12,7 @@ from pathlib import Path
 from PIL import Image, ImageOps
 from playwright.sync_api import Page, ViewportSize, sync_playwright
 
-from daibiao.reports.filling import sample_template
+from daibiao.papers.reports.filling import sample_template
 from tests.support.browser import BROWSER
 
 # the manual's pictures: name, address, what of the page is shown

@@ -12,11 +12,11 @@ from django.core.exceptions import ValidationError
 from django.db import models, transaction
 
 from daibiao.api.models import Received, Scope, Token
-from daibiao.audit.actions import Note, note
-from daibiao.people.models import Identity, Role
-from daibiao.people.queries import WRITERS
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.people.models import Identity, Role
+from daibiao.core.people.queries import WRITERS
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 
 PREFIX = "dbj_"
 MAX_TOKEN_DAYS = 3 * 366

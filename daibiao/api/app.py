@@ -12,8 +12,8 @@ from ninja.errors import ValidationError as WrongShape
 
 from daibiao.api.access import Bearer, NotInScope
 from daibiao.api.resources import archive, events, figures, opinions, registers
-from daibiao.registers.author import NotAllowed
-from daibiao.registers.rules import ConfirmationNeeded
+from daibiao.core.registers.author import NotAllowed
+from daibiao.core.registers.rules import ConfirmationNeeded
 
 api = NinjaAPI(
     title="代表之家",

@@ -5,10 +5,10 @@ from __future__ import annotations
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from daibiao.entries.lookups import TownLookups, UnknownName
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Home, Township, Village
 from daibiao.lib.names import Name
-from daibiao.people.models import Person
-from daibiao.places.models import Home, Township, Village
+from daibiao.office.entries.lookups import TownLookups, UnknownName
 
 
 def find_village(town: Township, name: str) -> Village | None:

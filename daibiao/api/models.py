@@ -7,8 +7,8 @@ from datetime import date
 from django.db import models
 from django.db.models import TextChoices
 
-from daibiao.places.models import Township
-from daibiao.registers.sealing_model import SealingModel
+from daibiao.core.places.models import Township
+from daibiao.core.registers.sealing_model import SealingModel
 
 
 class Scope(TextChoices):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from daibiao.core.people.actions import create_deputy_codes, grant, open_account
+from daibiao.core.people.models import HandlingUnit, Identity, Person, Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.demo import vocabulary
 from daibiao.demo.vocabulary import CHAIR
-from daibiao.people.actions import create_deputy_codes, grant, open_account
-from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
 
 PASSWORD = "yanshi-2025-kandian"  # noqa: S105 - printed with the demo, of no other use
 

@@ -5,23 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date, timedelta
 
-from daibiao.activities.kinds.activities import ActivityKind
-from daibiao.activities.kinds.received_papers import Above
-from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.activities.models import Activity, Campaign, ReceivedPaper, Training
+from daibiao.core.people.models import Group
+from daibiao.core.places.models import Home
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.demo import vocabulary
 from daibiao.demo.attendance import build_full_roll, build_rotating_roll
 from daibiao.demo.builder import DemoBuilder, first_free
 from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.demo.town_profiles import Scale
-from daibiao.events.models import Event, EventKind, Presence
-from daibiao.money.models import BudgetLine
-from daibiao.people.models import Group
-from daibiao.places.models import Home
-from daibiao.registers.row_creation import record, record_all
-from daibiao.supervision.areas import Area
-from daibiao.supervision.kinds.inspections import InspectionKind
-from daibiao.supervision.models import Inspection
+from daibiao.records.activities.models import Activity, Campaign, ReceivedPaper, Training
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.activities.models.received_papers import Above
+from daibiao.records.activities.models.trainings import TrainingCategory
+from daibiao.records.events.models import Event, EventKind, Presence
+from daibiao.records.money.models import BudgetLine
+from daibiao.records.supervision.areas import Area
+from daibiao.records.supervision.models import Inspection
+from daibiao.records.supervision.models.inspections import InspectionKind
 
 ACTION = "双联“人大代表在行动”活动"
 HOMES = "“人大代表之家”创建活动"

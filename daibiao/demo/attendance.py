@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from datetime import date, timedelta
 
+from daibiao.core.people.models import Group, Person
 from daibiao.demo.builder import DemoBuilder
-from daibiao.events.models import ON_LEAVE, Attendance, Event, Presence, Way
-from daibiao.people.models import Group, Person
+from daibiao.records.events.models import ON_LEAVE, Attendance, Event, Presence, Way
 
 REASONS = {Presence.SICK: "住院治疗", Presence.PRIVATE: "家中有事"}
 STEP = 7  # days that follow each other begin with other deputies

@@ -8,14 +8,14 @@ from datetime import date, timedelta
 from random import Random
 from typing import TypeVar
 
+from daibiao.core.people.models import Group, HandlingUnit, Mandate, Person, Term
+from daibiao.core.people.queries import usual_level
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.core.registers.author import Author
 from daibiao.demo import vocabulary
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, reference_year, shifted_year
 from daibiao.demo.town_profiles import Size
-from daibiao.events.models import Event
-from daibiao.people.models import Group, HandlingUnit, Mandate, Person, Term
-from daibiao.people.queries import usual_level
-from daibiao.places.models import Home, Township, Village
-from daibiao.registers.author import Author
+from daibiao.records.events.models import Event
 
 T = TypeVar("T")
 # between these days of the last year everything happens; earlier years run to their end

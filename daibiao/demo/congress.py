@@ -7,11 +7,15 @@ from decimal import Decimal
 
 from django.utils import timezone
 
-from daibiao.congress.kinds.agenda import Deciding, Topic, VoteWay
-from daibiao.congress.kinds.deputy_reports import ReportForm
-from daibiao.congress.kinds.fiscal import STAGES, Side
-from daibiao.congress.kinds.party_support import SupportKind
-from daibiao.congress.models import (
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.demo.attendance import build_full_roll
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, reference_year
+from daibiao.demo.town_profiles import Scale
+from daibiao.demo.vocabulary import MAIN_TOWN_CODE
+from daibiao.lib.numerals import in_chinese
+from daibiao.records.congress.models import (
     AgendaItem,
     DeputyReport,
     ElectionResult,
@@ -25,15 +29,11 @@ from daibiao.congress.models import (
     Tenure,
     Vote,
 )
-from daibiao.demo.attendance import build_full_roll
-from daibiao.demo.builder import DemoBuilder
-from daibiao.demo.dates import demo_date, reference_year
-from daibiao.demo.town_profiles import Scale
-from daibiao.demo.vocabulary import MAIN_TOWN_CODE
-from daibiao.events.models import Event, EventKind, Presence
-from daibiao.lib.numerals import in_chinese
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record, record_all
+from daibiao.records.congress.models.agenda import Deciding, Topic, VoteWay
+from daibiao.records.congress.models.deputy_reports import ReportForm
+from daibiao.records.congress.models.fiscal import STAGES, Side
+from daibiao.records.congress.models.party_support import SupportKind
+from daibiao.records.events.models import Event, EventKind, Presence
 
 START_TIME = time(8, 30)
 SITTING_LENGTH = timedelta(hours=3)

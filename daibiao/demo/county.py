@@ -11,6 +11,9 @@ from random import Random
 
 from django.db import transaction
 
+from daibiao.core.places.actions import found_county, found_township
+from daibiao.core.places.models import County, HomeName, Township, TownshipKind
+from daibiao.core.registers.author import Author
 from daibiao.demo import vocabulary
 from daibiao.demo.accounts import ACCOUNTS, generate_accounts
 from daibiao.demo.activities import (
@@ -82,10 +85,7 @@ from daibiao.demo.work_list import (
     generate_reminders,
     generate_time_limits,
 )
-from daibiao.households.models import Pairing
-from daibiao.places.actions import found_county, found_township
-from daibiao.places.models import County, HomeName, Township, TownshipKind
-from daibiao.registers.author import Author
+from daibiao.records.households.models import Pairing
 
 YEAR = REFERENCE_DATE.year
 MAX_YEARS = 4

@@ -7,32 +7,32 @@ from secrets import token_urlsafe
 
 from django.utils import timezone
 
-from daibiao.demo import vocabulary
-from daibiao.demo.builder import DemoBuilder
-from daibiao.demo.dates import demo_date, shifted_year
-from daibiao.homes.actions import save_standard
-from daibiao.homes.models import HomeStandard
-from daibiao.homes.standard_items import read_items
-from daibiao.lib.periods import Period
-from daibiao.people.actions import grant, open_account
-from daibiao.people.models import Identity, Role
-from daibiao.places.models import County, FigureSource, Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.places.place_edits import choose_figure_source
-from daibiao.places.queries import period_of
-from daibiao.registers.author import Author
-from daibiao.reports.paper.templates import save_county_template
-from daibiao.reports.uploads.reader import UploadedReport
-from daibiao.rollup.actions import (
+from daibiao.core.people.actions import grant, open_account
+from daibiao.core.people.models import Identity, Role
+from daibiao.core.places.models import County, FigureSource, Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.places.place_edits import choose_figure_source
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.county.actions import (
     SubmissionRequest,
     accept_key,
     create_submission,
     receive_submission,
     send_back,
 )
-from daibiao.rollup.circulars import confirm_read, record_offline_receipt, send_circular
-from daibiao.rollup.models import Circular
-from daibiao.rollup.queries import can_read_here, receipts_of
+from daibiao.county.circulars import confirm_read, record_offline_receipt, send_circular
+from daibiao.county.models import Circular
+from daibiao.county.queries import can_read_here, receipts_of
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shifted_year
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.paper.templates import save_county_template
+from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.records.homes.actions import save_standard
+from daibiao.records.homes.models import HomeStandard
+from daibiao.records.homes.standard_items import read_items
 
 OFFICER = Author(name="高敏", townships=None)
 OFFLINE_TOWNS = ("shimen", "ankou")

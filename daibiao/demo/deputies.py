@@ -5,19 +5,19 @@ from __future__ import annotations
 from datetime import date
 from itertools import cycle
 
+from daibiao.core.people.actions import begin_term
+from daibiao.core.people.models import Award, Group, GroupRole, Mandate, MandateChange, Person, Term
+from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.people.models.mandates import Category, EndReason, Level, Party, Sex
+from daibiao.core.places.models import District
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shift_date
 from daibiao.demo.vocabulary import CHAIR, MAIN_TOWN_CODE
-from daibiao.dossier.actions import answer, object_to
-from daibiao.dossier.models import Objection, Outcome
-from daibiao.events.models import Attendance, Presence
-from daibiao.people.actions import begin_term
-from daibiao.people.kinds.groups import GroupPart
-from daibiao.people.kinds.mandates import Category, EndReason, Level, Party, Sex
-from daibiao.people.models import Award, Group, GroupRole, Mandate, MandateChange, Person, Term
-from daibiao.places.models import District
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record, record_all
+from daibiao.office.dossier.actions import answer, object_to
+from daibiao.office.dossier.models import Objection, Outcome
+from daibiao.records.events.models import Attendance, Presence
 
 TERMS = {Level.TOWNSHIP: 18, Level.COUNTY: 18, Level.CITY: 5}
 TERM_BEGAN = date(2021, 12, 8)

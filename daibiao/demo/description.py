@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from daibiao.core.people.models import DeputyDoor, User
+from daibiao.core.places.models import Door, ReportYear, Township
 from daibiao.demo import vocabulary
 from daibiao.demo.accounts import ACCOUNTS, PASSWORD
-from daibiao.people.models import DeputyDoor, User
-from daibiao.places.models import Door, ReportYear, Township
 
 ADDRESSES = {
     "desk": "/",

@@ -9,13 +9,17 @@ from typing import Any
 
 from django.db.models import Model
 
+from daibiao.core.people.models import Person
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import District
+from daibiao.core.registers.actions import save, save_new
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date
-from daibiao.documents.paper import Paper
-from daibiao.election_papers.catalogue import BY_CODE
-from daibiao.election_papers.output import serialize_notice
-from daibiao.election_papers.template import PaperContext
-from daibiao.elections.models import (
+from daibiao.lib.strokes import stroke_sort_key
+from daibiao.papers.elections.catalogue import BY_CODE
+from daibiao.papers.elections.output import serialize_notice
+from daibiao.papers.elections.template import PaperContext
+from daibiao.records.elections.models import (
     Candidate,
     CommitteeMember,
     Contest,
@@ -26,13 +30,9 @@ from daibiao.elections.models import (
     Station,
     Tally,
 )
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.rules.counting import Round
-from daibiao.lib.strokes import stroke_sort_key
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Person
-from daibiao.places.models import District
-from daibiao.registers.actions import save, save_new
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.rules.counting import Round
+from daibiao.text.documents.paper import Paper
 
 VOTED = (11, 18)
 PAPER = "云人常发〔2025〕31号（演示）"

@@ -6,21 +6,21 @@ from datetime import date, timedelta
 
 from django.db.models import Model
 
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.actions import save
 from daibiao.demo import vocabulary
 from daibiao.demo.accounts import UNIT
 from daibiao.demo.builder import CLOSING, DemoBuilder
 from daibiao.demo.dates import demo_date
 from daibiao.demo.matters import state_outcome
-from daibiao.matters.kinds.disputes import Body, Outcome, Performed
-from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.people.models import HandlingUnit
-from daibiao.plans.kinds.plan_items import PlanState
-from daibiao.plans.queries import Progress, year_plan
-from daibiao.registers.actions import save
-from daibiao.supervision.kinds.findings import FindingState
-from daibiao.supervision.models import Finding, Inspection, LivelihoodProject
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.disputes import Body, Outcome, Performed
+from daibiao.records.matters.models.opinion_choices import Channel, Result, Route
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.plans.models.plan_items import PlanState
+from daibiao.records.plans.queries import Progress, year_plan
+from daibiao.records.supervision.models import Finding, Inspection, LivelihoodProject
+from daibiao.records.supervision.models.findings import FindingState
 
 RECENT = timedelta(days=12)
 WEEK = timedelta(days=7)

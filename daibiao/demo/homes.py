@@ -6,21 +6,24 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Home, HomeLevel, HomeState
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder, first_day
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, reference_year, shift_date, shifted_year
-from daibiao.events.models import Event, EventKind
-from daibiao.homes.actions import (
+from daibiao.lib.periods import Period
+from daibiao.papers.walls.actions import print_board
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.actions import (
     check_home,
     put_up_boards,
     retire_home,
     set_standard,
     take_board_down,
 )
-from daibiao.homes.kinds.equipment import Condition
-from daibiao.homes.kinds.standards import Evidence, Result
-from daibiao.homes.membership import Member, members_of
-from daibiao.homes.models import (
+from daibiao.records.homes.membership import Member, members_of
+from daibiao.records.homes.models import (
     Equipment,
     HomeCheck,
     HomeStandard,
@@ -29,15 +32,12 @@ from daibiao.homes.models import (
     StandardItem,
     WallBoard,
 )
-from daibiao.homes.reception_days import arrange_rota, record_receptions
-from daibiao.homes.rota import assign_duties, days_of_month
-from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Channel
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Person
-from daibiao.places.models import Home, HomeLevel, HomeState
-from daibiao.registers.row_creation import record, record_all
-from daibiao.walls.actions import print_board
+from daibiao.records.homes.models.equipment import Condition
+from daibiao.records.homes.models.standards import Evidence, Result
+from daibiao.records.homes.reception_days import arrange_rota, record_receptions
+from daibiao.records.homes.rota import assign_duties, days_of_month
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Channel
 
 EVIDENCE = {
     "簿册": Evidence.BOOK,

@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections import defaultdict
 from datetime import date
 
+from daibiao.core.registers.row_creation import record_all
 from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder, first_free
 from daibiao.demo.dates import demo_date, month_of, shifted_year
 from daibiao.demo.town_profiles import Scale
-from daibiao.households.kinds.households import PovertyStatus
-from daibiao.households.kinds.leaders import Trade
-from daibiao.households.kinds.visits import VisitForm
-from daibiao.households.models import (
+from daibiao.records.households.models import (
     AssistancePlan,
     Household,
     IncomeSurvey,
@@ -21,8 +19,10 @@ from daibiao.households.models import (
     PlanMeasure,
     Visit,
 )
-from daibiao.plans.models import VillagePlan
-from daibiao.registers.row_creation import record_all
+from daibiao.records.households.models.households import PovertyStatus
+from daibiao.records.households.models.leaders import Trade
+from daibiao.records.households.models.visits import VisitForm
+from daibiao.records.plans.models import VillagePlan
 
 STATUSES = (PovertyStatus.GENERAL,) * 6 + (PovertyStatus.LIFTED,) * 3 + (PovertyStatus.MONITORED,)
 NEEDS = (

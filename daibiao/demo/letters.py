@@ -6,15 +6,15 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from daibiao.activities.models import Activity
+from daibiao.core.registers.actions import save
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
-from daibiao.events.models import EventKind
-from daibiao.matters.kinds.opinion_choices import Route
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.models import Opinion
-from daibiao.registers.actions import save
-from daibiao.reports.models import RecordNote
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.activities.models import Activity
+from daibiao.records.events.models import EventKind
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Route
+from daibiao.records.matters.models.satisfaction import Satisfaction
 
 
 def generate_letters(builder: DemoBuilder, year: int) -> None:

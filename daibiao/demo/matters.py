@@ -7,20 +7,25 @@ from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from itertools import islice
 
+from daibiao.core.people.models import HandlingUnit, Person
+from daibiao.core.registers.actions import save, save_new
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.core.registers.standing import Standing
 from daibiao.demo import vocabulary
 from daibiao.demo.accounts import UNIT
 from daibiao.demo.builder import CLOSING, DemoBuilder, first_day, first_free, last_day
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, reference_year, shift_date, shifted_year
 from daibiao.demo.town_profiles import Scale
-from daibiao.matters.assignments import (
+from daibiao.records.matters.assignments import (
     Assignment,
     RequestDetails,
     accept,
     reassign,
     submit_unit_request,
 )
-from daibiao.matters.drafts import cosign
-from daibiao.matters.kinds.disputes import (
+from daibiao.records.matters.drafts import cosign
+from daibiao.records.matters.models import Dispute, Letter, Opinion, Suggestion
+from daibiao.records.matters.models.disputes import (
     SETTLED,
     Body,
     Confirmation,
@@ -30,13 +35,12 @@ from daibiao.matters.kinds.disputes import (
     Performed,
     Source,
 )
-from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
-from daibiao.matters.kinds.outcomes import MatterOutcome
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.kinds.suggestions import Fate, ResultClass
-from daibiao.matters.models import Dispute, Letter, Opinion, Suggestion
-from daibiao.matters.opinion_requests import submit_request
-from daibiao.matters.replies import (
+from daibiao.records.matters.models.opinion_choices import Channel, Result, Route
+from daibiao.records.matters.models.outcomes import MatterOutcome
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.models.suggestions import Fate, ResultClass
+from daibiao.records.matters.opinion_requests import submit_request
+from daibiao.records.matters.replies import (
     Promise,
     ReplyRating,
     add_commitment,
@@ -44,11 +48,7 @@ from daibiao.matters.replies import (
     open_next_round,
     rate_reply,
 )
-from daibiao.matters.topics import propose_topic
-from daibiao.people.models import HandlingUnit, Person
-from daibiao.registers.actions import save, save_new
-from daibiao.registers.row_creation import record, record_all
-from daibiao.registers.standing import Standing
+from daibiao.records.matters.topics import propose_topic
 
 RATING = (Satisfaction.SATISFIED,) * 6 + (Satisfaction.BASICALLY, Satisfaction.DISSATISFIED)
 CHANNELS = (Channel.RECEPTION,) * 5 + tuple(Channel)[1:]

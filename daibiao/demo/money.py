@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from daibiao.core.registers.row_creation import record_all
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
-from daibiao.money.models import FundEntry, Subsidy
-from daibiao.registers.row_creation import record_all
-from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import StandingChange, set_standing
+from daibiao.records.money.models import FundEntry, Subsidy
 
 RATE = 100
 PURPOSES = ("活动用品", "培训资料印制", "展板制作", "会议茶水", "代表学习用书")

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from daibiao.activities.kinds.bulletins import BulletinGenre
-from daibiao.activities.kinds.materials import MaterialKind
-from daibiao.activities.models import Bulletin, Material
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
-from daibiao.matters.kinds.bills import BillDecision, BillResult
-from daibiao.matters.models import Bill
-from daibiao.registers.row_creation import record, record_all
-from daibiao.supervision.kinds.projects import ProjectKind
-from daibiao.supervision.models import SupervisedProject
+from daibiao.records.activities.models import Bulletin, Material
+from daibiao.records.activities.models.bulletins import BulletinGenre
+from daibiao.records.activities.models.materials import MaterialKind
+from daibiao.records.matters.models import Bill
+from daibiao.records.matters.models.bills import BillDecision, BillResult
+from daibiao.records.supervision.models import SupervisedProject
+from daibiao.records.supervision.models.projects import ProjectKind
 
 SIGNERS = 5  # beside the first one
 BILLS = (

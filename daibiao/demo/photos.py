@@ -7,11 +7,11 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from daibiao.core.files.actions import IncomingFile, attach, describe
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date
-from daibiao.events.models import Event, EventKind
-from daibiao.files.actions import IncomingFile, attach, describe
-from daibiao.matters.models import Opinion
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.models import Opinion
 
 PICTURES = Path(__file__).parent / "pictures"
 

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.demo import vocabulary
-from daibiao.demo.builder import DemoBuilder
-from daibiao.demo.dates import demo_date, shift_date, shifted_year
-from daibiao.people.models import HandlingUnit
-from daibiao.places.actions import create_wall_code, set_report_year
-from daibiao.places.models import (
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.places.actions import create_wall_code, set_report_year
+from daibiao.core.places.models import (
     District,
     Home,
     HomeLevel,
@@ -17,7 +14,10 @@ from daibiao.places.models import (
     ReportYear,
     Village,
 )
-from daibiao.registers.row_creation import record, record_all
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shift_date, shifted_year
 
 PLAQUES = (date(2019, 6, 18), date(2020, 5, 12), date(2021, 4, 8), date(2022, 9, 27))
 

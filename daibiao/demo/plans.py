@@ -5,18 +5,18 @@ from __future__ import annotations
 from datetime import date
 from itertools import cycle
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.plan_matching import match_register
+from daibiao.core.people.models import Group
 from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, month_of, shift_date, shifted_year
 from daibiao.demo.town_profiles import Scale
-from daibiao.people.models import Group
-from daibiao.plans.actions import fulfil, plan_year
-from daibiao.plans.item_matching import candidate_rows
-from daibiao.plans.kinds.plan_items import PlanState
-from daibiao.plans.models import PlanItem
-from daibiao.supervision.models import Inspection
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.plan_matching import match_register
+from daibiao.records.plans.actions import fulfil, plan_year
+from daibiao.records.plans.item_matching import candidate_rows
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.plans.models.plan_items import PlanState
+from daibiao.records.supervision.models import Inspection
 
 NEXT_YEAR = (
     (4, "组织代表视察高标准农田建设"),

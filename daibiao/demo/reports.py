@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from datetime import date
 
+from daibiao.core.places.queries import period_of
 from daibiao.demo.builder import CLOSING, DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.places.queries import period_of
-from daibiao.reports.actions import add_chart, dress_report, save_text
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.editing.paragraph_edits import Decision, decide
-from daibiao.reports.filling import sample_template
-from daibiao.reports.filling.county_tables.workbooks import create_table
-from daibiao.reports.paper.letterhead import Dress
-from daibiao.reports.paper.word_files import store_upload
-from daibiao.reports.queries import draft_of_report, review_of, spans
-from daibiao.reports.signing.caveats import caveats_of
-from daibiao.reports.signing.publishing import publish
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.uploads.reader import read_template
+from daibiao.papers.reports.actions import add_chart, dress_report, save_text
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.editing.paragraph_edits import Decision, decide
+from daibiao.papers.reports.filling import sample_template
+from daibiao.papers.reports.filling.county_tables.workbooks import create_table
+from daibiao.papers.reports.paper.letterhead import Dress
+from daibiao.papers.reports.paper.word_files import store_upload
+from daibiao.papers.reports.queries import draft_of_report, review_of, spans
+from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.papers.reports.signing.publishing import publish
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.uploads.reader import read_template
 
 QUARTERS = ("q1", "q2", "q3", "q4")
 ASKED = (

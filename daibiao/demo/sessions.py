@@ -7,7 +7,15 @@ from datetime import datetime, time, timedelta
 
 from django.utils import timezone
 
-from daibiao.congress.actions import (
+from daibiao.core.people.models import Person
+from daibiao.core.registers.actions import save
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.congress import add_budget, topic_of
+from daibiao.demo.dates import demo_date
+from daibiao.office.entries.bill_resolutions import name_bill_resolutions
+from daibiao.papers.meetings.actions import issue_paper, save_text
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.records.congress.actions import (
     CountedVote,
     Headcount,
     VoteCounts,
@@ -15,30 +23,22 @@ from daibiao.congress.actions import (
     open_meeting,
     record_vote,
 )
-from daibiao.congress.agenda_templates import PROJECT_METHOD
-from daibiao.congress.document_numbers import free_numbers
-from daibiao.congress.kinds.agenda import Deciding, Topic, VoteWay
-from daibiao.congress.kinds.sittings import SittingKind
-from daibiao.congress.models import AgendaItem, Session
-from daibiao.congress.preparation import apply_agenda_template, delete_item, save_item
-from daibiao.congress.results import results_of
-from daibiao.congress.role_proposals import Proposals
-from daibiao.congress.roles import list_roles, save_roles
-from daibiao.congress.rules import is_government
-from daibiao.congress.tenures import write_tenures
-from daibiao.congress.timetable import Timetable, write_roll
-from daibiao.demo.builder import DemoBuilder
-from daibiao.demo.congress import add_budget, topic_of
-from daibiao.demo.dates import demo_date
-from daibiao.entries.bill_resolutions import name_bill_resolutions
-from daibiao.events.models import Event
-from daibiao.matters.kinds.bills import BillDecision
-from daibiao.matters.models import Bill
-from daibiao.people.models import Person
-from daibiao.registers.actions import save
-from daibiao.session_papers.actions import issue_paper, save_text
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.records.congress.agenda_templates import PROJECT_METHOD
+from daibiao.records.congress.document_numbers import free_numbers
+from daibiao.records.congress.models import AgendaItem, Session
+from daibiao.records.congress.models.agenda import Deciding, Topic, VoteWay
+from daibiao.records.congress.models.sittings import SittingKind
+from daibiao.records.congress.preparation import apply_agenda_template, delete_item, save_item
+from daibiao.records.congress.results import results_of
+from daibiao.records.congress.role_proposals import Proposals
+from daibiao.records.congress.roles import list_roles, save_roles
+from daibiao.records.congress.rules import is_government
+from daibiao.records.congress.tenures import write_tenures
+from daibiao.records.congress.timetable import Timetable, write_roll
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Bill
+from daibiao.records.matters.models.bills import BillDecision
+from daibiao.records.supervision.models import LivelihoodProject
 
 PRESIDIUM_SIZE = 7
 NOTICE_PERIOD = timedelta(days=10)

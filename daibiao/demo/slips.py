@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from django.utils import timezone
 
+from daibiao.core.files.actions import IncomingFile
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.photos import PICTURES
-from daibiao.files.actions import IncomingFile
-from daibiao.matters.feedback import Feedback, record_feedback
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.kinds.opinions import Opinion
-from daibiao.matters.merging import merge
-from daibiao.slips.actions import RequestInfo, Submission, issue, store_submission
+from daibiao.records.matters.feedback import Feedback, record_feedback
+from daibiao.records.matters.merging import merge
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.models.opinions import Opinion
+from daibiao.records.submissions.actions import RequestInfo, Submission, issue, store_submission
 
 SUBMISSIONS = (
     ("2社到学校那段路，路灯有四盏不亮，娃娃晚上放学走黑路。", "lamps.jpg"),

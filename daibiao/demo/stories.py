@@ -8,16 +8,16 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from daibiao.activities.models import Activity, Training
+from daibiao.core.registers.actions import save
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
-from daibiao.events.models import EventKind
 from daibiao.lib.periods import Period
-from daibiao.registers.actions import save
-from daibiao.reports.facts.material import state_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.models import RecordNote
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.events.models import EventKind
+from daibiao.records.supervision.models import Inspection
 
 
 @cache

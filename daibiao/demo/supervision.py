@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from daibiao.core.registers.related_rows import relink
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, shift_date
 from daibiao.demo.town_profiles import Scale
-from daibiao.registers.related_rows import relink
-from daibiao.registers.row_creation import record, record_all
-from daibiao.supervision.actions import follow_ups, list_follow_ups
-from daibiao.supervision.areas import Area
-from daibiao.supervision.handling import take_step
-from daibiao.supervision.kinds.findings import FindingState
-from daibiao.supervision.kinds.livelihood_projects import ProjectRating
-from daibiao.supervision.models import (
+from daibiao.records.supervision.actions import follow_ups, list_follow_ups
+from daibiao.records.supervision.areas import Area
+from daibiao.records.supervision.handling import take_step
+from daibiao.records.supervision.models import (
     Appraisal,
     Finding,
     FollowUpStep,
     LivelihoodProject,
     SpecialReport,
 )
-from daibiao.supervision.steps import Verb
+from daibiao.records.supervision.models.findings import FindingState
+from daibiao.records.supervision.models.livelihood_projects import ProjectRating
+from daibiao.records.supervision.steps import Verb
 
 MOST_CHOSEN_PROJECTS = 5
 

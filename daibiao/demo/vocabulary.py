@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from daibiao.matters.kinds.opinion_choices import Topic
-from daibiao.places.queries import DEMO_COUNTY
+from daibiao.core.places.queries import DEMO_COUNTY
+from daibiao.records.matters.models.opinion_choices import Topic
 
 COUNTY = DEMO_COUNTY
 CITY = "拟远市"

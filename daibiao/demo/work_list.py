@@ -6,30 +6,30 @@ from datetime import date, timedelta
 
 from django.db.models import Model
 
+from daibiao.core.notifications.actions import save_channel
+from daibiao.core.notifications.models import Channel, Means
+from daibiao.core.places.models import Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.demo.builder import CLOSING, DemoBuilder
 from daibiao.demo.dates import demo_date, reference_year
 from daibiao.demo.homes import HOURS
-from daibiao.events.models import Event, EventKind
-from daibiao.homes.models import Reception
 from daibiao.lib.months import months_after
-from daibiao.matters.kinds.disputes import Performed
-from daibiao.matters.kinds.suggestions import Fate, ResultClass
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.messages.actions import save_channel
-from daibiao.messages.models import Channel, Means
-from daibiao.places.models import Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.reminders.actions import urge
-from daibiao.reminders.models import Urging, Way
-from daibiao.reminders.notifications import send_digest
-from daibiao.reminders.queries import dues_on
-from daibiao.supervision.kinds.findings import FindingState
-from daibiao.supervision.kinds.inspections import InspectionKind
-from daibiao.supervision.models import Finding, Inspection, SpecialReport
+from daibiao.office.reminders.actions import urge
+from daibiao.office.reminders.models import Urging, Way
+from daibiao.office.reminders.notifications import send_digest
+from daibiao.office.reminders.queries import dues_on
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.disputes import Performed
+from daibiao.records.matters.models.suggestions import Fate, ResultClass
+from daibiao.records.supervision.models import Finding, Inspection, SpecialReport
+from daibiao.records.supervision.models.findings import FindingState
+from daibiao.records.supervision.models.inspections import InspectionKind
 
 LOCAL_PARAMETERS = (
     ("opinion.told_back_days", 7),

@@ -19,9 +19,9 @@ from urllib.parse import quote, unquote
 
 from django.db.models import Model
 
-from daibiao.catalogue.personal_texts import is_personal_column
-from daibiao.events.columns import CAMPAIGN
-from daibiao.events.models import Attendance
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.catalogue.deputies import MANDATES, PARTY_KNOWN, SEX_KNOWN
 from daibiao.figures.catalogue.places import UNLISTED
@@ -43,11 +43,11 @@ from daibiao.figures.subjects import OF, Narrowing, Subject, SubjectKind, narrow
 from daibiao.figures.subperiods import TIME, Stretch, is_range_of_months, last_year_of, within
 from daibiao.figures.subsets import AMONG, SUBSETS, has_subset
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.places.models import Township
-from daibiao.prose.claims.scope import THIS_YEAR
-from daibiao.prose.lexicon.times import format_months
-from daibiao.registers.columns import Column
-from daibiao.registers.columns import Kind as Holds
+from daibiao.records.catalogue.personal_texts import is_personal_column
+from daibiao.records.events.columns import CAMPAIGN
+from daibiao.records.events.models import Attendance
+from daibiao.text.prose.claims.scope import THIS_YEAR
+from daibiao.text.prose.lexicon.times import format_months
 
 # Not filterable: these change over time, so today's value would be counted for a past day.
 MUTABLE_FIELDS = frozenset(

@@ -16,6 +16,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from daibiao.core.places.models import Township
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, Formula, Kind
@@ -23,7 +24,6 @@ from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.needs import Need
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 AGAINST = "@against="
 LAST_YEAR = "last_year"

@@ -8,9 +8,9 @@ from typing import Any
 
 from django.db.models import Exists, Model, Q
 
+from daibiao.core.registers.former_values import had_link_to, had_value
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
-from daibiao.registers.former_values import had_link_to, had_value
 
 
 @dataclass(frozen=True, eq=False)  # compared by identity, for speed

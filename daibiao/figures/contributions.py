@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from django.db.models import Value
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.codes import base_of, figure_of
 from daibiao.figures.comparisons import AGAINST, SHARE_OF
@@ -17,7 +18,6 @@ from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.source import Source
 from daibiao.figures.sql_cache import PLACEHOLDERS, CountScope, Values, prepare
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 
 def share_code(part: str, whole: str = "") -> str | None:

@@ -12,7 +12,8 @@ from typing import Any
 from django.db.models import F, Max, QuerySet
 from django.db.models.aggregates import Aggregate
 
-from daibiao.audit.versions import Versions
+from daibiao.core.audit.versions import Versions
+from daibiao.core.places.models import Township
 from daibiao.figures import count_cache
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import FIGURES
@@ -27,7 +28,6 @@ from daibiao.figures.sql_cache import PLACEHOLDERS, CompiledQuery, CountScope, V
 from daibiao.figures.undated import count_undated, gap_of_undated
 from daibiao.lib.date_text import format_years
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 Value = Number | str | list[str] | None
 MAX_REASONS = 3

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
 
-from daibiao.audit.versions import Versions
+from daibiao.core.audit.versions import Versions
 from daibiao.figures.sql_cache import CompiledQuery, Row
 from daibiao.lib.cache import LruCache
 

@@ -7,10 +7,10 @@ from functools import cache
 
 from django.db.models import F, Q
 
+from daibiao.core.registers.columns import Column
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.lib.periods import Period
-from daibiao.registers.columns import Column
 
 # Clerks fill these only when there is something to record.
 OCCASIONAL_FIELDS = frozenset(

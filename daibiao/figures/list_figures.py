@@ -15,13 +15,13 @@ from django.db.models import Value as Constant
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce
 
+from daibiao.core.places.models import Township
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation
 from daibiao.figures.series import date_path_of
 from daibiao.figures.source import Rows
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 NAMES = "names"
 DAYS = "days"

@@ -14,10 +14,10 @@ from operator import and_
 
 from django.db.models import Exists, F, OuterRef
 
+from daibiao.core.registers.incomplete_rows import is_empty
+from daibiao.core.registers.register import Register
 from daibiao.figures.conditions import ALWAYS, PeriodCondition, exists, has
 from daibiao.figures.source import Source
-from daibiao.registers.incomplete_rows import is_empty
-from daibiao.registers.register import Register
 
 MIN_ROWS_WITHOUT_OUTCOME = 3
 

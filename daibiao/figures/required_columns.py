@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from django.db.models import Q
 
-from daibiao.activities.kinds.activities import REGISTER as ACTIVITIES
-from daibiao.activities.kinds.trainings import REGISTER as TRAININGS
-from daibiao.homes.kinds.receptions import REGISTER as RECEPTIONS
-from daibiao.households.kinds.visits import REGISTER as VISITS
-from daibiao.matters.kinds.disputes import REGISTER as DISPUTES
-from daibiao.matters.kinds.opinion_choices import Channel, Result
-from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
-from daibiao.matters.kinds.suggestions import REGISTER as SUGGESTIONS
-from daibiao.registers.incomplete_rows import CountedFields
+from daibiao.core.registers.incomplete_rows import CountedFields
+from daibiao.records.activities.models.activities import REGISTER as ACTIVITIES
+from daibiao.records.activities.models.trainings import REGISTER as TRAININGS
+from daibiao.records.homes.models.receptions import REGISTER as RECEPTIONS
+from daibiao.records.households.models.visits import REGISTER as VISITS
+from daibiao.records.matters.models.disputes import REGISTER as DISPUTES
+from daibiao.records.matters.models.opinion_choices import Channel, Result
+from daibiao.records.matters.models.opinions import REGISTER as OPINIONS
+from daibiao.records.matters.models.suggestions import REGISTER as SUGGESTIONS
 
 # A letter that its deputy answered on a later day went no route: `Opinion.is_closed_by_addressee`.
 CLOSED_BY_ADDRESSEE = Q(

@@ -10,13 +10,13 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 
+from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Number
 from daibiao.figures.source import Source
 from daibiao.lib.date_ranges import day_as_known
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 Contribution = int | str | Decimal | None
 ALL = slice(None)

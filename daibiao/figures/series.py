@@ -15,6 +15,10 @@ from django.db.models import F, Model, QuerySet, Value
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, TruncMonth
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.columns import Kind as Holds
+from daibiao.core.registers.former_values import column_on
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation, Number, normalize_number
@@ -22,10 +26,6 @@ from daibiao.figures.source import Source
 from daibiao.figures.sql_cache import CountScope, Values, prepare
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
-from daibiao.registers.columns import Kind as Holds
-from daibiao.registers.former_values import column_on
 
 LINK_KINDS = (Holds.VILLAGE, Holds.HOME, Holds.UNIT)
 PERSON_KINDS = (Holds.PERSON, Holds.PERSONS)

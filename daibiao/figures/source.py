@@ -11,11 +11,11 @@ from typing import Any
 from django.db.models import Model, QuerySet
 from django.utils import timezone
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Row, Standing
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import HALF_A_YEAR, Period
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Row, Standing
 
 Rows = Callable[[QuerySet[Township], Period], QuerySet[Any]]
 

@@ -19,9 +19,9 @@ from django.core.exceptions import EmptyResultSet
 from django.db import connections
 from django.db.models import SET_NULL, QuerySet
 
+from daibiao.core.places.models import Township
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 CACHE_SIZE = 1500
 # Impossible keys that stand in for the arguments of `Prepared.read`.

@@ -13,14 +13,14 @@ from operator import and_
 
 from django.db.models import QuerySet
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.conditions import PeriodCondition, has
 from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
 
 OTHERS = "其他或未填"
 # By register and column: figures that share no row.

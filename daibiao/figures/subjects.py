@@ -16,7 +16,10 @@ from typing import Any
 from django.db.models import Exists, F, OuterRef, Q
 from django.db.models.expressions import Combinable
 
-from daibiao.events.models import Attendance, Presence
+from daibiao.core.people.models.groups import Group, GroupRole
+from daibiao.core.people.queries import held_on, in_a_group_on
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.catalogue.attendance import WITHOUT_ROLL
 from daibiao.figures.catalogue.receptions import RECEIVERS_NAMED
@@ -36,17 +39,14 @@ from daibiao.figures.needs import (
     somebody_named,
 )
 from daibiao.figures.source import Source
-from daibiao.homes.kinds.receptions import Reception
-from daibiao.households.kinds.pairings import Pairing
-from daibiao.households.kinds.visits import Visit
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Channel
-from daibiao.matters.models import Dispute
-from daibiao.people.kinds.groups import Group, GroupRole
-from daibiao.people.queries import held_on, in_a_group_on
-from daibiao.registers.columns import Column
-from daibiao.registers.columns import Kind as Holds
+from daibiao.records.events.models import Attendance, Presence
+from daibiao.records.homes.models.receptions import Reception
+from daibiao.records.households.models.pairings import Pairing
+from daibiao.records.households.models.visits import Visit
+from daibiao.records.matters.models import Dispute
+from daibiao.records.matters.models.opinion_choices import Channel
 
 OF = Column(field="of", heading="对象", kind=Holds.TEXT)
 _VALUE = lazy_re(r"(deputy|group|home|session)\.(0|-?[1-9][0-9]{0,14})")

@@ -12,10 +12,10 @@ from itertools import combinations
 
 from django.db.models import Q, TextChoices
 
+from daibiao.core.registers.columns import Column, Kind
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.lib.periods import Period
-from daibiao.prose.claims.scope import THIS_YEAR
-from daibiao.registers.columns import Column, Kind
+from daibiao.text.prose.claims.scope import THIS_YEAR
 
 
 class Stretch(TextChoices):

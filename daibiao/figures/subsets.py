@@ -10,7 +10,11 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, TextChoices
 
-from daibiao.events.models import EventKind
+from daibiao.core.people.models import Group
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.columns import Kind as Holds
+from daibiao.core.registers.former_values import had_value
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.catalogue.activities import ACTIVITIES
 from daibiao.figures.catalogue.assistance import MEASURES, PLANS
@@ -24,14 +28,10 @@ from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.needs import UNDECLARED, Needs, Probe, kept, no_row
 from daibiao.figures.source import Source
-from daibiao.households.kinds.households import Household, PovertyStatus
-from daibiao.households.kinds.pairings import linked_by
 from daibiao.lib.periods import Period
-from daibiao.people.models import Group
-from daibiao.registers.columns import Column
-from daibiao.registers.columns import Kind as Holds
-from daibiao.registers.former_values import had_value
-from daibiao.registers.standing import Standing
+from daibiao.records.events.models import EventKind
+from daibiao.records.households.models.households import Household, PovertyStatus
+from daibiao.records.households.models.pairings import linked_by
 
 
 class Among(TextChoices):

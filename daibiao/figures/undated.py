@@ -9,12 +9,12 @@ from typing import Any
 
 from django.db.models import F, QuerySet, Value
 
+from daibiao.core.places.models import Township
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT
 from daibiao.figures.needs import Cause, Gap
 from daibiao.figures.source import Source, leaves_out_unknown_months
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 
 def count_undated(

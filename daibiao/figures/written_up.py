@@ -11,13 +11,13 @@ from typing import Any
 
 from django.db.models import Count, Q, QuerySet, Sum
 
-from daibiao.events.models import Event, EventKind
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
 from daibiao.figures.figure import Figure, Kind
-from daibiao.homes.models import Reception
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Opinion
 
 _ACTIVITIES = frozenset({EventKind.ACTIVITY, EventKind.TRAINING, EventKind.INSPECTION})
 

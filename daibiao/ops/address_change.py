@@ -6,15 +6,15 @@ from dataclasses import asdict
 
 from django.db import transaction
 
-from daibiao.audit.actions import Note, note
-from daibiao.audit.models import Entry
-from daibiao.events.models import Event
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import DeputyDoor, EntryCode
+from daibiao.core.places.models import Door
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.standing import Standing
 from daibiao.ops import network
-from daibiao.people.models import DeputyDoor, EntryCode
-from daibiao.places.models import Door
-from daibiao.plans.models import CalendarLink
-from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
+from daibiao.records.events.models import Event
+from daibiao.records.plans.models import CalendarLink
 
 LOG_TABLE = "ops.Network"
 CHANGED = "set"

@@ -15,31 +15,31 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from django.db.models import Max, Min, QuerySet
 
-from daibiao.catalogue import REGISTERS
-from daibiao.catalogue.reader import Reader
-from daibiao.documents.docx import write as as_word
-from daibiao.dossier.records import REGISTERS_BY_EVENT_KIND
-from daibiao.events.models import Event, EventKind
-from daibiao.exports.audit_log import log_export
-from daibiao.files.models import Attachment
-from daibiao.files.queries import content_of
-from daibiao.files.rules import FileKind
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import content_of
+from daibiao.core.files.rules import FileKind
+from daibiao.core.people.visibility import may_see, may_unmask
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.text_filter import filter_file_name, filtering_text
-from daibiao.matters.escalation import confidential_files
+from daibiao.office.dossier.records import REGISTERS_BY_EVENT_KIND
+from daibiao.office.exports.audit_log import log_export
 from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text_index
 from daibiao.ops.archive_sheets import changes_sheet, figures_sheet, register_sheets
-from daibiao.people.visibility import may_see, may_unmask
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.models import Edition, Report, StatedFact, Template
-from daibiao.reports.paper.masking import hide_in_draft
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.queries import draft_of_report, dress_of
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.output import meetings_held, papers_of
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.output import meetings_held, papers_of
+from daibiao.papers.reports.models import Edition, Report, StatedFact, Template
+from daibiao.papers.reports.paper.masking import hide_in_draft
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.queries import draft_of_report, dress_of
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.catalogue.reader import Reader
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.escalation import confidential_files
+from daibiao.text.documents.docx import write as as_word
 
 ATTACHMENT_FOLDER = "照片和附件"
 _UNSAFE_FILENAME_CHARS = re.compile(r'[\\/:*?"<>|\x00-\x1f]')

@@ -10,8 +10,8 @@ from urllib.parse import quote
 
 from django.utils import timezone
 
+from daibiao.core.places.models import Township, Village
 from daibiao.lib.date_text import format_day
-from daibiao.places.models import Township, Village
 
 INSTRUCTIONS = (
     "Excel 台账可以原样导入另一套系统：新单位先登记乡镇和村，再在“导入台账”里选整个文件夹。",

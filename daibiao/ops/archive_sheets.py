@@ -10,24 +10,24 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from daibiao.catalogue import REGISTERS
-from daibiao.entries.dating import list_dated_changes
-from daibiao.entries.register_row import wrap_row
-from daibiao.exports.rows import rows_of
-from daibiao.exports.sheet import ExportedSheet, ended_period, sheet_at_period_end, sheet_of
+from daibiao.core.people.visibility import may_unmask
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.former_values import FormerWord, owner_of
+from daibiao.core.registers.past_view import end_of_past_year
+from daibiao.core.registers.register import Register
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Kind
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable
-from daibiao.people.visibility import may_unmask
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.registers.author import Author
-from daibiao.registers.former_values import FormerWord, owner_of
-from daibiao.registers.past_view import end_of_past_year
-from daibiao.registers.register import Register
-from daibiao.reports.totals.counting import totals_of
-from daibiao.reports.values import as_cell
+from daibiao.office.entries.dating import list_dated_changes
+from daibiao.office.entries.register_row import wrap_row
+from daibiao.office.exports.rows import rows_of
+from daibiao.office.exports.sheet import ExportedSheet, ended_period, sheet_at_period_end, sheet_of
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.papers.reports.values import as_cell
+from daibiao.records.catalogue import REGISTERS
 
 PERMANENT_FOLDER = "长期台账"
 NamedSheet = tuple[str, ExportedSheet]  # with its path in the archive, less the extension

@@ -7,17 +7,17 @@ from pathlib import Path
 from django.utils import timezone
 from django_tasks import task
 
-from daibiao.binder.assembly import volume_title
-from daibiao.binder.evidence import Scope, gather_evidence
-from daibiao.binder.output import write_volume
-from daibiao.binder.queries import checklists_for, items_in_force
-from daibiao.exchange.write.job_files import Reporter
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.file_names import safe_file_name
+from daibiao.office.importing.write.job_files import Reporter
 from daibiao.ops import packing
 from daibiao.ops.packing import ArchiveStatus
-from daibiao.places.models import Home, Township
-from daibiao.registers.author import Author
+from daibiao.papers.binder.assembly import volume_title
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.output import write_volume
+from daibiao.papers.binder.queries import checklists_for, items_in_force
 
 FILE = "volume"
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from daibiao.ops.output import print_line, progress
-from daibiao.reports.check_results import CheckedSentence, CheckedValue, Level, VerdictCounts
+from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, VerdictCounts
 
 _LEVEL_WORDS = {Level.ERROR: "错误", Level.LOOK: "要看"}
 

@@ -7,42 +7,42 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from daibiao.documents.reader import read
+from daibiao.core.model_service.actions import ask_now
+from daibiao.core.model_service.failures import Failure, ModelFailed
+from daibiao.core.model_service.queries import configured_service
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.actions import ask_now
-from daibiao.model_service.failures import Failure, ModelFailed
-from daibiao.model_service.queries import configured_service
 from daibiao.ops.checked_output import facts_json, number_facts, print_check, sentence_json
 from daibiao.ops.link_options import answer_json
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.report_remarks import borrowed_json, print_borrowed
-from daibiao.registers.author import Author
-from daibiao.reports.assistant.fact_sheets import PASTED, Sheet, make_sheet
-from daibiao.reports.borrowing.lookup import find_borrowed, sentences_from_elsewhere
-from daibiao.reports.borrowing.source import PaperSource
-from daibiao.reports.check_results import CheckedSentence
-from daibiao.reports.checking.draft_check import check_draft
-from daibiao.reports.checking.paper_reader import reader_of
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.review import review
-from daibiao.reports.drafts.sentence_notes import own_notes
-from daibiao.reports.drafts.sentences import sentences_of
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.forms.composer import table_start
-from daibiao.reports.forms.described import is_described
-from daibiao.reports.forms.form import ReportForm
-from daibiao.reports.linking.answer import LinkAnswer, read_link_answer
-from daibiao.reports.linking.remarks import UNPLACED
-from daibiao.reports.linking.request import cited_keys, link_request
-from daibiao.reports.paper.exporting import export
-from daibiao.reports.paper.pictures import read_pictures
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.queries import wanted_for_draft
-from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.sheet.answer import AnsweredPaper
-from daibiao.reports.sheet.fact_book import UNKNOWN_NUMBER
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, make_sheet
+from daibiao.papers.reports.borrowing.lookup import find_borrowed, sentences_from_elsewhere
+from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.sentence_notes import own_notes
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.forms.composer import table_start
+from daibiao.papers.reports.forms.described import is_described
+from daibiao.papers.reports.forms.form import ReportForm
+from daibiao.papers.reports.linking.answer import LinkAnswer, read_link_answer
+from daibiao.papers.reports.linking.remarks import UNPLACED
+from daibiao.papers.reports.linking.request import cited_keys, link_request
+from daibiao.papers.reports.paper.exporting import export
+from daibiao.papers.reports.paper.pictures import read_pictures
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.sheet.answer import AnsweredPaper
+from daibiao.papers.reports.sheet.fact_book import UNKNOWN_NUMBER
+from daibiao.text.documents.reader import read
 
 
 def run(form: ReportForm, scope: Scope, args: argparse.Namespace) -> int:

@@ -9,22 +9,22 @@ from functools import partial
 from django.db import transaction
 from django.db.models import Model
 
-from daibiao.elections.models import Voter
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.seating import delete_voter_list
-from daibiao.exchange.jobs.erasure import erase_workbooks
-from daibiao.households.actions import withdraw_incomes
-from daibiao.households.anonymization import anonymize_household
-from daibiao.households.models import AssistancePlan, Household, Visit
-from daibiao.matters.anonymization import anonymize_speaker
-from daibiao.matters.models import Opinion
-from daibiao.money.actions import delete_card
-from daibiao.money.models import BankCard
+from daibiao.core.people.models import Person
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.jobs.erasure import erase_workbooks
 from daibiao.ops.packing import delete_archives_of
 from daibiao.ops.text_erasure import Erasure, Review, Subject, erase_mentions
-from daibiao.people.models import Person
-from daibiao.prose.name_senses import Sense, sense_of
-from daibiao.registers.author import Author
+from daibiao.records.elections.models import Voter
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.seating import delete_voter_list
+from daibiao.records.households.actions import withdraw_incomes
+from daibiao.records.households.anonymization import anonymize_household
+from daibiao.records.households.models import AssistancePlan, Household, Visit
+from daibiao.records.matters.anonymization import anonymize_speaker
+from daibiao.records.matters.models import Opinion
+from daibiao.records.money.actions import delete_card
+from daibiao.records.money.models import BankCard
+from daibiao.text.prose.name_senses import Sense, sense_of
 
 
 @transaction.atomic

@@ -16,7 +16,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.idle import activity
 from daibiao.ops.language_model import DOWNLOAD_FOLDER, fetch
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 FAILURE_FILE = "proofreading.failed"  # in the data folder: the last attempt's error
 STALL_SECONDS = 900  # seconds without a new byte: the server was stopped

@@ -7,15 +7,15 @@ from dataclasses import dataclass
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from daibiao.core.people.actions import begin_term, grant, open_account
+from daibiao.core.people.models import Identity, Role, Term, User
+from daibiao.core.people.queries import usual_level
+from daibiao.core.places.actions import TownshipPlan, create_township, found_county
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.author import Author
+from daibiao.county.township_list import list_townships
 from daibiao.lib.pinyin import readings
 from daibiao.lib.refusal import Refused
-from daibiao.people.actions import begin_term, grant, open_account
-from daibiao.people.models import Identity, Role, Term, User
-from daibiao.people.queries import usual_level
-from daibiao.places.actions import TownshipPlan, create_township, found_county
-from daibiao.places.models import County, Township
-from daibiao.registers.author import Author
-from daibiao.rollup.township_list import list_townships
 
 PLACE_SUFFIXES = ("民族乡", "街道", "镇", "乡")
 CODE_LENGTH = 36

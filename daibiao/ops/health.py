@@ -14,8 +14,8 @@ from enum import Enum, auto
 from django.conf import settings
 from django.utils import timezone
 
-from daibiao.audit.models import Entry
-from daibiao.audit.queries import READING_VERBS, count_rows_written
+from daibiao.core.audit.models import Entry
+from daibiao.core.audit.queries import READING_VERBS, count_rows_written
 from daibiao.lib.date_text import format_day
 from daibiao.lib.drives import on_same_disk
 from daibiao.ops.backup import manual, rotation, second_copy

@@ -16,15 +16,11 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.audit.actions import Note
-from daibiao.audit.actions import note as note_in_audit
-from daibiao.audit.models import Entry
-from daibiao.lib import recovery_code
-from daibiao.lib.atomic_write import copy_atomically
-from daibiao.lib.encryption import Key
-from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
-from daibiao.registers.id_keys import (
+from daibiao.core.audit.actions import Note
+from daibiao.core.audit.actions import note as note_in_audit
+from daibiao.core.audit.models import Entry
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.id_keys import (
     MissingKey,
     ensure_key,
     get_key_ring,
@@ -34,8 +30,12 @@ from daibiao.registers.id_keys import (
     seal_bytes,
     unseal_bytes,
 )
-from daibiao.registers.resealing import as_stored, find_unreadable_rows, seal, sealed_columns
-from daibiao.registers.sealed import SealedText
+from daibiao.core.registers.resealing import as_stored, find_unreadable_rows, seal, sealed_columns
+from daibiao.core.registers.sealed import SealedText
+from daibiao.lib import recovery_code
+from daibiao.lib.atomic_write import copy_atomically
+from daibiao.lib.encryption import Key
+from daibiao.lib.refusal import Refused
 
 TABLE = "registers.IdKey"  # a label for the audit log, not a real table
 KEY_CHANGE_VERBS = ("key", "new-key")

@@ -16,12 +16,12 @@ from pathlib import Path
 from django.conf import settings
 from django.db import DatabaseError, connection
 
-from daibiao.audit.models import DatabaseIdentity, Entry
-from daibiao.files import store
-from daibiao.files.models import Attachment
+from daibiao.core.audit.models import DatabaseIdentity, Entry
+from daibiao.core.files import store
+from daibiao.core.files.models import Attachment
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
 from daibiao.ops.state_files import read_state, write_state
-from daibiao.places.models import Township
 
 STATE_FILE = "identity.json"
 TOKEN_BYTES = 8

@@ -5,21 +5,21 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 
-from daibiao.catalogue import BY_CODE
-from daibiao.exchange.execute.summary import TableSummary
-from daibiao.exchange.plan.guesses import Guess, GuessKind, SettledBy
-from daibiao.exchange.resolve.effect import MAX_LISTED_ADDITIONS
-from daibiao.exchange.resolve.verdicts import SheetVerdict, Verdict
-from daibiao.exchange.review.questions.grouping import (
+from daibiao.office.importing.execute.summary import TableSummary
+from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy
+from daibiao.office.importing.resolve.effect import MAX_LISTED_ADDITIONS
+from daibiao.office.importing.resolve.verdicts import SheetVerdict, Verdict
+from daibiao.office.importing.review.questions.grouping import (
     GroupedQuestion,
     GroupedQuestions,
     group_questions,
 )
-from daibiao.exchange.review.questions.question_workbook import with_choices
-from daibiao.exchange.review.questions.reading_sheet import BLANK
-from daibiao.exchange.review.questions.trial_run import YearFigures
-from daibiao.reading.flaws import TOTAL_DIFFERS
-from daibiao.reading.lines import Severity
+from daibiao.office.importing.review.questions.question_workbook import with_choices
+from daibiao.office.importing.review.questions.reading_sheet import BLANK
+from daibiao.office.importing.review.questions.trial_run import YearFigures
+from daibiao.office.parsing.flaws import TOTAL_DIFFERS
+from daibiao.office.parsing.lines import Severity
+from daibiao.records.catalogue import BY_CODE
 
 MAX_FIGURES = 3
 MAX_NEAREST = 2

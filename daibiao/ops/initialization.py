@@ -9,6 +9,9 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
+from daibiao.core.places.holiday_table import fill_known_holidays
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.search import build_if_lost
 from daibiao.ops.backup.restore_marker import require_finished
 from daibiao.ops.database_requirements import require_fit_database
 from daibiao.ops.id_key import select_key
@@ -18,9 +21,6 @@ from daibiao.ops.output import print_line, progress
 from daibiao.ops.schema_setup import make_tables
 from daibiao.ops.state_files import make_folders
 from daibiao.ops.upgrade import upgrade
-from daibiao.places.holiday_table import fill_known_holidays
-from daibiao.registers.author import Author
-from daibiao.registers.search import build_if_lost
 
 
 def initialize() -> None:

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from daibiao.lib.atomic_write import copy_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.proofreading.language_model.conversion import SOURCE_FILES, convert_model
-from daibiao.proofreading.language_model.model import load_model
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
+from daibiao.text.proofreading.language_model.conversion import SOURCE_FILES, convert_model
+from daibiao.text.proofreading.language_model.model import load_model
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 NAME = "FacebookAI/xlm-roberta-base"
 REVISION = "e73636d4f797dec63c3081bb6ed5c7b0bb3f2089"

@@ -6,17 +6,17 @@ import argparse
 from pathlib import Path
 from typing import Any
 
-from daibiao.documents.reader import read
+from daibiao.core.model_service.actions import ask_now
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.actions import ask_now
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.registers.author import Author
-from daibiao.reports.linking.answer import LinkAnswer
-from daibiao.reports.linking.request import LinkRequest
-from daibiao.reports.linking.typed_words import LinkChoice
-from daibiao.reports.linking.unstored import UnstoredLinking
-from daibiao.reports.models import RequestPurpose
+from daibiao.papers.reports.linking.answer import LinkAnswer
+from daibiao.papers.reports.linking.request import LinkRequest
+from daibiao.papers.reports.linking.typed_words import LinkChoice
+from daibiao.papers.reports.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.models import RequestPurpose
+from daibiao.text.documents.reader import read
 
 
 def add_link_options(parser: argparse.ArgumentParser) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.ops.idle import activity
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 POLL_SECONDS = 2.0
 IDLE_SECONDS = 600  # then the memory that the model takes is given back

@@ -17,17 +17,17 @@ from django.conf import settings
 from django.utils import timezone
 from django_tasks import task
 
-from daibiao.catalogue import REGISTERS
-from daibiao.exchange.write import job_files
-from daibiao.exchange.write.job_files import Interrupted, Progress, Reporter, Stopped
-from daibiao.files.models import Attachment
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Role
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import atomic_file, write_atomically
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.write import job_files
+from daibiao.office.importing.write.job_files import Interrupted, Progress, Reporter, Stopped
 from daibiao.ops.archive import write_archive
-from daibiao.people.models import Role
-from daibiao.people.visibility import may_see_all
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.records.catalogue import REGISTERS
 
 log = logging.getLogger(__name__)
 FILE = "archive.zip"

@@ -7,7 +7,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import DatabaseError, connection, connections
 
-from daibiao.proofreading.language_model import CACHE_FILE
+from daibiao.text.proofreading.language_model import CACHE_FILE
 
 PENDING_ROW = """
     SELECT 1 FROM django_tasks_database_dbtaskresult WHERE status = 'READY'

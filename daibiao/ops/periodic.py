@@ -12,13 +12,13 @@ from datetime import time as hour
 from django.db import close_old_connections, connections
 from django.utils import timezone
 
-from daibiao.exchange.jobs.crash_recovery import sweep
-from daibiao.messages.tasks import send_waiting
+from daibiao.core.notifications.tasks import send_waiting
+from daibiao.office.importing.jobs.crash_recovery import sweep
+from daibiao.office.reminders.notifications import send_daily_digests
 from daibiao.ops.backup import second_copy
 from daibiao.ops.idle import activity
 from daibiao.ops.nightly import DUTIES
 from daibiao.ops.nightly.runner import run_duties
-from daibiao.reminders.notifications import send_daily_digests
 
 EARLIEST_TIME = hour(1, 30)
 log = logging.getLogger(__name__)

@@ -15,7 +15,7 @@ def preload_proofreader(delay: float = 1) -> None:
 
 
 def _load_proofreader() -> None:
-    from daibiao.proofreading.run import warm_up  # noqa: PLC0415 - it takes a third of a second
+    from daibiao.text.proofreading.run import warm_up  # noqa: PLC0415 - it takes a third of a second
 
     warm_up()
 
@@ -23,8 +23,8 @@ def _load_proofreader() -> None:
 def build_vocabulary_caches() -> None:
     """Build the vocabulary caches ahead of time, for users who cannot write to their folder."""
     # the registers can be read only after Django is set up, and a server loads this file before
-    from daibiao.reading.schemas import choice_words, register_schemas  # noqa: PLC0415
-    from daibiao.reading.similarity import known_skeletons  # noqa: PLC0415
+    from daibiao.office.parsing.schemas import choice_words, register_schemas  # noqa: PLC0415
+    from daibiao.office.parsing.similarity import known_skeletons  # noqa: PLC0415
 
     known_skeletons()
     for name in {

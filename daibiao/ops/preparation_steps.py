@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from django.conf import settings
 
+from daibiao.core.places.holiday_table import fill_known_holidays
+from daibiao.core.registers.author import Author
 from daibiao.ops import network, shared_demo
 from daibiao.ops.database_check import require_database
 from daibiao.ops.initialization import initialize
 from daibiao.ops.locks import exclusive
 from daibiao.ops.output import progress
 from daibiao.ops.static_files import collect_static
-from daibiao.places.holiday_table import fill_known_holidays
-from daibiao.registers.author import Author
 
 
 def run(*, init: bool, host: str) -> None:

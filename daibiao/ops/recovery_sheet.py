@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from django.utils import timezone
 
-from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.core.registers.author import Author
 from daibiao.lib.date_text import format_day
 from daibiao.lib.recovery_code import format_code
 from daibiao.ops.id_key import key_for_printing
-from daibiao.registers.author import Author
+from daibiao.text.documents.paper import Block, Kind, Paper, line
 
 GROUPS_PER_LINE = 4
 INSTRUCTIONS = (

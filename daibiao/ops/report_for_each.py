@@ -9,8 +9,8 @@ from pathlib import Path
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.scope_options import ChosenScope
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.filling.papers_for_each import SettledPaper
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.filling.papers_for_each import SettledPaper
 
 Write = Callable[[Draft, Path], str]  # returns the layout
 

@@ -9,28 +9,28 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-from daibiao.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.text_alignment import Alignment
 from daibiao.ops.output import print_line, progress
-from daibiao.proofreading.rule import Finding, Level
-from daibiao.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
-from daibiao.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
-from daibiao.reports.borrowing.lookup import Borrowed, find_borrowed
-from daibiao.reports.borrowing.source import PaperSource, prose_of
-from daibiao.reports.check_results import CheckedValue, Verdict
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.review import review
-from daibiao.reports.drafts.sentences import sentences_of
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.unstored_offers import OpenBlanks
-from daibiao.reports.filling.value_table import ValueRow
-from daibiao.reports.filling.verification import VerifiedPaper
-from daibiao.reports.linking.answer import LinkAnswer
-from daibiao.reports.queries import wanted_for_draft
-from daibiao.reports.renewing.compose import Composed
-from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.uploads.reader import UploadedReport
+from daibiao.papers.reports.borrowing.lookup import Borrowed, find_borrowed
+from daibiao.papers.reports.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
+from daibiao.papers.reports.filling.value_table import ValueRow
+from daibiao.papers.reports.filling.verification import VerifiedPaper
+from daibiao.papers.reports.linking.answer import LinkAnswer
+from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.renewing.compose import Composed
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
+from daibiao.text.proofreading.rule import Finding, Level
+from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
+from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 
 
 def borrowed_json(found: Sequence[Borrowed], draft: Draft, text: str) -> list[dict[str, Any]]:

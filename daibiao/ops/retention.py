@@ -15,18 +15,18 @@ from django.db.models import F, Max, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
-from daibiao.elections.models import Election, Voter
-from daibiao.households.models import Household, Pairing
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import parameters
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.masking import ANONYMOUS
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinions import SECRET, Opinion
-from daibiao.money.models import BankCard
 from daibiao.ops.erasure import erase_cards, erase_households, erase_speakers
 from daibiao.ops.text_erasure import Erasure, Review
-from daibiao.places.models import Township
-from daibiao.places.queries import parameters
-from daibiao.registers.author import Author
-from daibiao.registers.masking import ANONYMOUS
-from daibiao.registers.standing import Standing
+from daibiao.records.elections.models import Election, Voter
+from daibiao.records.households.models import Household, Pairing
+from daibiao.records.matters.models.opinions import SECRET, Opinion
+from daibiao.records.money.models import BankCard
 
 
 @dataclass(frozen=True, kw_only=True)

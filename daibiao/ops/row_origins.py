@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 
-from daibiao.exchange.models import ImportedRow
 from daibiao.figures.rows import CountedRow
+from daibiao.office.importing.models import ImportedRow
 
 CHUNK = 500  # keys per query; databases limit the number of parameters
 RowKey = tuple[str, int]

@@ -13,8 +13,8 @@ from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.recorder import MigrationRecorder
 
+from daibiao.core.registers.wordtable import drop, make
 from daibiao.ops.migration_state import applied_state
-from daibiao.registers.wordtable import drop, make
 
 SEARCH_TABLE = "registers_words"
 # A database that is restored into may not have been upgraded, and still have these.

@@ -6,15 +6,14 @@ import argparse
 from dataclasses import dataclass
 from typing import Any
 
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.town_arguments import period_from_args
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.prose.claims.outline import reviewed_years
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.paper_scope import (
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
     propose_span,
@@ -25,8 +24,9 @@ from daibiao.reports.filling.paper_scope import (
     subjects_of,
     term_to_review,
 )
-from daibiao.reports.periods import Span
-from daibiao.reports.queries import spans
+from daibiao.papers.reports.periods import Span
+from daibiao.papers.reports.queries import spans
+from daibiao.text.prose.claims.outline import reviewed_years
 
 TERM = "term"
 _NO_TERM = "还没有登记本届的首次会议日期，不能按任期统计。请在“设置 › 届次”里填上"

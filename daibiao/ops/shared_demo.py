@@ -8,11 +8,11 @@ from functools import lru_cache
 from django.contrib.auth.hashers import check_password
 from django.db import transaction
 
-from daibiao.audit.actions import Note, note
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.people.models import User
+from daibiao.core.registers.author import Author
 from daibiao.demo.accounts import ACCOUNTS, PASSWORD
 from daibiao.ops.state_files import read_state, write_state
-from daibiao.people.models import User
-from daibiao.registers.author import Author
 
 STATE_FILE = "shared_demo.json"
 LOG_TABLE = "ops.SharedDemo"

@@ -15,9 +15,9 @@ from typing import Any
 from django.apps import apps
 from django.db import models
 
-from daibiao.elections.models import Candidate
-from daibiao.exchange.models import ImportBatch
-from daibiao.registers.derived_columns import FILLED, NotesFilled
+from daibiao.core.registers.derived_columns import FILLED, NotesFilled
+from daibiao.office.importing.models import ImportBatch
+from daibiao.records.elections.models import Candidate
 
 Rekey = Callable[[int], int]
 _LINK_NAME = re.compile(r"(?:^|_)(?:code|key|link|origin|reference|url)$")

@@ -10,11 +10,11 @@ from django.apps import apps
 from django.db import transaction
 from django.db.models import Model
 
-from daibiao.audit.actions import Note, note
-from daibiao.audit.models import OlderEntry, OlderLog
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.audit.models import OlderEntry, OlderLog
+from daibiao.core.registers.author import Author
 from daibiao.ops.stored_keys import DECLARED, Keys
-from daibiao.registers.author import Author
-from daibiao.reports.models import Edition
+from daibiao.papers.reports.models import Edition
 
 
 @dataclass(frozen=True)

@@ -13,23 +13,23 @@ from functools import partial
 
 from django.db.models import Model
 
-from daibiao.catalogue.named_people import NamedPeople, name_columns
-from daibiao.entries.row_places import RegisterRowRef, place_of
+from daibiao.core.people.models import ErasedName, Person
+from daibiao.core.places.models import MaskAnswer, NameRuling, Township
+from daibiao.core.registers.actions import ERASE, rewrite_texts
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.number_parts import parts_with_numbers
+from daibiao.core.registers.number_reading import Unsealer
+from daibiao.core.registers.town_texts import find_rows, find_rows_sealing, is_frozen, texts_of
 from daibiao.lib.mentions import find_phones, names_in, phones_in, remove_phones
 from daibiao.lib.name_finder import MIN_NAME_LENGTH, NameFinder, Span, replace_spans, without_spaces
 from daibiao.lib.nested_texts import joined_texts, map_texts
 from daibiao.lib.personal_numbers import fold_digits, has_mobile
 from daibiao.lib.surnames import is_named_like_them
-from daibiao.people.models import ErasedName, Person
-from daibiao.places.models import MaskAnswer, NameRuling, Township
-from daibiao.prose.name_senses import Sense, in_own_record, means_person
-from daibiao.prose.segmentation import rarity
-from daibiao.registers.actions import ERASE, rewrite_texts
-from daibiao.registers.author import Author
-from daibiao.registers.number_parts import parts_with_numbers
-from daibiao.registers.number_reading import Unsealer
-from daibiao.registers.town_texts import find_rows, find_rows_sealing, is_frozen, texts_of
-from daibiao.reports.models import Edition
+from daibiao.office.entries.row_places import RegisterRowRef, place_of
+from daibiao.papers.reports.models import Edition
+from daibiao.records.catalogue.named_people import NamedPeople, name_columns
+from daibiao.text.prose.name_senses import Sense, in_own_record, means_person
+from daibiao.text.prose.segmentation import rarity
 
 SOMEBODY = "某某"
 EXCERPT_REACH = 15

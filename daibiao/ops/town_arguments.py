@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import argparse
 
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.parser import parse_day, parse_year
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
 
 
 class UnknownTown(Refused):

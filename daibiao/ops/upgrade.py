@@ -13,6 +13,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from daibiao.configuration import Configuration
+from daibiao.core.registers import search
 from daibiao.lib.refusal import Refused
 from daibiao.ops import citus
 from daibiao.ops.backup.create import create_backup
@@ -21,7 +22,6 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.schema_setup import atomic_schema_change, compact_database, make_tables_of, migrate
 from daibiao.ops.schema_version import SchemaVersion, require_compatible
 from daibiao.ops.stray_keys import mend_joined_towns
-from daibiao.registers import search
 
 BACKUP_NAME = "before-upgrade-{day:%Y-%m-%d}.backup"
 FAILED = (

@@ -20,9 +20,9 @@ from django_tasks_db.management.commands.db_worker import Worker
 from django_tasks_db.models import DBTaskResult
 from django_tasks_db.utils import is_locked_database_exception
 
-from daibiao.exchange.jobs.crash_recovery import resume
-from daibiao.exchange.kinds.jobs import OPEN, ImportJob
-from daibiao.exchange.write.job_files import Ending
+from daibiao.office.importing.jobs.crash_recovery import resume
+from daibiao.office.importing.models.jobs import OPEN, ImportJob
+from daibiao.office.importing.write.job_files import Ending
 from daibiao.ops.idle import activity
 from daibiao.ops.locks import exclusive
 from daibiao.ops.model_proofreading import poll_queue
@@ -34,7 +34,7 @@ PREVIEW_SECONDS = 5 * 60  # it stays this much longer for the answers to an impo
 PID_FILE = "worker.pid"
 # They wait minutes for a chat model, and keep their own state and heartbeat in a ModelRequest.
 WAITING_TASKS = frozenset(
-    {"daibiao.model_service.tasks.answer", "daibiao.reports.tasks.answer_reading"}
+    {"daibiao.core.model_service.tasks.answer", "daibiao.papers.reports.tasks.answer_reading"}
 )
 
 

@@ -15,7 +15,7 @@ from multiprocessing.synchronize import Event
 
 import django
 
-from daibiao.exchange.write.job_files import stop_is_overdue
+from daibiao.office.importing.write.job_files import stop_is_overdue
 from daibiao.ops.output import use_utf8
 
 GRACE_SECONDS = 10  # for a graceful stop; a killed job resumes next time

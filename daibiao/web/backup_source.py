@@ -12,6 +12,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.drives import is_folder
 from daibiao.lib.recovery_code import InvalidRecoveryCode
 from daibiao.lib.refusal import Refused
@@ -21,7 +22,6 @@ from daibiao.ops.backup.encryption import NeedsCode
 from daibiao.ops.backup.opening import copy_folders, open_backup
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.id_key import try_code
-from daibiao.registers.author import Author
 from daibiao.web.backup_uploads import store_backup
 
 Result = TypeVar("Result")

@@ -6,17 +6,17 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest
 
-from daibiao.binder.actions import save_checklist, withdraw_checklist
-from daibiao.binder.checklist import (
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.author import Author
+from daibiao.papers.binder.actions import save_checklist, withdraw_checklist
+from daibiao.papers.binder.checklist import (
     PROOF_NAMES,
     InvalidChecklist,
     Item,
     format_checklist,
     parse_checklist,
 )
-from daibiao.binder.queries import checklists_for, items_in_force, own_checklists
-from daibiao.places.models import County, Township
-from daibiao.registers.author import Author
+from daibiao.papers.binder.queries import checklists_for, items_in_force, own_checklists
 from daibiao.web.form_input import PresenceField, posted_data
 
 

@@ -7,9 +7,9 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
+from daibiao.core.people.models import Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear, Township
 from tests.support.builders import OPERATOR, a_county, a_township, a_training, an_account
 
 

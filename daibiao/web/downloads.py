@@ -7,9 +7,9 @@ from io import BytesIO
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.utils.http import content_disposition_header
 
-from daibiao.files.models import Attachment
-from daibiao.files.queries import content_of, thumbnail_of
-from daibiao.files.rules import mime_type_of
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import content_of, thumbnail_of
+from daibiao.core.files.rules import mime_type_of
 
 # A served file must not run scripts or load anything.
 SANDBOX_POLICY = "default-src 'none'; style-src 'unsafe-inline'; sandbox"

@@ -16,11 +16,11 @@ from django.core.exceptions import (
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 
-from daibiao.documents.errors import PdfUnavailable
+from daibiao.core.people.models import User
 from daibiao.lib.storage_faults import Fault
 from daibiao.ops.error_messages import diagnose
-from daibiao.people.models import User
-from daibiao.prose.name_tagger.names import TaggerUnavailable
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.prose.name_tagger.names import TaggerUnavailable
 from daibiao.web.account.login import LoginAttempt, render_login_page
 from daibiao.web.database_busy import is_busy, render_busy_page, resubmit_context
 from daibiao.web.desk.access import get_desk

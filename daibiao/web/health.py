@@ -10,8 +10,8 @@ from django.conf import settings
 from django.db import DatabaseError, connection
 from django.http import HttpRequest, JsonResponse
 
+from daibiao.core.places.models import Township
 from daibiao.ops.integrity import is_intact
-from daibiao.places.models import Township
 
 # Monitors compare the response byte for byte.
 COMPACT_JSON = {"separators": (",", ":")}

@@ -7,15 +7,15 @@ from dataclasses import replace
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.queries import (
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.people.queries import (
     TownScope,
     author_in,
     identities_of,
     must_change_password,
     scope_of,
 )
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
 from daibiao.web.readers import set_reader
 
 IDENTITY = "identity"  # session key of the active identity's pk

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.core.files.uploadedfile import UploadedFile
 
-from daibiao.files.actions import IncomingFile
+from daibiao.core.files.actions import IncomingFile
 
 
 class PastedTextField(forms.CharField):

@@ -6,25 +6,25 @@ from collections.abc import Iterator
 
 from django.conf import settings
 
-from daibiao.documents.reader import MAX_FILE_BYTES as LARGEST_REPORT
-from daibiao.documents.reader import MAX_TEXT_CHARS
-from daibiao.exchange.jobs.lifecycle import MAX_FILE_BYTES, MAX_FILES, MAX_UPLOAD_BYTES
-from daibiao.files.pictures import MAX_CAMERA_PIXELS, MAX_PIXELS
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, MAX_FILES_PER_ROW
+from daibiao.core.files.pictures import MAX_CAMERA_PIXELS, MAX_PIXELS
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, MAX_FILES_PER_ROW
+from daibiao.core.model_service.client import MAX_PROMPT_CHARS
+from daibiao.core.notifications.rules import MAX_ATTEMPTS, SMS_LENGTH, SMS_SEGMENT_LENGTH
+from daibiao.core.people.rules import GUESSES, LOCKOUT_DURATION, MAX_FAILURES, WRONG_CODES
 from daibiao.lib.markdown import table
 from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.lib.sheets.zipped import MAX_CELLS
-from daibiao.messages.rules import MAX_ATTEMPTS, SMS_LENGTH, SMS_SEGMENT_LENGTH
-from daibiao.model_service.client import MAX_PROMPT_CHARS
-from daibiao.people.rules import GUESSES, LOCKOUT_DURATION, MAX_FAILURES, WRONG_CODES
-from daibiao.reports.sheet.incoming import MAX_PAPER_CHARS, MAX_SENTENCES
-from daibiao.reports.sheet.selection import MAX_SHEET_CHARS
-from daibiao.slips.rules import (
+from daibiao.office.importing.jobs.lifecycle import MAX_FILE_BYTES, MAX_FILES, MAX_UPLOAD_BYTES
+from daibiao.papers.reports.sheet.incoming import MAX_PAPER_CHARS, MAX_SENTENCES
+from daibiao.papers.reports.sheet.selection import MAX_SHEET_CHARS
+from daibiao.records.submissions.rules import (
     LIMIT_WITH_PROOF,
     LIMIT_WITHOUT_PROOF,
     MAX_TEXT_LENGTH,
     MAX_VOICE_BYTES,
 )
+from daibiao.text.documents.reader import MAX_FILE_BYTES as LARGEST_REPORT
+from daibiao.text.documents.reader import MAX_TEXT_CHARS
 from daibiao.web.desk.registers.bulk_actions import MAX_VOID_ROWS
 from daibiao.web.desk.registers.printing import MAX_PRINTED_ROWS as MOST_PRINTED
 from daibiao.web.phone.entry_forms import MAX_PHOTOS

@@ -15,16 +15,16 @@ from urllib.parse import quote, unquote
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
-from daibiao.catalogue.reader import Reader
+from daibiao.core.registers.models import SealedNumber
+from daibiao.core.registers.number_sealing import collecting_hidden_numbers
+from daibiao.core.registers.public_numbers import is_public
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_mobiles
 from daibiao.lib.mentions import phones_in
 from daibiao.lib.nested_texts import map_texts
 from daibiao.lib.starred_text import UnknownMask
 from daibiao.lib.text_filter import Filter, filtering_text
-from daibiao.registers.models import SealedNumber
-from daibiao.registers.number_sealing import collecting_hidden_numbers
-from daibiao.registers.public_numbers import is_public
+from daibiao.records.catalogue.reader import Reader
 from daibiao.web.form_safety.pages import render_unknown_mask
 from daibiao.web.readers import current_reader, reading
 from daibiao.web.starred_fields import restore_fields, star_control

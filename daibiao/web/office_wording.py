@@ -12,8 +12,8 @@ from django import template
 from django.http import HttpRequest, HttpResponse
 from django.template.defaultfilters import stringfilter
 
+from daibiao.core.places.models import Township
 from daibiao.lib.office_wording import Wording
-from daibiao.places.models import Township
 
 View = Callable[[HttpRequest], HttpResponse]
 

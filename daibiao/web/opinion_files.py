@@ -8,14 +8,14 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
-from daibiao.matters.anonymization import anonymize_text
-from daibiao.matters.models import Opinion
-from daibiao.matters.opinion_rounds import rounds_of
-from daibiao.people.visibility import may_see
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import files_of
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.records.matters.anonymization import anonymize_text
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.opinion_rounds import rounds_of
 from daibiao.web.downloads import attachment_response
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django import forms
 
-from daibiao.places.parameters import Parameter
+from daibiao.core.places.parameters import Parameter
 
 
 def value_field(parameter: Parameter) -> forms.Field:

@@ -5,16 +5,16 @@ from __future__ import annotations
 from django.contrib import messages
 from django.http import HttpRequest
 
-from daibiao.documents.reader_runs import HIDDEN
-from daibiao.proofreading.facts import HouseStyle
-from daibiao.proofreading.run import find_debris
-from daibiao.prose.normalization.tidy import tidy_text
-from daibiao.reports.checking.house_style import house_style
-from daibiao.reports.creation import Start
-from daibiao.reports.paper.own_file import hidden_content_notice
-from daibiao.reports.queries import period_of
-from daibiao.reports.renewing.cleanup import is_cut_out
-from daibiao.reports.uploads.reader import UploadedReport
+from daibiao.papers.reports.checking.house_style import house_style
+from daibiao.papers.reports.creation import Start
+from daibiao.papers.reports.paper.own_file import hidden_content_notice
+from daibiao.papers.reports.queries import period_of
+from daibiao.papers.reports.renewing.cleanup import is_cut_out
+from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.text.documents.reader_runs import HIDDEN
+from daibiao.text.proofreading.facts import HouseStyle
+from daibiao.text.proofreading.run import find_debris
+from daibiao.text.prose.normalization.tidy import tidy_text
 
 
 def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedReport) -> None:

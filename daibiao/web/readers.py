@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-from daibiao.catalogue.reader import OUTSIDER, Reader
-from daibiao.registers.author import Author
+from daibiao.core.registers.author import Author
+from daibiao.records.catalogue.reader import OUTSIDER, Reader
 
 _reader: ContextVar[Reader | None] = ContextVar("reader", default=None)
 

@@ -16,7 +16,7 @@ from django.core import signing
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils.http import url_has_allowed_host_and_scheme
 
-from daibiao.registers.id_keys import MissingKey, seal_text, unseal_text
+from daibiao.core.registers.id_keys import MissingKey, seal_text, unseal_text
 
 FIELD = "kept"
 COOKIE = "who"  # the account last used in this browser; it grants no access

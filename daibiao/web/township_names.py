@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from daibiao.rollup.township_list import parse_township_names
+from daibiao.county.township_list import parse_township_names
 
 MAX_NAME_CHARS = 40
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable
 from typing import TypeVar, cast
 
-from daibiao.audit.versions import versions
+from daibiao.core.audit.versions import versions
 from daibiao.lib.cache import LruCache
 
 Made = TypeVar("Made")

@@ -18,11 +18,11 @@ django.setup()
 
 from django.db import transaction
 
-from daibiao.registers.author import Author
-from daibiao.supervision.actions import follow_ups, list_follow_ups
-from daibiao.supervision.handling import take_step
-from daibiao.supervision.models import FollowUpStep, Inspection
-from daibiao.supervision.steps import Verb
+from daibiao.core.registers.author import Author
+from daibiao.records.supervision.actions import follow_ups, list_follow_ups
+from daibiao.records.supervision.handling import take_step
+from daibiao.records.supervision.models import FollowUpStep, Inspection
+from daibiao.records.supervision.steps import Verb
 
 OPERATOR = Author.operator()
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.actions import ImportRequest
-from daibiao.exchange.write.import_run import walk
+from daibiao.office.importing.actions import ImportRequest
+from daibiao.office.importing.write.import_run import walk
 from tests.clerks.hand import Hand
 from tests.clerks.hands import HANDS
 from tests.clerks.workbooks import write

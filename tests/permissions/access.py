@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
 from tests.support.office import READERS, TwoTowns
 
 Example = str | Callable[[TwoTowns], object]

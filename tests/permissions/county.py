@@ -5,21 +5,21 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Route
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.row_creation import record
-from daibiao.rollup.actions import (
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.row_creation import record
+from daibiao.county.actions import (
     SubmissionRequest,
     accept_key,
     create_submission,
     receive_submission,
     send_back,
 )
-from daibiao.rollup.circulars import send_circular
-from daibiao.rollup.models import Circular, HandedUp, TakenIn
+from daibiao.county.circulars import send_circular
+from daibiao.county.models import Circular, HandedUp, TakenIn
+from daibiao.lib.periods import Period
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Route
 from tests.permissions.access import Example, Who, of_town
 from tests.support.office import WRITERS
 from tests.support.url_examples import a_standard_of_the_county, a_template_of_the_county

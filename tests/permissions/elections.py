@@ -6,7 +6,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
-from daibiao.elections.models import (
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.records.elections.models import (
     Candidate,
     Contest,
     Credential,
@@ -18,11 +23,6 @@ from daibiao.elections.models import (
     Tally,
     Voter,
 )
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.models import Attachment
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
 from tests.permissions.access import Example, Who
 from tests.support.office import WRITERS, TwoTowns
 

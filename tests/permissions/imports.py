@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from daibiao.exchange.jobs.lifecycle import Upload, start, write
-from daibiao.exchange.models import ImportJob
-from daibiao.people.queries import author_of
+from daibiao.core.people.queries import author_of
+from daibiao.office.importing.jobs.lifecycle import Upload, start, write
+from daibiao.office.importing.models import ImportJob
 from tests.permissions.access import Example, Who
 from tests.support.desk import OPINIONS
 from tests.support.office import WRITERS, TwoTowns

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from daibiao.dossier.models import Acknowledgement, Announcement, Handout
-from daibiao.households.models import AssistancePlan, Household, Pairing
-from daibiao.jottings.models import Jotting
-from daibiao.matters.models import Opinion
-from daibiao.people.models import HandlingUnit, Person
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.people.models import HandlingUnit, Person
+from daibiao.office.dossier.models import Acknowledgement, Announcement, Handout
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.households.models import AssistancePlan, Household, Pairing
+from daibiao.records.matters.models import Opinion
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.permissions.access import Example, Who
 from tests.support.builders import a_session, a_training
 from tests.support.office import TwoTowns

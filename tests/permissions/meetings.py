@@ -8,13 +8,13 @@ from decimal import Decimal
 
 from django.utils import timezone
 
-from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, Sitting, Vote
-from daibiao.events.models import Event
-from daibiao.money.models import Subsidy
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import Appraisal, Inspection, SpecialReport
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.records.congress.models import AgendaItem, Candidate, SessionSitting, Sitting, Vote
+from daibiao.records.events.models import Event
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import Appraisal, Inspection, SpecialReport
 from tests.permissions.access import Example, Who
 from tests.support.builders import OPERATOR, a_session
 from tests.support.office import WRITERS, TwoTowns

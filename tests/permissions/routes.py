@@ -11,10 +11,10 @@ from dataclasses import replace
 
 from django.db.models import Model
 
-from daibiao.matters.models import Opinion
-from daibiao.model_service.models import ModelRequest
-from daibiao.places.models import Home, Township
-from daibiao.registers.row_creation import record
+from daibiao.core.model_service.models import ModelRequest
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.permissions.access import DESK, Example, Who, of_town
 from tests.permissions.accounts import ACCOUNTS
 from tests.permissions.county import ABOVE

@@ -9,22 +9,22 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver, resolve
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.congress.models import Vote
-from daibiao.dossier.models import Objection
-from daibiao.entries.namesakes import find_first_seat
-from daibiao.exchange.models import ImportBatch, ImportJob, JobState
-from daibiao.files.models import Attachment
-from daibiao.homes.models import HomeStandard
-from daibiao.households.models import Household
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.kinds.mandates import Mandate
-from daibiao.people.models import HandlingUnit, Term, User
-from daibiao.places.models import District, Door, ReportYear, Township, Village, VillageGroup
-from daibiao.reports.models import Publication, RecordNote
-from daibiao.reports.signing.editions import frozen_figures_of
-from daibiao.rollup.models import Receipt
-from daibiao.slips.models import Slip
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import HandlingUnit, Term, User
+from daibiao.core.people.models.mandates import Mandate
+from daibiao.core.places.models import District, Door, ReportYear, Township, Village, VillageGroup
+from daibiao.county.models import Receipt
+from daibiao.office.dossier.models import Objection
+from daibiao.office.entries.namesakes import find_first_seat
+from daibiao.office.importing.models import ImportBatch, ImportJob, JobState
+from daibiao.papers.reports.models import Publication, RecordNote
+from daibiao.papers.reports.signing.editions import frozen_figures_of
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.congress.models import Vote
+from daibiao.records.homes.models import HomeStandard
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.submissions.models import Slip
 from tests.permissions.elections import a_recall, a_small_election, one_elected
 from tests.permissions.meetings import a_meeting, a_report_heard, an_appraisal, an_inspection
 from tests.stories.skipped_routes import BY_POST, NO_PAGE

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Locator, Page, expect
 
-from daibiao.congress.models import Session
+from daibiao.records.congress.models import Session
 from tests.stories.conftest import Desk
 
 

@@ -10,17 +10,17 @@ from datetime import date
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from daibiao.congress.preparation import save_item
-from daibiao.elections.models import Election
-from daibiao.elections.records import ElectionRecords
-from daibiao.events.models import Event
-from daibiao.homes.queries import coming_days
-from daibiao.households.models import Pairing
-from daibiao.matters.models import Opinion
-from daibiao.people.actions import create_deputy_codes, issue_codes
-from daibiao.people.models import Person
-from daibiao.people.queries import members_on, out_of_office
-from daibiao.places.models import Door, Township
+from daibiao.core.people.actions import create_deputy_codes, issue_codes
+from daibiao.core.people.models import Person
+from daibiao.core.people.queries import members_on, out_of_office
+from daibiao.core.places.models import Door, Township
+from daibiao.records.congress.preparation import save_item
+from daibiao.records.elections.models import Election
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.events.models import Event
+from daibiao.records.homes.queries import coming_days
+from daibiao.records.households.models import Pairing
+from daibiao.records.matters.models import Opinion
 from tests.clock import clock_on
 from tests.stories.conftest import MOST_WAITING, Desk
 from tests.stories.session_steps import agenda_item

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, expect
 
-from daibiao.files.tests.samples import a_photo
-from daibiao.households.models import Visit
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.records.households.models import Visit
 from tests.stories.conftest import Desk
 
 LAST_TRAINING = "/registers/trainings/?sort=-event__held_on"

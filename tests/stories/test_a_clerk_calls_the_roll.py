@@ -7,12 +7,12 @@ from datetime import datetime
 import time_machine
 from playwright.sync_api import Locator, expect
 
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Attendance, Event, Presence, Way
-from daibiao.events.queries import code_of
-from daibiao.people.models import Person
-from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Person
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.standing import Standing
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Attendance, Event, Presence, Way
+from daibiao.records.events.queries import code_of
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import visit

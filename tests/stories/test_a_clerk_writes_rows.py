@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
-from daibiao.matters.models import Opinion
+from daibiao.records.matters.models import Opinion
 from daibiao.web.browser_drafts import SAVED_DRAFT_COOKIE
 from tests.stories.conftest import Desk
 

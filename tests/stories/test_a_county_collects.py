@@ -11,14 +11,14 @@ from django.conf import settings
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
+from daibiao.core.places.models import County, Township, Village
+from daibiao.county.actions import SubmissionRequest, create_submission
+from daibiao.county.tests.files import trusted
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
-from daibiao.places.models import County, Township, Village
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.rollup.actions import SubmissionRequest, create_submission
-from daibiao.rollup.tests.files import trusted
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR, a_township, some_opinions
 from tests.support.shared_samples import SAMPLES

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.documents.reader import read
+from daibiao.text.documents.reader import read
 from tests.stories.conftest import Desk
 
 TITLE = "果树冬季管理"

@@ -12,12 +12,12 @@ from django.urls import reverse
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from daibiao.files.models import Attachment
-from daibiao.files.store import is_intact
-from daibiao.households.models import Visit
-from daibiao.jottings.models import Jotting
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Mandate
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.store import is_intact
+from daibiao.core.people.models import Mandate
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Opinion
 from daibiao.web.phone.offline import PAGES
 from tests.stories.conftest import Desk
 from tests.stories.wire import Wire

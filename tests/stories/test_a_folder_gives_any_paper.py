@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.people.models import Role
-from daibiao.reports.models import Edition
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.models import Edition
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import PHONE
 from tests.stories.test_a_folder_of_news_becomes_the_year import a_folder, drop_and_import

@@ -8,11 +8,11 @@ import pytest
 from playwright.sync_api import Locator, expect
 from pypdf import PdfReader
 
-from daibiao.events.models import Event
-from daibiao.files.tests.samples import a_photo
-from daibiao.people.models import Role
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Edition
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Edition
+from daibiao.records.events.models import Event
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import PHONE, decide
 from tests.support.builders import PASSWORD, a_township, an_account

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
-from daibiao.documents.tests.test_word_comments import commented_words
-from daibiao.people.models import Role
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Edition, Report
-from daibiao.reports.tests.cited_town import a_cited_report, with_numbers
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Edition, Report
+from daibiao.papers.reports.tests.cited_town import a_cited_report, with_numbers
+from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import PHONE, sheet
 from tests.support.builders import PASSWORD, a_township, an_account

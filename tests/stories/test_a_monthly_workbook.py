@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import expect
 from pytest_django import Settings
 
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Village
+from daibiao.core.places.models import Village
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 from tests.support.desk import write_workbook
 

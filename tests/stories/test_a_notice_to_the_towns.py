@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.places.models import Township
-from daibiao.rollup.models import Circular
+from daibiao.core.places.models import Township
+from daibiao.county.models import Circular
 from tests.stories import visual_checks
 from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role, Term
+from daibiao.core.people.models import Role, Term
+from daibiao.records.matters.models import Suggestion
 from tests.stories.conftest import Desk
 from tests.support.builders import PASSWORD, a_deputy, a_township, an_account
 

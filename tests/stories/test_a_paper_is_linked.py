@@ -6,8 +6,8 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.people.models import Role
-from daibiao.reports.tests.cited_town import a_cited_report
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.tests.cited_town import a_cited_report
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import decide, sheet
 from tests.support.builders import PASSWORD, a_township, an_account

@@ -5,12 +5,12 @@ from __future__ import annotations
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.reports.drafts.serialization import as_stored
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.records.matters.models import Opinion
 from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR, a_report

@@ -13,9 +13,9 @@ from django.urls import reverse
 from PIL import Image
 from playwright.sync_api import Browser, expect
 
-from daibiao.matters.models import Opinion
-from daibiao.messages.models import Notice
-from daibiao.people.models import DeputyDoor
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import DeputyDoor
+from daibiao.records.matters.models import Opinion
 from tests.stories import test_suggestion_lifecycle as suggestions
 from tests.stories.conftest import Desk
 from tests.stories.suggestion_roles import UNIT, RoleBrowsers, follow

@@ -10,13 +10,13 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 from playwright.sync_api import expect
 
-from daibiao.documents.reader import parse_document
-from daibiao.events.models import Event, EventKind
-from daibiao.homes.kinds.receptions import Reception
-from daibiao.people.models import Role
-from daibiao.registers.row_creation import record
-from daibiao.reports.models import Report
-from daibiao.reports.tests.cited_town import a_cited_report, with_numbers
+from daibiao.core.people.models import Role
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.tests.cited_town import a_cited_report, with_numbers
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.models.receptions import Reception
+from daibiao.text.documents.reader import parse_document
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import PHONE, WIDE, saved, sheet, type_after
 from tests.support.builders import OPERATOR, PASSWORD, a_township, an_account

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.tests.samples import a_photo
 from tests.stories.conftest import Desk
 
 BINDING_MILLISECONDS = 180_000

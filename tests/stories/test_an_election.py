@@ -10,11 +10,11 @@ from datetime import date
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.elections.models import Election
-from daibiao.elections.queries import elections_of
-from daibiao.people.models import Mandate
-from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Township
+from daibiao.core.people.models import Mandate
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.models import Township
+from daibiao.records.elections.models import Election
+from daibiao.records.elections.queries import elections_of
 from tests.stories.conftest import MOST_WAITING, Desk
 from tests.support.election import rest_of_an_election
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
 from tests.stories.conftest import Desk
 from tests.support.builders import PASSWORD, a_township, an_account
 

@@ -8,12 +8,12 @@ from datetime import date
 import pytest
 from playwright.sync_api import Locator, expect
 
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Edition
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Edition
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import PHONE, decide, saved, sheet, type_after
 from tests.support.builders import (

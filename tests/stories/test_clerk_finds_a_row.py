@@ -6,9 +6,9 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.exchange.actions import ImportRequest, preview
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
+from daibiao.office.importing.actions import ImportRequest, preview
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 
 LIST = "/registers/opinions/"

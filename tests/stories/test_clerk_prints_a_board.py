@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.homes.models import BoardPrint
+from daibiao.records.homes.models import BoardPrint
 from tests.stories.conftest import Desk
 
 

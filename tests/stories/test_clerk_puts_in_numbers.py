@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.reports.drafts.draft import Chip
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import WIDE, ask_for, begun, chip, saved, sheet, type_after
 

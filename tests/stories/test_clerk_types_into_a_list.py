@@ -9,8 +9,8 @@ import pytest
 from django.contrib.sessions.models import Session
 from playwright.sync_api import Locator, Route, expect
 
-from daibiao.households.models import Household, Visit
-from daibiao.matters.models import Opinion
+from daibiao.records.households.models import Household, Visit
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 
 PASTE = """(cell, text) => {

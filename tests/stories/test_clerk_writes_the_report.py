@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.documents.reader import read
-from daibiao.places.models import Township
-from daibiao.reports.models import Report
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import Report
+from daibiao.text.documents.reader import read
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import (
     LAST_YEAR,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.homes.models import HomeStandard
+from daibiao.records.homes.models import HomeStandard
 from tests.stories import visual_checks
 from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk

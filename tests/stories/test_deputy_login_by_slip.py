@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from daibiao.events.models import Attendance
+from daibiao.records.events.models import Attendance
 from tests.stories.conftest import Desk
 
 pytestmark = pytest.mark.django_db(transaction=True)

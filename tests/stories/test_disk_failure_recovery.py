@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.tests.samples import a_photo
 from tests.stories.conftest import Desk
 from tests.support.command_line import PROGRAM, TIMEOUT, Installation
 from tests.support.data_folders import demo_office

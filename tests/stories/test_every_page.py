@@ -12,8 +12,8 @@ from django.test import Client
 from playwright.sync_api import BrowserContext
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.people.models import User
-from daibiao.places.models import Township
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import REFUSED, measure_layout, visit

@@ -11,14 +11,14 @@ from playwright.sync_api import Page, expect
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.documents.reader import read
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.figures.count import count
 from daibiao.ops.cli import CommandModule
 from daibiao.ops.commands import account, town
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.ops.parser import Parser
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
+from daibiao.text.documents.reader import read
 from tests.stories.conftest import Desk
 from tests.support.desk import opinions, write_workbook
 from tests.support.first_day_walk import MOST_PRESSES, walk

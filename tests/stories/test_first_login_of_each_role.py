@@ -6,7 +6,7 @@ from django.urls import reverse
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.people.models import Role, User
+from daibiao.core.people.models import Role, User
 from tests.stories.conftest import Desk
 from tests.support.builders import PASSWORD, a_county, a_township, an_account
 

@@ -7,10 +7,10 @@ from datetime import timedelta
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from daibiao.core.people.models import DeputyDoor
 from daibiao.demo.accounts import UNIT
-from daibiao.matters.models import Opinion
-from daibiao.people.models import DeputyDoor
-from daibiao.slips.models import Slip
+from daibiao.records.matters.models import Opinion
+from daibiao.records.submissions.models import Slip
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import decide
 from tests.stories.visual_checks import axe, with_axe

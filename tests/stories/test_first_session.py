@@ -11,18 +11,18 @@ from datetime import date, timedelta
 import pytest
 from playwright.sync_api import Locator, expect
 
-from daibiao.congress.queries import office_holders
-from daibiao.elections.actions import save_election_row
-from daibiao.elections.models import Candidate, Contest, Credential, Election, Station
-from daibiao.events.models import Event
-from daibiao.people.models import Person
-from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record_all
-from daibiao.session_papers.drafts import BLANK, Draft
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.versions import paper_states
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.people.models import Person
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record_all
+from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.records.congress.queries import office_holders
+from daibiao.records.elections.actions import save_election_row
+from daibiao.records.elections.models import Candidate, Contest, Credential, Election, Station
+from daibiao.records.events.models import Event
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.stories.conftest import MOST_WAITING, Desk
 from tests.stories.session_steps import agenda_item
 from tests.support.builders import OPERATOR

@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import expect
 from pytest_django import Settings
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.people.models import Role
-from daibiao.places.models import Township
 from tests.stories.conftest import Desk
 from tests.support.builders import PASSWORD, a_township, an_account
 from tests.support.desk import OPINIONS, write_workbook

@@ -6,11 +6,11 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.people.models import Role
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Edition
-from daibiao.reports.tests.word_files import edited_in_word
-from daibiao.supervision.models import Inspection
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.tests.word_files import edited_in_word
+from daibiao.records.supervision.models import Inspection
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import decide, saved, sheet, type_after
 from tests.support import towns, truth

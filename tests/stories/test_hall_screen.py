@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.models import Door
+from daibiao.core.places.models import Door
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.support.html import complaints

@@ -6,12 +6,12 @@ from datetime import date
 
 from playwright.sync_api import expect
 
-from daibiao.events.actions import Mark, call_roll
-from daibiao.households.models import Pairing, PlanMeasure
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Identity, Person, Role
-from daibiao.people.queries import members_on
-from daibiao.registers.author import Author
+from daibiao.core.people.models import Identity, Person, Role
+from daibiao.core.people.queries import members_on
+from daibiao.core.registers.author import Author
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.households.models import Pairing, PlanMeasure
+from daibiao.records.money.models import Subsidy
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import visit

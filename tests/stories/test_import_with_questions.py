@@ -9,8 +9,8 @@ from django_tasks_db.models import DBTaskResult
 from playwright.sync_api import expect
 from pytest_django import Settings
 
+from daibiao.core.places.models import Township, Village
 from daibiao.ops.backup.create import create_backup
-from daibiao.places.models import Township, Village
 from tests.stories.conftest import Desk
 from tests.support.desk import opinions
 

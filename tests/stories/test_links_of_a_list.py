@@ -9,9 +9,9 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Locator, expect
 
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR
 

@@ -7,9 +7,9 @@ from datetime import date
 import pytest
 from playwright.sync_api import expect
 
+from daibiao.core.people.models import Role
 from daibiao.demo.accounts import ACCOUNTS
-from daibiao.people.models import Role
-from daibiao.plans.models import PlanItem
+from daibiao.records.plans.models import PlanItem
 from tests.stories.conftest import Desk
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.today("2026-01-05")]

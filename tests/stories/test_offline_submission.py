@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.places.models import Township
-from daibiao.rollup.models import HandedUp, Sender, TakenIn
+from daibiao.core.places.models import Township
+from daibiao.county.models import HandedUp, Sender, TakenIn
 from tests.stories import visual_checks
 from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk

@@ -8,13 +8,13 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Page, expect
 
-from daibiao.congress.models import AgendaItem, Session, Sitting, Vote
-from daibiao.events.models import Invitation, Outing
-from daibiao.money.models import Subsidy
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record_all
-from daibiao.registers.standing import Standing
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record_all
+from daibiao.core.registers.standing import Standing
+from daibiao.records.congress.models import AgendaItem, Session, Sitting, Vote
+from daibiao.records.events.models import Invitation, Outing
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.session_steps import (

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Door
+from daibiao.core.places.models import Door
+from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
 from tests.stories.suggestion_roles import UNIT, RoleBrowsers
 

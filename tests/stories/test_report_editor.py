@@ -6,10 +6,10 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.reports.drafts.serialization import for_page
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.drafting import LAST_YEARS_SPEECH
+from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import LAST_YEARS_SPEECH
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import begun, chip, decide, paste, saved, sheet, type_after
 

@@ -11,9 +11,9 @@ from django.test import Client
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear
+from daibiao.core.people.models import Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.shared_samples import shared

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Browser
 
-from daibiao.matters.models import Suggestion
+from daibiao.records.matters.models import Suggestion
 from tests.stories.conftest import Desk
 from tests.stories.suggestion_roles import UNIT, RoleBrowsers, follow
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.households.models import Visit
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.selectors import suggestions_of_unit
-from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.people.models import HandlingUnit, Identity
+from daibiao.core.people.models import HandlingUnit, Identity
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.selectors import suggestions_of_unit
+from daibiao.records.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import visit

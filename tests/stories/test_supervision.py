@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.events.models import Event, EventKind
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import FollowUp, Inspection
-from daibiao.supervision.steps import State
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.supervision.models import FollowUp, Inspection
+from daibiao.records.supervision.steps import State
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR

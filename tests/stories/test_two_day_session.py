@@ -10,14 +10,14 @@ import pytest
 import time_machine
 from playwright.sync_api import expect
 
-from daibiao.congress.models import Session
-from daibiao.congress.queries import office_holders
-from daibiao.events.models import Event
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.money.models import Subsidy
-from daibiao.places.models import Township
-from daibiao.reports.queries import wanted
-from daibiao.reports.renewing.compose import compose
+from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.renewing.compose import compose
+from daibiao.records.congress.models import Session
+from daibiao.records.congress.queries import office_holders
+from daibiao.records.events.models import Event
+from daibiao.records.money.models import Subsidy
 from tests.stories.conftest import Desk
 from tests.stories.session_steps import (
     agenda_item,

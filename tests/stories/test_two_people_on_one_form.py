@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
-from daibiao.congress.models import Sitting
 from daibiao.demo.vocabulary import MAIN_TOWN_CODE
-from daibiao.dossier.models import Announcement
+from daibiao.office.dossier.models import Announcement
+from daibiao.records.congress.models import Sitting
 from tests.stories.conftest import Desk
 
 

@@ -6,11 +6,11 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Browser, expect
 
-from daibiao.dossier import actions as dossier
-from daibiao.dossier.models import Objection, Outcome
-from daibiao.households.actions import unlink_household
-from daibiao.households.queries import vacated_pairings
-from daibiao.people.models import DeputyDoor
+from daibiao.core.people.models import DeputyDoor
+from daibiao.office.dossier import actions as dossier
+from daibiao.office.dossier.models import Objection, Outcome
+from daibiao.records.households.actions import unlink_household
+from daibiao.records.households.queries import vacated_pairings
 from tests.stories.conftest import Desk
 from tests.stories.suggestion_roles import RoleBrowsers, follow
 from tests.support.builders import OPERATOR

@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.figure_matching.binding.binder import bind, suggest_for_slots
+from daibiao.papers.reports.figure_matching.binding.binder import bind, suggest_for_slots
+from daibiao.text.prose.quantities.slots import find_slots
 
 LINES = (Path(__file__).parent / "blanks.txt").read_text(encoding="utf-8").splitlines()
 _MARKED = re.compile(r"\{([^{}=]*)=([^{}=]*)\}")

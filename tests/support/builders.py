@@ -4,17 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.activities.models import Training
-from daibiao.congress.models import Session
-from daibiao.events.models import Event, EventKind
-from daibiao.households.kinds.visits import VisitForm
-from daibiao.households.models import Visit
-from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Route, Topic
-from daibiao.matters.models import Opinion
-from daibiao.people.actions import grant, open_account
-from daibiao.people.kinds.mandates import EndReason, Level
-from daibiao.people.models import (
+from daibiao.core.people.actions import grant, open_account
+from daibiao.core.people.models import (
     HandlingUnit,
     Identity,
     Mandate,
@@ -23,13 +14,22 @@ from daibiao.people.models import (
     Role,
     User,
 )
-from daibiao.places.actions import found_county, found_township
-from daibiao.places.models import County, Home, HomeLevel, HomeState, Township, Village
-from daibiao.registers.author import Author
-from daibiao.registers.row_creation import record, record_all
-from daibiao.registers.standing import Standing
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.models import Report
+from daibiao.core.people.models.mandates import EndReason, Level
+from daibiao.core.places.actions import found_county, found_township
+from daibiao.core.places.models import County, Home, HomeLevel, HomeState, Township, Village
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.models import Report
+from daibiao.records.activities.models import Training
+from daibiao.records.congress.models import Session
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.households.models import Visit
+from daibiao.records.households.models.visits import VisitForm
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Route, Topic
 
 OPERATOR = Author.operator()
 PASSWORD = "changchang-de-mima-1"  # noqa: S105 - of tests only

@@ -17,7 +17,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Event, Thread
 from typing import Any
 
-from daibiao.model_service.models import ModelService
+from daibiao.core.model_service.models import ModelService
 
 MODEL = "test-model"
 KEY = "sk-test"

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from daibiao.matters.status import REJECTED_AGAIN, REOPENED
-from daibiao.matters.steps.disputes import DisputeState
-from daibiao.matters.steps.opinions import OpinionState
-from daibiao.matters.steps.suggestions import SuggestionState
+from daibiao.records.matters.status import REJECTED_AGAIN, REOPENED
+from daibiao.records.matters.steps.disputes import DisputeState
+from daibiao.records.matters.steps.opinions import OpinionState
+from daibiao.records.matters.steps.suggestions import SuggestionState
 
 FEEDBACK_GIVEN = {OpinionState.CLOSED, OpinionState.EXPLAINED}
 COUNTED_STATES: dict[str, set[str]] = {

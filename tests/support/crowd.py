@@ -15,21 +15,21 @@ from http.client import HTTPException
 from pathlib import Path
 from uuid import uuid4
 
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.tests.samples import a_photo
 
 PROJECT = Path(__file__).parents[2]
 TOKEN = "liuwan"  # noqa: S105 - stands on a wall
 FOUND = f"""
 import django; django.setup()
 from tests.support.builders import a_home, a_township
-from daibiao.places.models import Door
+from daibiao.core.places.models import Door
 Door.objects.create(home=a_home(a_township()), token="{TOKEN}")
 """
 COUNT = """
 import django, json; django.setup()
-from daibiao.files.models import Attachment
-from daibiao.slips.models import Slip
-from daibiao.matters.models import Opinion
+from daibiao.core.files.models import Attachment
+from daibiao.records.submissions.models import Slip
+from daibiao.records.matters.models import Opinion
 kept = {slip.code: slip.opinion.content for slip in Slip.objects.select_related("opinion")}
 rows = list(Attachment.objects.values_list("row", flat=True))
 print(json.dumps([kept, Opinion.objects.count(), len(rows), len(set(rows))]))

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING
 
 from django.db import connections, transaction
 
-from daibiao.files import store
+from daibiao.core.files import store
 from tests.clock import DEFAULT_DAY, DEMO_DAY, clock_on
 
 if TYPE_CHECKING:  # these take two seconds to import
@@ -51,7 +51,7 @@ def source_digest() -> str:
     With TEST_KEEP_DATABASES set, only the migrations count.
     """
     if os.environ.get("TEST_KEEP_DATABASES"):
-        migrations = sorted(PROJECT.glob("daibiao/*/migrations/*.py"))
+        migrations = sorted(PROJECT.glob("daibiao/**/migrations/*.py"))
         return hashlib.sha256(b"".join(map(Path.read_bytes, migrations))).hexdigest()[:16]
     return digest_of(PROJECT)
 

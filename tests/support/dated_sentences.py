@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.last_years import find_dated_sentences
+from daibiao.papers.reports.renewing.edits import Edit
+from daibiao.papers.reports.renewing.last_years import find_dated_sentences
 
 
 def marked_in(text: str) -> set[str]:

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
 
-from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.resolve.verdicts import RowProblem, SheetVerdict, Verdict
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.core.registers.author import Author
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Home, Township, Village
-from daibiao.registers.author import Author
+from daibiao.office.importing.actions import ImportRequest, confirm, preview
+from daibiao.office.importing.resolve.verdicts import RowProblem, SheetVerdict, Verdict
 
 BY = Author.operator()
 DEPUTIES = (

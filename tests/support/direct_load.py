@@ -8,16 +8,16 @@ from itertools import islice
 
 from django.db import transaction
 
-from daibiao.exchange.drafts.context import ImportContext
-from daibiao.exchange.drafts.draft import Draft, Source
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.resolve.builders import AFTER_REGISTER, ORDER, build
-from daibiao.exchange.resolve.names import resolve
-from daibiao.exchange.write.rows.comparison import Store
-from daibiao.exchange.write.rows.writer import Writer
-from daibiao.places.models import Township
-from daibiao.reading.lines import Line, Severity
-from daibiao.registers.author import Author
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.resolve.builders import AFTER_REGISTER, ORDER, build
+from daibiao.office.importing.resolve.names import resolve
+from daibiao.office.importing.write.rows.comparison import Store
+from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.parsing.lines import Line, Severity
 
 CHUNK = 2000
 

@@ -17,9 +17,9 @@ PRODUCT, TESTS = (f"{PROJECT / name}/" for name in ("daibiao", "tests"))
 # A model's own `save` runs for a test's writes as for the product's.
 SAVING = frozenset({"save", "save_base", "delete"})
 CACHES = {
-    "daibiao.catalogue.reader": "_hidden",
+    "daibiao.records.catalogue.reader": "_hidden",
     "daibiao.figures.count_cache": "_results",
-    "daibiao.reports.facts.recent": "_kept",
+    "daibiao.papers.reports.facts.recent": "_kept",
 }
 
 

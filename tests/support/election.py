@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 
-from daibiao.elections.actions import save_election_row
-from daibiao.elections.models import (
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.actions import save
+from daibiao.records.elections.actions import save_election_row
+from daibiao.records.elections.models import (
     Candidate,
     CommitteeMember,
     Contest,
@@ -14,18 +16,16 @@ from daibiao.elections.models import (
     Poll,
     Station,
 )
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.rules.ballots import CountSheet
-from daibiao.elections.voting import (
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.rules.ballots import CountSheet
+from daibiao.records.elections.voting import (
     Declaration,
     SheetEntry,
     begin_round,
     declare_result,
     enter_sheet,
 )
-from daibiao.elections.voting import first_round as the_first
-from daibiao.places.models import Township, Village
-from daibiao.registers.actions import save
+from daibiao.records.elections.voting import first_round as the_first
 from tests.support.builders import OPERATOR
 
 DAY = date(2027, 1, 20)

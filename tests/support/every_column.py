@@ -11,12 +11,12 @@ from django.db import IntegrityError, transaction
 from django.db.models import DateField, Field, JSONField, Model
 from django.utils import timezone
 
-from daibiao.catalogue import REGISTERS
-from daibiao.catalogue.named_people import NAME_SOURCES
-from daibiao.places.models import Township
-from daibiao.registers.search import build
-from daibiao.registers.text_fields import text_fields
-from daibiao.registers.town_texts import rows_of_town, tables_with_texts
+from daibiao.core.places.models import Township
+from daibiao.core.registers.search import build
+from daibiao.core.registers.text_fields import text_fields
+from daibiao.core.registers.town_texts import rows_of_town, tables_with_texts
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.catalogue.named_people import NAME_SOURCES
 
 # The program reads these as codes or lists, wherever they stand; nobody types them.
 CODES = frozenset(

@@ -12,8 +12,8 @@ from unittest.mock import patch
 from django.conf import settings
 from django.test import override_settings
 
+from daibiao.core.places.models import Township
 from daibiao.ops.cli import main
-from daibiao.places.models import Township
 
 EXAMPLE = Path(__file__).parents[2] / "examples/liuxi"
 

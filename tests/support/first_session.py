@@ -6,23 +6,23 @@ from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 
-from daibiao.congress.actions import (
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.office.entries.live_attendance import count_present, members_of
+from daibiao.office.entries.meeting_results import write_meeting_results
+from daibiao.office.entries.roll_call import save_sitting_roll
+from daibiao.records.congress.actions import (
     CountedVote,
     VoteCounts,
     close_meeting,
     open_meeting,
     record_vote,
 )
-from daibiao.congress.kinds.agenda import Deciding
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.preparation import apply_agenda_template, save_item
-from daibiao.entries.live_attendance import count_present, members_of
-from daibiao.entries.meeting_results import write_meeting_results
-from daibiao.entries.roll_call import save_sitting_roll
-from daibiao.events.models import Event
-from daibiao.people.models import Person
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.agenda import Deciding
+from daibiao.records.congress.preparation import apply_agenda_template, save_item
+from daibiao.records.events.models import Event
 from tests.support.builders import OPERATOR, a_session
 
 PROJECTS = (

@@ -9,12 +9,12 @@ from typing import Any
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import HandlingUnit, Person, Role
-from daibiao.places.models import Home
-from daibiao.registers.row_creation import record
-from daibiao.slips.actions import RequestInfo, Submission, store_submission
-from daibiao.slips.models import Slip
+from daibiao.core.people.models import HandlingUnit, Person, Role
+from daibiao.core.places.models import Home
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
+from daibiao.records.submissions.models import Slip
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 

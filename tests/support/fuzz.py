@@ -24,20 +24,20 @@ from typing import TypeVar
 from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
-from daibiao.documents import docx
-from daibiao.documents.errors import UnreadableDocument
-from daibiao.documents.reader import read
-from daibiao.documents.text_to_paper import paper_from_text
-from daibiao.documents.word_filling import NotFillable, Replacement, replace_words
 from daibiao.lib.sheets import UnreadableFile, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.lib.sheets.table import write as write_sheet
-from daibiao.proofreading.run import proofread
-from daibiao.prose.quantities.blanks import find_name_blanks
-from daibiao.prose.quantities.measures import WORDS
-from daibiao.prose.quantities.slots import find_slots
-from daibiao.prose.quantities.verbs import VERBS
-from daibiao.reports.uploads.reader import read_template
+from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.text.documents import docx
+from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.text_to_paper import paper_from_text
+from daibiao.text.documents.word_filling import NotFillable, Replacement, replace_words
+from daibiao.text.proofreading.run import proofread
+from daibiao.text.prose.quantities.blanks import find_name_blanks
+from daibiao.text.prose.quantities.measures import WORDS
+from daibiao.text.prose.quantities.slots import find_slots
+from daibiao.text.prose.quantities.verbs import VERBS
 from tests.support.word_templates import UNDERLINE, package, run
 
 Found = TypeVar("Found")

@@ -11,19 +11,19 @@ from urllib.parse import quote
 
 from django.db.models import F, Model, Q, QuerySet
 
-from daibiao.catalogue import REGISTERS
-from daibiao.catalogue.personal_texts import texts_of_tables
+from daibiao.core.files.models import Attachment
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.search import build
+from daibiao.core.registers.town_texts import rows_of_town
 from daibiao.figures.catalogue import FIGURES
-from daibiao.files.models import Attachment
-from daibiao.households.models import Household, IncomeSurvey
-from daibiao.matters.kinds.opinions import SECRET
-from daibiao.matters.models import Opinion
-from daibiao.registers.columns import Column
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.register import Register
-from daibiao.registers.search import build
-from daibiao.registers.town_texts import rows_of_town
-from daibiao.reports.models import RecordNote
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.catalogue.personal_texts import texts_of_tables
+from daibiao.records.households.models import Household, IncomeSurvey
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinions import SECRET
 from tests.support.direct_writes import clear_caches
 from tests.support.file_texts import text_of
 from tests.support.leak_walk import LeakWalk

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from django.test import Client
 
-from daibiao.exchange.jobs.confirmation import unconfirmed_tables
-from daibiao.exchange.models import ImportJob
+from daibiao.office.importing.jobs.confirmation import unconfirmed_tables
+from daibiao.office.importing.models import ImportJob
 from tests.support.forms import open_form
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from django.apps import apps
 from django.db.models import DateTimeField, Model
 
-from daibiao.exchange.models import ImportedRow
+from daibiao.office.importing.models import ImportedRow
 
 
 def imported_rows(batch: int) -> dict[str, dict[str, Any]]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from daibiao.prose.quantities.slots import Slot
+from daibiao.text.prose.quantities.slots import Slot
 
 _LABELLED = re.compile(r"⟦([^|⟦⟧]+)\|([^⟦⟧]*)⟧")
 

@@ -15,8 +15,8 @@ from django.db import transaction
 from django.test import Client
 
 from daibiao.api.models import Scope
-from daibiao.exchange.models import ImportSource, JobRow
 from daibiao.figures.catalogue import FIGURES
+from daibiao.office.importing.models import ImportSource, JobRow
 from tests.permissions.access import EXAMPLES
 from tests.permissions.interfaces import FOR_PROGRAMS
 from tests.support.file_texts import text_of

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from daibiao.people.actions import grant, open_account
-from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
-from daibiao.places.models import Township
+from daibiao.core.people.actions import grant, open_account
+from daibiao.core.people.models import HandlingUnit, Identity, Person, Role, User
+from daibiao.core.places.models import Township
 from tests.support.builders import (
     OPERATOR,
     PASSWORD,

@@ -6,8 +6,8 @@ from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
 from tests.support.builders import a_county, a_report, a_township, an_account, some_opinions
 
 READERS = ("system", "county", "clerk", "presidium")

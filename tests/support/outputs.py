@@ -14,13 +14,13 @@ from django.utils import timezone
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope, Token
-from daibiao.exports.printed_rows import format_printed_rows
-from daibiao.exports.sheet import SheetPart, sheet_of
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
+from daibiao.county.submission_content import collect_registers
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
-from daibiao.rollup.submission_content import collect_registers
+from daibiao.office.exports.printed_rows import format_printed_rows
+from daibiao.office.exports.sheet import SheetPart, sheet_of
 from tests.support.builders import OPERATOR
 
 _DAY = re.compile(r"(?:(\d{4})[-.])?(\d{1,2})[-.](\d{1,2})")

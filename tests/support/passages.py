@@ -8,9 +8,9 @@ from collections import Counter, defaultdict
 from typing import Any
 
 from daibiao.figures.comparisons import AGAINST
-from daibiao.prose.lexicon.vocabulary import Named, NameIndex
-from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.figure_matching.binding.binder import bind
+from daibiao.papers.reports.figure_matching.binding.binder import bind
+from daibiao.text.prose.lexicon.vocabulary import Named, NameIndex
+from daibiao.text.prose.quantities.slots import find_slots
 from tests.support.shared_samples import shared
 
 # what a filter of the labels names, as `town_names.py` has it

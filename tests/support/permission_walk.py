@@ -18,8 +18,8 @@ from django.template.backends.django import Template
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 
-from daibiao.people.models import User
-from daibiao.people.queries import identities_of
+from daibiao.core.people.models import User
+from daibiao.core.people.queries import identities_of
 from tests.permissions.access import DESK, EXAMPLES, Who
 from tests.permissions.routes import WHO
 from tests.support.office import STRANGERS, TwoTowns

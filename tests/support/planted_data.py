@@ -16,23 +16,23 @@ from django.utils import timezone
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
-from daibiao.catalogue import BY_SLUG
-from daibiao.documents import docx
-from daibiao.documents.paper import Paper, line
-from daibiao.elections.models import Voter
-from daibiao.entries.next_records import link_next_record
-from daibiao.exchange.models import ImportJob, JobState
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
-from daibiao.households.models import Household
-from daibiao.matters.kinds.opinion_choices import Route
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.money.models import BankCard, Subsidy
-from daibiao.people.queries import author_of
-from daibiao.places.models import Door
-from daibiao.registers.actions import save
-from daibiao.reports.models import RecordNote, Report
-from daibiao.slips.models import Slip
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import files_of
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import Door
+from daibiao.core.registers.actions import save
+from daibiao.office.entries.next_records import link_next_record
+from daibiao.office.importing.models import ImportJob, JobState
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.elections.models import Voter
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.models.opinion_choices import Route
+from daibiao.records.money.models import BankCard, Subsidy
+from daibiao.records.submissions.models import Slip
+from daibiao.text.documents import docx
+from daibiao.text.documents.paper import Paper, line
 from tests.permissions.elections import a_small_election
 from tests.permissions.interfaces import own_deputy, own_unit
 from tests.permissions.meetings import a_meeting

@@ -7,10 +7,10 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from daibiao.exchange.layouts.splitters.logbook import LOG
-from daibiao.exchange.tests.samples import town
 from daibiao.lib.sheets import read
-from daibiao.reading.lines import Page
+from daibiao.office.importing.layouts.splitters.logbook import LOG
+from daibiao.office.importing.tests.samples import town
+from daibiao.office.parsing.lines import Page
 from tests.support.single_sheets import sheet_pages
 
 

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from daibiao.proofreading.rule import Finding
-from daibiao.proofreading.run import proofread
+from daibiao.text.proofreading.rule import Finding
+from daibiao.text.proofreading.run import proofread
 
 LEFTOVER = "leftover_placeholder"
 Seen = frozenset[tuple[str, str, str]]

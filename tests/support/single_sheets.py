@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.exchange.detect.tables import detect
-from daibiao.exchange.execute.rewrites import prepare_sheet
-from daibiao.exchange.execute.tables import execute
-from daibiao.exchange.plan.model import SheetPlan
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.lines import Page, WorkbookContext
+from daibiao.office.importing.detect.tables import detect
+from daibiao.office.importing.execute.rewrites import prepare_sheet
+from daibiao.office.importing.execute.tables import execute
+from daibiao.office.importing.plan.model import SheetPlan
+from daibiao.office.parsing.lines import Page, WorkbookContext
 
 
 def sheet_pages(

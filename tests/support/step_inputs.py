@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import date
 
-from daibiao.matters import assignments, drafts, opinion_requests, replies
-from daibiao.matters.assignments import Assignment, RequestDetails
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.replies import Reply, ReplyRating
-from daibiao.matters.steps.suggestions import SuggestionState
-from daibiao.people.models import HandlingUnit
+from daibiao.core.people.models import HandlingUnit
+from daibiao.records.matters import assignments, drafts, opinion_requests, replies
+from daibiao.records.matters.assignments import Assignment, RequestDetails
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.replies import Reply, ReplyRating
+from daibiao.records.matters.steps.suggestions import SuggestionState
 from tests.support.builders import OPERATOR
 
 TODAY = date(2025, 11, 20)

@@ -8,9 +8,9 @@ from datetime import date
 from random import Random
 from typing import Any
 
-from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
-from daibiao.registers.columns import Kind
+from daibiao.office.importing.layouts.tables.headers import Header
 
 Rows = list[list[Any]]
 GROUPS = ("基本情况", "有关情况", "登记内容", "具体情况", "主要信息", "台账内容", "其他情况")

@@ -11,17 +11,17 @@ from typing import Any
 
 from django.apps import apps
 
-from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.merge.questions import EARLIER_LINE
-from daibiao.exchange.resolve.decisions import all_rows_place
-from daibiao.exchange.resolve.verdicts import RowState, Verdict
-from daibiao.exchange.review.questions.grouping import group_questions
-from daibiao.exchange.write.import_run import walk
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
 from daibiao.figures.count import count
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reading.lines import Problem, Severity
-from daibiao.registers.author import Author
+from daibiao.office.importing.actions import ImportRequest, confirm, preview
+from daibiao.office.importing.merge.questions import EARLIER_LINE
+from daibiao.office.importing.resolve.decisions import all_rows_place
+from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.office.importing.review.questions.grouping import group_questions
+from daibiao.office.importing.write.import_run import walk
+from daibiao.office.parsing.lines import Problem, Severity
 from tests.support import truth
 
 Place = tuple[str, str, int]

@@ -8,19 +8,19 @@ from typing import Any
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
+from daibiao.core.places.models import Home
+from daibiao.core.places.queries import year_so_far
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.town_texts import find_rows, rows_of_town, texts_of
+from daibiao.county.submission_content import collect_registers
 from daibiao.lib.nested_texts import joined_texts
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.merging import merge
-from daibiao.matters.models import Opinion
-from daibiao.pasting.models import NewsItem
-from daibiao.places.models import Home
-from daibiao.places.queries import year_so_far
-from daibiao.registers.actions import save
-from daibiao.registers.town_texts import find_rows, rows_of_town, texts_of
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.models import Publication, Report, Template
-from daibiao.rollup.submission_content import collect_registers
+from daibiao.news.models import NewsItem
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.models import Publication, Report, Template
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.matters.merging import merge
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result
 from tests.support.builders import OPERATOR
 from tests.support.every_column import fill_empty_tables, write_everywhere
 from tests.support.file_texts import text_of

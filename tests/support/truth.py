@@ -12,12 +12,12 @@ from typing import Any
 
 import pytest
 
-from daibiao.homes.kinds.standards import Evidence, HomeStandard, StandardItem
+from daibiao.core.places.models import County, ReportYear, Township, Village
 from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.dates import PartialDate
-from daibiao.places.models import County, ReportYear, Township, Village
-from daibiao.reading.lines import Line, Name, Standing
-from daibiao.reading.origins import WHOLE_CELL, LineValues
+from daibiao.office.parsing.lines import Line, Name, Standing
+from daibiao.office.parsing.origins import WHOLE_CELL, LineValues
+from daibiao.records.homes.models.standards import Evidence, HomeStandard, StandardItem
 from tests.support.direct_load import ParsedTable
 from tests.support.shared_samples import shared
 from tests.support.truth_fields import FIELDS

@@ -12,7 +12,7 @@ from pathlib import Path
 PROJECT = Path(__file__).parents[2]
 RECORDED = PROJECT / "tests/samples/releases/opened.txt"
 UPGRADE_CODE = (
-    "daibiao/*/migrations/*.py",
+    "daibiao/**/migrations/*.py",
     "daibiao/ops/backup/*.py",
     "daibiao/ops/id_key.py",
     "daibiao/ops/migration_state.py",

@@ -11,35 +11,35 @@ from django.utils import timezone
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.models import Attachment
+from daibiao.core.notifications.actions import save_channel
+from daibiao.core.notifications.models import Channel, Delivery, Means, Notice, State
+from daibiao.core.people.models import Group, HandlingUnit, Person, Term
+from daibiao.core.people.models.mandates import Level, Mandate
+from daibiao.core.places.models import District, ReportYear, Township, Village, VillageGroup
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.demo.reports import build_county_workbook
-from daibiao.dossier.models import Objection
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Attendance, Event, EventKind
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.models import Attachment
-from daibiao.homes.actions import set_standard
-from daibiao.homes.kinds.standards import HomeStandard
-from daibiao.homes.models import Reception
-from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMeasure
-from daibiao.matters.drafts import save_draft
-from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
-from daibiao.matters.replies import Promise, add_commitment
-from daibiao.messages.actions import save_channel
-from daibiao.messages.models import Channel, Delivery, Means, Notice, State
-from daibiao.people.kinds.mandates import Level, Mandate
-from daibiao.people.models import Group, HandlingUnit, Person, Term
-from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
-from daibiao.plans.models import PlanItem
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.reports.filling.county_tables.workbooks import create_table
-from daibiao.reports.models import CountyTable, Edition, Template
-from daibiao.reports.paper.templates import save_county_template
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.uploads.reader import UploadedReport as Past
-from daibiao.supervision.actions import hand_over, list_follow_ups
-from daibiao.supervision.models import Finding, FollowUp, SpecialReport
+from daibiao.office.dossier.models import Objection
+from daibiao.papers.reports.filling.county_tables.workbooks import create_table
+from daibiao.papers.reports.models import CountyTable, Edition, Template
+from daibiao.papers.reports.paper.templates import save_county_template
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.uploads.reader import UploadedReport as Past
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Attendance, Event, EventKind
+from daibiao.records.homes.actions import set_standard
+from daibiao.records.homes.models import Reception
+from daibiao.records.homes.models.standards import HomeStandard
+from daibiao.records.households.models import AssistancePlan, Household, Pairing, PlanMeasure
+from daibiao.records.matters.drafts import save_draft
+from daibiao.records.matters.models import Commitment, Dispute, Opinion, Suggestion
+from daibiao.records.matters.replies import Promise, add_commitment
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.actions import hand_over, list_follow_ups
+from daibiao.records.supervision.models import Finding, FollowUp, SpecialReport
 from tests.support.builders import OPERATOR, a_deputy, a_report, a_training
 
 

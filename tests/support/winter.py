@@ -7,35 +7,35 @@ from random import Random
 
 from django.utils import timezone
 
-from daibiao.elections.actions import save_election_row
-from daibiao.elections.models import Candidate, Contest, Credential, Election, Station
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.seating import SeatingRequest, confirmed_winners, seat_winners
-from daibiao.entries.actions import SubmittedForm, change_row, register_row
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import wrap_row
-from daibiao.entries.succession.plan import fill_vacancies, plan_succession
-from daibiao.events.models import Event
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.homes.rota_proposals import propose_rota
-from daibiao.households.models import Household
-from daibiao.matters.feedback import Feedback, record_feedback
-from daibiao.matters.models import Opinion
-from daibiao.matters.resident_letters import answer_letter
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.people.actions import begin_term, grant, open_account
-from daibiao.people.kinds.groups import read_roles
-from daibiao.people.models import Group, Identity, Mandate, Person, Role, Term, User
-from daibiao.people.queries import mandates_in_office
-from daibiao.places.actions import create_wall_code
-from daibiao.places.models import District, Home, Township, Village
-from daibiao.registers.row_creation import record, record_all
-from daibiao.registers.status import Party
-from daibiao.reports.models import Edition
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.slips.actions import RequestInfo, Submission, store_submission
+from daibiao.core.people.actions import begin_term, grant, open_account
+from daibiao.core.people.models import Group, Identity, Mandate, Person, Role, Term, User
+from daibiao.core.people.models.groups import read_roles
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.actions import create_wall_code
+from daibiao.core.places.models import District, Home, Township, Village
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.core.registers.status import Party
+from daibiao.office.entries.actions import SubmittedForm, change_row, register_row
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import wrap_row
+from daibiao.office.entries.succession.plan import fill_vacancies, plan_succession
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.records.elections.actions import save_election_row
+from daibiao.records.elections.models import Candidate, Contest, Credential, Election, Station
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.seating import SeatingRequest, confirmed_winners, seat_winners
+from daibiao.records.events.models import Event
+from daibiao.records.homes.reception_days import arrange_rota
+from daibiao.records.homes.rota_proposals import propose_rota
+from daibiao.records.households.models import Household
+from daibiao.records.matters.feedback import Feedback, record_feedback
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.resident_letters import answer_letter
+from daibiao.records.matters.status import DeadlineContext, status_of
+from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
 from tests.support.builders import OPERATOR, PASSWORD, a_county, a_report, a_township
 from tests.support.election import a_first_round, counted, declared
 from tests.support.first_session import PROJECTS, hold_session, prepare_session

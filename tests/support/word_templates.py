@@ -13,7 +13,7 @@ from zipfile import ZipFile
 from hypothesis import strategies as st
 from lxml import etree
 
-from daibiao.documents.ooxml import Node, local_name
+from daibiao.text.documents.ooxml import Node, local_name
 
 W = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 _RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.audit.models import Entry
+from daibiao.core.audit.models import Entry
+from daibiao.core.places.models import LocalValue, Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.places.models import LocalValue, Township
-from daibiao.registers.author import Author
 
 SOURCE = "省实施细则"
 

@@ -14,12 +14,12 @@ from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
-from daibiao.documents.reader import read
-from daibiao.proofreading.language_model.cache import TyposByParagraph
-from daibiao.proofreading.language_model.proofreader import ModelProofreader, findings
-from daibiao.proofreading.rule import Level
-from daibiao.proofreading.run import proofread
-from daibiao.proofreading.typos.bigrams import is_installed
+from daibiao.text.documents.reader import read
+from daibiao.text.proofreading.language_model.cache import TyposByParagraph
+from daibiao.text.proofreading.language_model.proofreader import ModelProofreader, findings
+from daibiao.text.proofreading.rule import Level
+from daibiao.text.proofreading.run import proofread
+from daibiao.text.proofreading.typos.bigrams import is_installed
 
 DOCUMENTS = {".txt", ".docx", ".doc", ".wps", ".pdf", ".html"}
 WORD_KINDS = {"typo", "word_substitution", "wrong_name"}

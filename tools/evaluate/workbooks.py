@@ -24,9 +24,9 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 if TYPE_CHECKING:
-    from daibiao.exchange.actions import ImportRequest
-    from daibiao.exchange.resolve.verdicts import Verdict
-    from daibiao.places.models import Township
+    from daibiao.core.places.models import Township
+    from daibiao.office.importing.actions import ImportRequest
+    from daibiao.office.importing.resolve.verdicts import Verdict
 
 
 def main() -> None:
@@ -56,9 +56,9 @@ def main() -> None:
 
 def town(folder: Path, code: str) -> Township:
     """The town of the folder, with nothing in its books."""
-    from daibiao.homes.actions import demand_equipment  # noqa: PLC0415
-    from daibiao.places.models import County, ReportYear, Township, Village  # noqa: PLC0415
-    from daibiao.registers.author import Author  # noqa: PLC0415
+    from daibiao.core.places.models import County, ReportYear, Township, Village  # noqa: PLC0415
+    from daibiao.core.registers.author import Author  # noqa: PLC0415
+    from daibiao.records.homes.actions import demand_equipment  # noqa: PLC0415
 
     facts = json.loads((folder / "town.json").read_text("utf-8"))
     county = County.objects.create(name=f"{facts['county']}{code}", city=facts["city"])
@@ -72,14 +72,14 @@ def town(folder: Path, code: str) -> Township:
 
 
 def year_of(here: Township) -> int:
-    from daibiao.places.models import ReportYear  # noqa: PLC0415
+    from daibiao.core.places.models import ReportYear  # noqa: PLC0415
 
     return ReportYear.objects.filter(township=here).earliest("pk").year
 
 
 def imported(here: Township, file: Path, case: dict[str, Any] | None = None) -> Verdict:
-    from daibiao.exchange.actions import ImportRequest, confirm  # noqa: PLC0415
-    from daibiao.registers.author import Author  # noqa: PLC0415
+    from daibiao.core.registers.author import Author  # noqa: PLC0415
+    from daibiao.office.importing.actions import ImportRequest, confirm  # noqa: PLC0415
 
     wish = ImportRequest(township=here, year=year_of(here), files=[(file.name, file)], accept=True)
     return confirm(wish=answered(wish, case or {}), by=Author.operator())
@@ -87,11 +87,11 @@ def imported(here: Township, file: Path, case: dict[str, Any] | None = None) -> 
 
 def answered(wish: ImportRequest, case: dict[str, Any]) -> ImportRequest:
     """Return the request with the case's corrections, and its replies to what is then asked."""
-    from daibiao.exchange.actions import preview  # noqa: PLC0415
-    from daibiao.exchange.resolve.decisions import all_rows_place  # noqa: PLC0415
-    from daibiao.exchange.review.editor.corrections import with_corrections  # noqa: PLC0415
-    from daibiao.exchange.review.questions.grouping import group_questions  # noqa: PLC0415
-    from daibiao.exchange.review.questions.reading_sheet import Correction  # noqa: PLC0415
+    from daibiao.office.importing.actions import preview  # noqa: PLC0415
+    from daibiao.office.importing.resolve.decisions import all_rows_place  # noqa: PLC0415
+    from daibiao.office.importing.review.editor.corrections import with_corrections  # noqa: PLC0415
+    from daibiao.office.importing.review.questions.grouping import group_questions  # noqa: PLC0415
+    from daibiao.office.importing.review.questions.reading_sheet import Correction  # noqa: PLC0415
 
     if presses := case.get("grid"):
         wish = corrected_on_grid(wish, presses)
@@ -117,7 +117,7 @@ def corrected_on_grid(wish: ImportRequest, presses: list[dict[str, Any]]) -> Imp
     """Return the request with the plan that the grid's forms make of its first sheet."""
     from django.http import QueryDict  # noqa: PLC0415
 
-    from daibiao.exchange.tests.clerk import edited_plans  # noqa: PLC0415
+    from daibiao.office.importing.tests.clerk import edited_plans  # noqa: PLC0415
     from daibiao.web.desk.imports.plan_forms import FORMS, ConstantForm, StepForm, UsesForm  # noqa: PLC0415
 
     # The page sends these three as parts of one form.
@@ -134,9 +134,9 @@ def tried(here: Township, file: Path, case: dict[str, Any], *, show: bool) -> tu
     """What became of one book; the town is left as it was."""
     from django.db import transaction  # noqa: PLC0415
 
+    from daibiao.core.places.models import Township  # noqa: PLC0415
+    from daibiao.core.places.queries import period_of  # noqa: PLC0415
     from daibiao.figures.count import count  # noqa: PLC0415
-    from daibiao.places.models import Township  # noqa: PLC0415
-    from daibiao.places.queries import period_of  # noqa: PLC0415
 
     with transaction.atomic():
         verdict = imported(here, file, case)

@@ -19,7 +19,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 
-WORDS = ROOT / "daibiao" / "proofreading" / "words"
+WORDS = ROOT / "daibiao" / "text" / "proofreading" / "words"
 SAMPLES = ROOT / "tests" / "samples"
 FEWEST, LONGEST, LONGEST_PHRASE = 30, 4, 6
 A_WORD_OF_REPORTS, SEEN_AT_MOST = 400, 60
@@ -27,7 +27,7 @@ A_PHRASE, SEEN_TWICE = 1200, 2
 COMMON_CHARACTERS = 4000
 RARE_READINGS = ROOT / "tools" / "train" / "rare_readings.txt"
 NEW_WORDS = Path(__file__).with_name("new_words.txt")
-FREQUENCIES = ROOT / "daibiao" / "prose" / "words" / "frequencies.txt"
+FREQUENCIES = ROOT / "daibiao" / "text" / "prose" / "words" / "frequencies.txt"
 JIEBA = "dict.txt of jieba 0.42.1", "2013 Sun Junyi"
 HEADER = """\
 # {what}

@@ -16,7 +16,13 @@ from pathlib import Path
 from sklearn.feature_extraction.text import CountVectorizer
 from sklearn.linear_model import LogisticRegression
 
-from daibiao.reports.renewing.one_year import CLAUSE, CLAUSE_WEIGHTS, TENTHS, WEIGHTS, text_features
+from daibiao.papers.reports.renewing.one_year import (
+    CLAUSE,
+    CLAUSE_WEIGHTS,
+    TENTHS,
+    WEIGHTS,
+    text_features,
+)
 
 ROOT = Path(__file__).resolve().parents[2]
 

@@ -1,6 +1,6 @@
 """Convert libime's word bigrams (LGPL-2.1-or-later) into the optional typo tables.
 
-The only input is one pinned Debian package. `daibiao/proofreading/typos/bigrams.py` reads the
+The only input is one pinned Debian package. `daibiao/text/proofreading/typos/bigrams.py` reads the
 output, which is the same on every platform.
 """
 

@@ -9,10 +9,6 @@ from django.http import HttpRequest
 from django.utils import timezone
 from ninja import Field, Router, Schema, Status
 
-from daibiao.activities.kinds.activities import ActivityKind
-from daibiao.activities.kinds.trainings import REGISTER as TRAININGS
-from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.activities.models import Activity, Training
 from daibiao.api import lookups
 from daibiao.api.access import require_token
 from daibiao.api.actions import author_of, write_once
@@ -20,14 +16,18 @@ from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.api.resources.opinions import KNOWN, NEW, Written
 from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
-from daibiao.entries.general_register import home_at_place
-from daibiao.entries.lookups import TownLookups
-from daibiao.events.models import Attendance, Event, EventKind, Presence
-from daibiao.events.standing import standing_on
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.typed_dates import Timing
-from daibiao.reading.defaults import propose_values
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
+from daibiao.office.entries.general_register import home_at_place
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.parsing.defaults import propose_values
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.activities.models.trainings import REGISTER as TRAININGS
+from daibiao.records.activities.models.trainings import TrainingCategory
+from daibiao.records.events.models import Attendance, Event, EventKind, Presence
+from daibiao.records.events.standing import standing_on
 
 router = Router(tags=["events"])
 

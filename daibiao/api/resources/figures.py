@@ -12,7 +12,8 @@ from ninja import Field, Query, Router, Schema
 from daibiao.api.access import require_token
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
-from daibiao.catalogue.reader import OTHER_OFFICE, Reader
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.certainty import incomplete_notes, unfilled_notes
 from daibiao.figures.count import count
@@ -22,9 +23,8 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
 from daibiao.ops.row_origins import find_origins
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader
 
 router = Router(tags=["figures"])
 

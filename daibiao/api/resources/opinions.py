@@ -14,10 +14,10 @@ from daibiao.api.actions import author_of, write_once
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
+from daibiao.core.registers.row_creation import record
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.kinds.opinion_choices import Channel, Topic
-from daibiao.matters.models import Opinion
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Channel, Topic
 
 router = Router(tags=["opinions"])
 NEW = 201

@@ -14,18 +14,18 @@ from daibiao.api.access import require_token
 from daibiao.api.actions import author_of
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.catalogue.reader import reader_of_register
-from daibiao.exports.cell_formatter import CellFormatter
-from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
-from daibiao.exports.rounds import in_present_round, load_rounds
-from daibiao.exports.rows import namesakes, rows_of
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.masking import mask_value
+from daibiao.core.registers.past_view import end_of_past_year, rewind
+from daibiao.core.registers.register import Register
 from daibiao.lib.sheets.table import Cell
+from daibiao.office.exports.cell_formatter import CellFormatter
+from daibiao.office.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
+from daibiao.office.exports.rounds import in_present_round, load_rounds
+from daibiao.office.exports.rows import namesakes, rows_of
 from daibiao.ops.commands.registers import document
-from daibiao.registers.columns import Column
-from daibiao.registers.masking import mask_value
-from daibiao.registers.past_view import end_of_past_year, rewind
-from daibiao.registers.register import Register
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.catalogue.reader import reader_of_register
 
 router = Router(tags=["registers"])
 

@@ -16,7 +16,7 @@ from hypothesis import HealthCheck, given, settings
 from daibiao.api.actions import issue
 from daibiao.api.app import api
 from daibiao.api.models import Scope
-from daibiao.registers.author import Author
+from daibiao.core.registers.author import Author
 from tests.support.builders import a_county, a_township, some_opinions
 
 

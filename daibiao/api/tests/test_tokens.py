@@ -17,14 +17,14 @@ from pytest_django import Settings
 
 from daibiao.api.actions import author_of, issue, revoke
 from daibiao.api.models import Received, Scope, Token
-from daibiao.audit.models import Entry
-from daibiao.events.models import Attendance
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Person
-from daibiao.places.models import Township, Village
-from daibiao.registers.author import Author, NotAllowed
+from daibiao.core.audit.models import Entry
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.author import Author, NotAllowed
+from daibiao.records.events.models import Attendance
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_county, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db

@@ -8,9 +8,9 @@ from django.apps import apps
 from django.db import connection
 from pytest_django import DjangoDbBlocker
 
+from daibiao.core.people.models import Person, User
 from daibiao.demo.tests.generated_rows import Rows, generate_on_sqlite, generated_rows
 from daibiao.ops.cli import main
-from daibiao.people.models import Person, User
 from tests.support.builders import a_township
 
 pytestmark = pytest.mark.django_db

@@ -7,6 +7,8 @@ from datetime import date, timedelta
 import pytest
 from django.db import transaction
 
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.demo.dates import (
     REFERENCE_DATE,
@@ -17,10 +19,8 @@ from daibiao.demo.dates import (
     shifted_year,
 )
 from daibiao.figures.count import count
-from daibiao.matters.models import Opinion
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import period_of
-from daibiao.reminders.queries import dues_on
+from daibiao.office.reminders.queries import dues_on
+from daibiao.records.matters.models import Opinion
 
 
 def test_demo_dates_shift_with_the_as_of_date() -> None:

@@ -9,31 +9,31 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.audit.queries import first_broken, head_matches
-from daibiao.catalogue import REGISTERS
-from daibiao.congress.kinds.agenda import FISCAL_TOPICS
-from daibiao.congress.role_checks import check_roles
-from daibiao.congress.role_proposals import Proposals
-from daibiao.congress.roles import list_roles
+from daibiao.core.audit.queries import first_broken, head_matches
+from daibiao.core.people.models import Person, User
+from daibiao.core.places.models import Home, Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.register import Register
 from daibiao.demo.deputies import make_fake_id_number
-from daibiao.events.models import Event
 from daibiao.figures.count import Value, count
-from daibiao.households.models import Visit
-from daibiao.matters.models import Letter, Opinion
-from daibiao.people.models import Person, User
-from daibiao.places.models import Home, Township
-from daibiao.places.queries import period_of
-from daibiao.plans.models import PlanItem
-from daibiao.registers.register import Register
-from daibiao.reports.filling import sample_template
-from daibiao.reports.forms.composer import table_start
-from daibiao.reports.models import Report
-from daibiao.reports.paper.word_files import word_file_of
-from daibiao.reports.queries import draft_of_report
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.reviews import check_listed_bills
-from daibiao.session_papers.versions import paper_states
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.reviews import check_listed_bills
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.reports.filling import sample_template
+from daibiao.papers.reports.forms.composer import table_start
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.congress.models.agenda import FISCAL_TOPICS
+from daibiao.records.congress.role_checks import check_roles
+from daibiao.records.congress.role_proposals import Proposals
+from daibiao.records.congress.roles import list_roles
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Letter, Opinion
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import LivelihoodProject
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
 

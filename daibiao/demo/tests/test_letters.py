@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from django.db.models.functions import Length
 
-from daibiao.matters.models import Opinion
-from daibiao.reports.models import RecordNote
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.matters.models import Opinion
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
 

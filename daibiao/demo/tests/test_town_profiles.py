@@ -7,6 +7,8 @@ from random import Random
 
 import pytest
 
+from daibiao.core.places.actions import found_township
+from daibiao.core.places.models import Township
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.county import YEAR, populate_town
 from daibiao.demo.town_profiles import (
@@ -20,9 +22,7 @@ from daibiao.demo.town_profiles import (
     town_names,
 )
 from daibiao.demo.vocabulary import TOWNS, VILLAGES
-from daibiao.places.actions import found_township
-from daibiao.places.models import Township
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_county
 
 MOST_SEATS = 3  # of a district; a village has two

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from functools import partial
 
-from daibiao.activities.kinds.activities import KINDS_WITH_OWN_REGISTER, REGISTER, ActivityKind
 from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
@@ -15,6 +14,11 @@ from daibiao.figures.needs import (
     or_unknown,
 )
 from daibiao.figures.source import event_source
+from daibiao.records.activities.models.activities import (
+    KINDS_WITH_OWN_REGISTER,
+    REGISTER,
+    ActivityKind,
+)
 
 ACTIVITIES = event_source(REGISTER)
 OWN = ~has(kind__in=KINDS_WITH_OWN_REGISTER)

@@ -14,7 +14,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
-from daibiao.supervision.kinds.appraisals import REGISTER
+from daibiao.records.supervision.models.appraisals import REGISTER
 
 UNITS = register_source(REGISTER)
 appraisal = partial(Figure, source=UNITS, kind=Kind.FLOW)

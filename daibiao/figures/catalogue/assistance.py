@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Count, F, IntegerField, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce, Least
 
+from daibiao.core.places.models import Township
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total, total_of
@@ -19,9 +20,8 @@ from daibiao.figures.needs import (
     listed,
 )
 from daibiao.figures.source import child_source, register_source
-from daibiao.households.kinds.assistance_plans import REGISTER, PlanMeasure
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
+from daibiao.records.households.models.assistance_plans import REGISTER, PlanMeasure
 
 APPROVED = register_source(REGISTER)
 

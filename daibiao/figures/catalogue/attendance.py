@@ -7,11 +7,10 @@ from functools import partial
 from django.db.models import Exists, OuterRef, QuerySet, Subquery, Sum
 from django.db.models.functions import Coalesce
 
-from daibiao.activities.kinds import activities
-from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.congress.kinds import presidium_meetings, sessions
-from daibiao.congress.kinds.attendance import REGISTER
-from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
+from daibiao.core.people.models.mandates import Party
+from daibiao.core.people.queries import still_in_office
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.catalogue.activities import ACTIVITIES, OWN
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES, STILL_SERVING
 from daibiao.figures.catalogue.sessions import SESSIONS
@@ -33,10 +32,11 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import Source, register_source
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.mandates import Party
-from daibiao.people.queries import still_in_office
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
+from daibiao.records.activities.models import activities
+from daibiao.records.activities.models.trainings import TrainingCategory
+from daibiao.records.congress.models import presidium_meetings, sessions
+from daibiao.records.congress.models.attendance import REGISTER
+from daibiao.records.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
 
 ROWS = register_source(REGISTER, also=(("events.Event", "event__pk"),))
 COUNTED = has(event__standing=Standing.CONFIRMED)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.core.people.models.awards import REGISTER
 from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
@@ -12,7 +13,6 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
-from daibiao.people.kinds.awards import REGISTER
 
 AWARDS = register_source(REGISTER)
 awards = partial(Figure, source=AWARDS, kind=Kind.FLOW, where=has(collective=""))

@@ -10,7 +10,7 @@ from daibiao.figures.needs import (
     filled,
 )
 from daibiao.figures.source import register_source
-from daibiao.matters.kinds.bills import REGISTER, BillKind
+from daibiao.records.matters.models.bills import REGISTER, BillKind
 
 BILLS = register_source(REGISTER)
 bills = partial(Figure, source=BILLS, kind=Kind.FLOW)

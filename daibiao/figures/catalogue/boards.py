@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.conditions import begun, has, inside, not_ended
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
@@ -13,8 +14,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
-from daibiao.homes.kinds.boards import REGISTER
-from daibiao.registers.standing import Standing
+from daibiao.records.homes.models.boards import REGISTER
 
 WALLS = register_source(REGISTER, day="put_up_on")
 HANGING = begun("put_up_on") & not_ended("taken_down_on")

@@ -6,8 +6,7 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef, QuerySet
 
-from daibiao.activities.kinds.bulletins import REGISTER, Bulletin, BulletinGenre
-from daibiao.events.models import Event, NewsGenre
+from daibiao.core.places.models import Township
 from daibiao.figures.conditions import has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
@@ -18,7 +17,8 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import Source, register_source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
+from daibiao.records.activities.models.bulletins import REGISTER, Bulletin, BulletinGenre
+from daibiao.records.events.models import Event, NewsGenre
 
 
 def _events_with_news(townships: QuerySet[Township], period: Period) -> QuerySet[Event]:

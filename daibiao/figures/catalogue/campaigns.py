@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from functools import partial
 
-from daibiao.activities.kinds import campaigns, received_papers
 from daibiao.figures.conditions import before, begun, by_cut_off
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.needs import (
@@ -13,6 +12,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
+from daibiao.records.activities.models import campaigns, received_papers
 
 CAMPAIGNS = register_source(campaigns.REGISTER, day="began_on")
 PAPERS = register_source(received_papers.REGISTER)

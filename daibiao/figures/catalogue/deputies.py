@@ -6,6 +6,16 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
+from daibiao.core.people.models.mandates import (
+    GRASSROOTS,
+    REGISTER,
+    EndReason,
+    Level,
+    Mandate,
+    Party,
+    Sex,
+)
+from daibiao.core.people.queries import in_office
 from daibiao.figures.conditions import PeriodCondition, begun, exists, has, held, inside, not_ended
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
@@ -22,16 +32,6 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.mandates import (
-    GRASSROOTS,
-    REGISTER,
-    EndReason,
-    Level,
-    Mandate,
-    Party,
-    Sex,
-)
-from daibiao.people.queries import in_office
 
 MANDATES = register_source(REGISTER, day="started_on", also=(("people.Person", "person__pk"),))
 IN_OFFICE = begun("started_on") & not_ended("ended_on")

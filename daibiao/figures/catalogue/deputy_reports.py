@@ -6,9 +6,9 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
-from daibiao.activities.kinds.activities import REPORT_MEETING
-from daibiao.congress.kinds.deputy_reports import REGISTER
-from daibiao.events.models import Event, EventKind
+from daibiao.core.people.models import Term
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.catalogue.activities import ACTIVITIES
 from daibiao.figures.conditions import exists, has
 from daibiao.figures.cut_off import counted_until
@@ -22,9 +22,9 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import event_source
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Term
-from daibiao.registers.standing import Standing
+from daibiao.records.activities.models.activities import REPORT_MEETING
+from daibiao.records.congress.models.deputy_reports import REGISTER
+from daibiao.records.events.models import Event, EventKind
 
 REPORTS = event_source(REGISTER)
 reports = partial(

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
+from daibiao.core.places.models import Township
 from daibiao.figures.conditions import after_cut_off, before, day_unknown, exists, has, inside
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
@@ -23,8 +24,14 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import Source, table
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.disputes import REGISTER, SETTLED, Dispute, Outcome, Part, Performed
-from daibiao.places.models import Township
+from daibiao.records.matters.models.disputes import (
+    REGISTER,
+    SETTLED,
+    Dispute,
+    Outcome,
+    Part,
+    Performed,
+)
 
 FOUND = inside("found_on")
 # Settled on an unknown day of the year in which it was found: it counts when it was found.

@@ -26,11 +26,9 @@ from django.db.models import (
 )
 from django.db.models.functions import Coalesce
 
-from daibiao.elections.kinds.candidates import CandidateState
-from daibiao.elections.kinds.elections import ElectionKind
-from daibiao.elections.models import Candidate, Contest, Poll, Tally
-from daibiao.elections.records import PROPOSED
-from daibiao.elections.rules.counting import TurnoutReading
+from daibiao.core.people.models.mandates import GRASSROOTS, Level, Party, Sex
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.conditions import exists, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
@@ -38,9 +36,11 @@ from daibiao.figures.measure import total, total_of
 from daibiao.figures.needs import kept
 from daibiao.figures.source import Source, table
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.mandates import GRASSROOTS, Level, Party, Sex
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
+from daibiao.records.elections.models import Candidate, Contest, Poll, Tally
+from daibiao.records.elections.models.candidates import CandidateState
+from daibiao.records.elections.models.elections import ElectionKind
+from daibiao.records.elections.records import PROPOSED
+from daibiao.records.elections.rules.counting import TurnoutReading
 
 NO_ELECTION = "期内没有换届选举，或者还没有登记到这一步"
 

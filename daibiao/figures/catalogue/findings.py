@@ -13,7 +13,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import register_source
-from daibiao.supervision.kinds.findings import REGISTER
+from daibiao.records.supervision.models.findings import REGISTER
 
 LISTED = register_source(REGISTER)
 CLOSED = by_cut_off("closed_on")

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Case, OuterRef, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce
 
-from daibiao.catalogue.follow_ups import valid_follow_ups
+from daibiao.core.places.models import Township
 from daibiao.figures.conditions import has, inside
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
@@ -18,9 +18,9 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import Source, table
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.steps import STATE_AFTER, Verb
+from daibiao.records.catalogue.follow_ups import valid_follow_ups
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.steps import STATE_AFTER, Verb
 
 
 def verb_on(day: date) -> Coalesce:

@@ -20,7 +20,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import register_source
-from daibiao.money.kinds import budgets, funds, subsidies
+from daibiao.records.money.models import budgets, funds, subsidies
 
 ENTRIES = register_source(funds.REGISTER)
 BUDGET = register_source(budgets.REGISTER)

@@ -6,6 +6,8 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
+from daibiao.core.people.models.groups import REGISTER, GroupPart, GroupRole
+from daibiao.core.people.queries import in_a_group_on
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES, ROSTER, STILL_SERVING
 from daibiao.figures.conditions import PeriodCondition, begun, exists, has, not_ended
 from daibiao.figures.cut_off import counted_until
@@ -22,8 +24,6 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import child_source, register_source
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.groups import REGISTER, GroupPart, GroupRole
-from daibiao.people.queries import in_a_group_on
 
 GROUPS = register_source(REGISTER, day="founded_on")
 ROLES = child_source(

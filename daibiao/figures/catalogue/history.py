@@ -21,12 +21,12 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, NullIf
 from django.db.models.lookups import In
 
+from daibiao.core.registers.former_values import FormerWord
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.rounds import FIRST_ROUND, Rating, Round
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.registers.former_values import FormerWord
+from daibiao.records.matters.models.rounds import FIRST_ROUND, Rating, Round
+from daibiao.records.matters.models.satisfaction import Satisfaction
 
 
 def rated(*accepted: str) -> PeriodCondition:

@@ -11,7 +11,7 @@ from daibiao.figures.needs import (
     filled,
 )
 from daibiao.figures.source import register_source
-from daibiao.homes.kinds.house_rules import REGISTER
+from daibiao.records.homes.models.house_rules import REGISTER
 
 RULES = register_source(REGISTER, day="valid_from")
 rules = partial(Figure, source=RULES, kind=Kind.FLOW)

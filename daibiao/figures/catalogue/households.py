@@ -8,6 +8,9 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 
+from daibiao.core.people.queries import held_on
+from daibiao.core.places.models import Township
+from daibiao.core.registers.former_values import column_on
 from daibiao.figures.catalogue.deputies import STILL_SERVING
 from daibiao.figures.conditions import PeriodCondition, held
 from daibiao.figures.cut_off import counted_until
@@ -23,17 +26,14 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import Source, child_source, register_source, table
-from daibiao.households.kinds.households import (
+from daibiao.lib.periods import Period
+from daibiao.records.households.models.households import (
     REGISTER,
     Household,
     IncomeSurvey,
     PovertyStatus,
 )
-from daibiao.households.kinds.pairings import Pairing, linked_by
-from daibiao.lib.periods import Period
-from daibiao.people.queries import held_on
-from daibiao.places.models import Township
-from daibiao.registers.former_values import column_on
+from daibiao.records.households.models.pairings import Pairing, linked_by
 
 
 def _households(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:

@@ -11,7 +11,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
-from daibiao.households.kinds.leaders import REGISTER
+from daibiao.records.households.models.leaders import REGISTER
 
 LEADERS = register_source(REGISTER)
 

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 from django.db.models.functions import Coalesce
 
+from daibiao.core.places.models import Township
 from daibiao.figures.conditions import PeriodCondition, by_cut_off, has, inside
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
@@ -24,8 +25,7 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.supervision.kinds.livelihood_projects import REGISTER, LivelihoodProject
+from daibiao.records.supervision.models.livelihood_projects import REGISTER, LivelihoodProject
 
 COLLECTED = inside("collected_on")
 

@@ -23,10 +23,14 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Channel, Result, Route, Topic
-from daibiao.matters.kinds.opinions import REGISTER
-from daibiao.matters.kinds.reworks import keys_by_last_rework, keys_in_rework, keys_reopened
-from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.records.matters.models.opinion_choices import Channel, Result, Route, Topic
+from daibiao.records.matters.models.opinions import REGISTER
+from daibiao.records.matters.models.reworks import (
+    keys_by_last_rework,
+    keys_in_rework,
+    keys_reopened,
+)
+from daibiao.records.matters.models.satisfaction import Satisfaction
 
 ITEMS = register_source(REGISTER)
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from functools import partial
 
-from daibiao.congress.kinds.party_support import REGISTER, SupportKind
 from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.needs import (
     classified,
 )
 from daibiao.figures.source import register_source
+from daibiao.records.congress.models.party_support import REGISTER, SupportKind
 
 MEETINGS = register_source(REGISTER)
 meetings = partial(Figure, source=MEETINGS, unit="次", kind=Kind.FLOW)

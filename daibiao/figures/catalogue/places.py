@@ -10,6 +10,9 @@ from typing import Any
 from django.db.models import Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce, Greatest
 
+from daibiao.core.people.models import Mandate
+from daibiao.core.people.queries import in_office
+from daibiao.core.places.models import Township, Village, districts
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES, TOWNSHIP
 from daibiao.figures.conditions import PeriodCondition, has
 from daibiao.figures.cut_off import counted_until
@@ -18,10 +21,6 @@ from daibiao.figures.measure import total
 from daibiao.figures.needs import Probe, kept, no_row, or_unknown, some_row
 from daibiao.figures.source import Source, register_source, table
 from daibiao.lib.periods import Period
-from daibiao.people.models import Mandate
-from daibiao.people.queries import in_office
-from daibiao.places.kinds import districts
-from daibiao.places.models import Township, Village
 
 
 def _villages(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:

@@ -7,6 +7,8 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.conditions import by_cut_off, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.needs import (
@@ -17,9 +19,7 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import Source, table
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState
-from daibiao.registers.standing import Standing
+from daibiao.records.plans.models.plan_items import REGISTER, PlanItem, PlanState
 
 
 def _items(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:

@@ -16,7 +16,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
-from daibiao.supervision.kinds.projects import REGISTER
+from daibiao.records.supervision.models.projects import REGISTER
 
 VISITS = register_source(REGISTER)
 

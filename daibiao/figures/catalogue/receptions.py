@@ -19,8 +19,8 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import child_source, event_source
-from daibiao.homes.kinds.receptions import REGISTER, Reception
 from daibiao.lib.periods import Period
+from daibiao.records.homes.models.receptions import REGISTER, Reception
 
 DAYS = event_source(REGISTER)
 RECEIVED = child_source(

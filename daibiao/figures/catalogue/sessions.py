@@ -7,9 +7,6 @@ from functools import partial
 from django.db.models import F
 from django.db.models.functions import Coalesce
 
-from daibiao.congress.kinds import presidium_meetings, sessions
-from daibiao.congress.kinds.presidium_meetings import PresidiumTopic
-from daibiao.congress.kinds.sessions import ElectionResult, Official, Resolution
 from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
@@ -24,6 +21,9 @@ from daibiao.figures.needs import (
     no_row,
 )
 from daibiao.figures.source import child_source, event_source
+from daibiao.records.congress.models import presidium_meetings, sessions
+from daibiao.records.congress.models.presidium_meetings import PresidiumTopic
+from daibiao.records.congress.models.sessions import ElectionResult, Official, Resolution
 
 SESSIONS = event_source(sessions.REGISTER)
 RESOLUTIONS = child_source(

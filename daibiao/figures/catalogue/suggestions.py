@@ -25,8 +25,8 @@ from daibiao.figures.needs import (
 )
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.kinds.suggestions import REGISTER, Fate, ResultClass, Suggestion
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.models.suggestions import REGISTER, Fate, ResultClass, Suggestion
 
 PAPERS = register_source(REGISTER)
 REPLIED = by_cut_off("replied_on")

@@ -15,8 +15,8 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import event_source, register_source
-from daibiao.supervision.kinds import inspections, special_reports
-from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
+from daibiao.records.supervision.models import inspections, special_reports
+from daibiao.records.supervision.models.inspections import TOURS, InspectionKind
 
 INSPECTIONS = event_source(inspections.REGISTER)
 REPORTS = register_source(special_reports.REGISTER)

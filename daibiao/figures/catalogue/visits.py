@@ -13,7 +13,7 @@ from daibiao.figures.needs import (
     empty_means_none,
 )
 from daibiao.figures.source import register_source
-from daibiao.households.kinds.visits import REGISTER, Visit, VisitForm
+from daibiao.records.households.models.visits import REGISTER, Visit, VisitForm
 
 CONTACTS = register_source(REGISTER)
 AT_HOME = has(form=VisitForm.HOME)

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 
 from django.db.models import QuerySet
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
 from daibiao.figures.register_queries.columns import ChoiceColumn, DayColumn, QueryColumn
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister, option_key
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,8 @@ from functools import reduce
 from operator import add, and_, or_
 from urllib.parse import quote, unquote
 
+from daibiao.core.registers.columns import Kind as Holds
+from daibiao.core.registers.incomplete_rows import is_empty
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind
@@ -29,8 +31,6 @@ from daibiao.figures.register_queries.columns import (
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
-from daibiao.registers.columns import Kind as Holds
-from daibiao.registers.incomplete_rows import is_empty
 
 PREFIX = "query."
 EMPTY, ANY_BUT = "_empty", "_but"

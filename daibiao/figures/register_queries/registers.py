@@ -7,7 +7,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from daibiao.catalogue.personal_texts import is_personal_column
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.register import Register
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.conditions import ALWAYS, PeriodCondition, has, held
 from daibiao.figures.figure import Figure
@@ -24,8 +25,7 @@ from daibiao.figures.register_queries.columns import (
 from daibiao.figures.register_queries.roster import roster_columns
 from daibiao.figures.series import LINK_KINDS, YES_NO
 from daibiao.figures.source import Source
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register
+from daibiao.records.catalogue.personal_texts import is_personal_column
 
 _LINKED = frozenset({*LINK_KINDS, Kind.PERSON})
 _NOT_SUMMED = frozenset({"", "%"})  # by unit: a serial number, a progress

@@ -10,8 +10,7 @@ from django.db.models import CharField, Exists, IntegerField, OuterRef, Q, Query
 from django.db.models.functions import Cast, Concat, Left, NullIf, Substr
 from django.db.models.lookups import LessThanOrEqual
 
-from daibiao.congress.kinds import posts
-from daibiao.congress.queries import office_holders
+from daibiao.core.people.models.mandates import Category, Level, Mandate, Party, Person, Sex
 from daibiao.figures.catalogue.deputies import (
     HIGHER_LEVELS,
     IN_OFFICE,
@@ -34,7 +33,8 @@ from daibiao.figures.register_queries.columns import (
 from daibiao.figures.source import register_source
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
-from daibiao.people.kinds.mandates import Category, Level, Mandate, Party, Person, Sex
+from daibiao.records.congress.models import posts
+from daibiao.records.congress.queries import office_holders
 
 LEVEL, SEX, PARTY_KEY, CATEGORY = "level", "sex", "party", "category"
 ETHNICITY, EDUCATION, AGE, PRESIDIUM = "ethnicity", "education", "age", "presidium"

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import date
 
+from daibiao.core.people.actions import begin_term
+from daibiao.core.people.models import Group, GroupRole, Mandate, Term
+from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.people.term_change import NextTerm, change_term
+from daibiao.core.places.models import Home
+from daibiao.core.registers.actions import save
 from daibiao.figures.tests.office import Office, an_office
-from daibiao.homes.actions import hang_board, retire_home, take_board_down
-from daibiao.homes.models import WallBoard
-from daibiao.households.actions import reassign_household, unlink_household
-from daibiao.households.models import Household, Pairing
-from daibiao.people.actions import begin_term
-from daibiao.people.kinds.groups import GroupPart
-from daibiao.people.models import Group, GroupRole, Mandate, Term
-from daibiao.people.term_change import NextTerm, change_term
-from daibiao.places.models import Home
-from daibiao.registers.actions import save
+from daibiao.records.homes.actions import hang_board, retire_home, take_board_down
+from daibiao.records.homes.models import WallBoard
+from daibiao.records.households.actions import reassign_household, unlink_household
+from daibiao.records.households.models import Household, Pairing
 from tests.support.builders import OPERATOR, an_end
 
 Closing = Callable[[Office, date], object]

@@ -9,15 +9,15 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from daibiao.activities.models import Activity, Training
-from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.tests.office import YEAR, Office, an_office
-from daibiao.homes.models import Reception
-from daibiao.households.models import Visit
-from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.kinds.opinion_choices import Result, Route
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.money.models import FundEntry
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.events.models import Attendance, EventKind
+from daibiao.records.homes.models import Reception
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.disputes import Outcome
+from daibiao.records.matters.models.opinion_choices import Result, Route
+from daibiao.records.money.models import FundEntry
 
 Fact = Callable[[Office], Any]
 AROUND = [YEAR.first, YEAR.last, date(2023, 6, 1)]

@@ -16,13 +16,13 @@ from uuid import uuid4
 
 from django.apps import apps
 
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Home, Village
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.people.models import Person
-from daibiao.places.models import Home, Village
-from daibiao.supervision.models import SpecialReport
+from daibiao.records.supervision.models import SpecialReport
 
 Row = dict[str, Any]
 FIRST, MID, LAST = YEAR.first, date(2023, 6, 1), YEAR.last

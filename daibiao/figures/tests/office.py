@@ -8,13 +8,13 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from daibiao.events.models import Event, EventKind
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Home, Township, Village
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Value, count
-from daibiao.homes.models import HomeStandard, StandardItem
 from daibiao.lib.periods import Period
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Home, Township, Village
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.models import HomeStandard, StandardItem
 
 YEAR = Period(date(2023, 1, 1), date(2023, 11, 20))
 

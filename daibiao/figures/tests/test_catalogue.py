@@ -9,13 +9,13 @@ from collections.abc import Callable
 import pytest
 from django.apps import apps
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.series import by_part, columns_of
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 from tests.support.shared_samples import shared
 
 

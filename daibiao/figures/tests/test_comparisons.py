@@ -10,7 +10,7 @@ from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.matters.models import Opinion
+from daibiao.records.matters.models import Opinion
 
 HEARD = "opinions.received"
 

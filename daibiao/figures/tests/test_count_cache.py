@@ -13,14 +13,14 @@ from hypothesis import Phase, example, given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from daibiao.audit.versions import versions
+from daibiao.core.audit.versions import versions
+from daibiao.core.registers.actions import delete, save, save_new
 from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
 from daibiao.figures.tests.full_office import CLOSINGS, a_full_office
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.matters.models import Opinion
-from daibiao.registers.actions import delete, save, save_new
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 
 Write = Callable[[Office, date], object]

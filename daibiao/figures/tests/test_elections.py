@@ -6,23 +6,23 @@ from datetime import date
 
 import pytest
 
-from daibiao.elections.models import Candidate, Contest, Election
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.rules.counting import TurnoutReading
-from daibiao.elections.statistics import (
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.figures.catalogue import elections
+from daibiao.figures.count import Counts, count
+from daibiao.figures.rows import list_counted_rows, recount_rows
+from daibiao.lib.periods import Period
+from daibiao.records.elections.models import Candidate, Contest, Election
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.rules.counting import TurnoutReading
+from daibiao.records.elections.statistics import (
     ElectionStatistics,
     compute_statistics,
     share,
     sum_statistics,
 )
-from daibiao.elections.tests import rows
-from daibiao.elections.voting import begin_round, next_round
-from daibiao.figures.catalogue import elections
-from daibiao.figures.count import Counts, count
-from daibiao.figures.rows import list_counted_rows, recount_rows
-from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
+from daibiao.records.elections.tests import rows
+from daibiao.records.elections.voting import begin_round, next_round
 from tests.support.builders import OPERATOR, a_township
 from tests.support.election import a_first_round, an_election, counted, declared
 

@@ -7,7 +7,8 @@ from datetime import date
 import pytest
 from pytest_django import DjangoAssertNumQueries
 
-from daibiao.catalogue import REGISTERS
+from daibiao.core.people.models import Person
+from daibiao.core.registers.columns import Column
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.codes import (
     MUTABLE_FIELDS,
@@ -24,9 +25,8 @@ from daibiao.figures.series import by_part
 from daibiao.figures.subperiods import TIME, days_of
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute, Opinion
-from daibiao.people.models import Person
-from daibiao.registers.columns import Column
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.matters.models import Dispute, Opinion
 
 HEARD = "opinions.received"
 

@@ -7,26 +7,26 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.activities.models import Activity, Training
-from daibiao.congress.models import (
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import require_figure
+from daibiao.figures.count import count, count_each, rate
+from daibiao.figures.rows import list_counted_rows, recount_rows
+from daibiao.figures.tests.office import YEAR, Office
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.congress.models import (
     DeputyReport,
     PresidiumMeeting,
     PresidiumTopic,
     Resolution,
     Session,
 )
-from daibiao.events.models import Attendance, EventKind
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.codes import require_figure
-from daibiao.figures.count import count, count_each, rate
-from daibiao.figures.rows import list_counted_rows, recount_rows
-from daibiao.figures.tests.office import YEAR, Office
-from daibiao.homes.models import Reception
-from daibiao.households.models import Visit
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.money.models import FundEntry, Subsidy
-from daibiao.plans.models import PlanItem
-from daibiao.supervision.models import Appraisal
+from daibiao.records.events.models import Attendance, EventKind
+from daibiao.records.homes.models import Reception
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.money.models import FundEntry, Subsidy
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import Appraisal
 
 DAY = YEAR.first
 

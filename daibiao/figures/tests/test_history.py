@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.db.models import F
 
+from daibiao.core.registers.former_values import FormerWord
 from daibiao.figures.catalogue.history import value_at_cut_off
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.registers.former_values import FormerWord
+from daibiao.records.matters.models import Opinion
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,11 @@ from functools import partial
 import pytest
 from django.test import Client
 
-from daibiao.activities.models import Training
-from daibiao.events.models import Event
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import Home, HomeState, ReportYear, Township, TownshipKind, Village
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.certainty import unfilled_notes
@@ -17,22 +20,19 @@ from daibiao.figures.count import count
 from daibiao.figures.input_columns import OCCASIONAL_FIELDS, input_columns
 from daibiao.figures.needs import UNDECLARED
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.money.models import FundEntry
-from daibiao.people.models import Person, Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import Home, HomeState, ReportYear, Township, TownshipKind, Village
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.reports.facts.material import state_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import StatedFact
-from daibiao.reports.queries import review_of, wanted
-from daibiao.reports.renewing.compose import compose
-from daibiao.reports.tests.drafting import drafted
-from daibiao.reports.totals.counting import totals_of
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import StatedFact
+from daibiao.papers.reports.queries import review_of, wanted
+from daibiao.papers.reports.renewing.compose import compose
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.records.activities.models import Training
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.money.models import FundEntry
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.figures.charts import BY_SLUG, compute_charts
 from daibiao.web.desk.imports.job import find_uncountable_figures
 from tests.support.builders import (

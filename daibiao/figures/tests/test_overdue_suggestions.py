@@ -10,7 +10,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
 from daibiao.figures.count import count
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.matters.models import Suggestion
+from daibiao.records.matters.models import Suggestion
 
 HANDED_OVER, REPLIED, DUE = date(2023, 2, 1), date(2023, 3, 1), date(2023, 5, 1)
 

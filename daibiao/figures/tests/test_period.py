@@ -6,12 +6,12 @@ from datetime import date, timedelta
 
 import pytest
 
-from daibiao.activities.models import Training
+from daibiao.core.places.models import ReportYear
+from daibiao.core.places.queries import period_of
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.places.models import ReportYear
-from daibiao.places.queries import period_of
+from daibiao.records.activities.models import Training
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 
 DAY = timedelta(days=1)
 

@@ -8,9 +8,9 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from daibiao.core.places.models import Township
 from daibiao.figures import count
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 from tests.support.builders import a_township
 
 pytestmark = pytest.mark.django_db

@@ -9,6 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.count import Value, count, count_each, count_periods
@@ -29,7 +30,6 @@ from daibiao.figures.tests.generated_facts import (
 )
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 pytestmark = pytest.mark.slow
 

@@ -8,12 +8,12 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count, count_each, count_periods
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
+from daibiao.records.matters.models import Opinion
 
 QUERIES = 51  # 48 sources and the two names
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.events.models import EventKind
+from daibiao.core.people.models import HandlingUnit
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
@@ -21,11 +21,11 @@ from daibiao.figures.register_queries.query import Query
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office, an_office
-from daibiao.homes.models import Reception
 from daibiao.lib.date_ranges import MonthOnly, YearOnly
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import HandlingUnit
+from daibiao.records.events.models import EventKind
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Suggestion
 
 BOOK, RECEPTIONS = "代表建议办理台账", "接待日安排"
 FIRST, SECOND = date(2023, 1, 22), date(2023, 7, 28)

@@ -2,11 +2,11 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.activities.kinds.trainings import Training
+from daibiao.core.registers.incomplete_rows import find_gaps
 from daibiao.figures.required_columns import COUNTING
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.registers.incomplete_rows import find_gaps
+from daibiao.records.activities.models.trainings import Training
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_township, a_training, some_opinions
 
 pytestmark = pytest.mark.django_db

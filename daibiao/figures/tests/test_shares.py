@@ -7,14 +7,14 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.activities.models import Bulletin
+from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
 from daibiao.figures.contributions import share_code
 from daibiao.figures.count import Value, count
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Bill, Suggestion
-from daibiao.money.models import FundEntry
-from daibiao.places.models import Township
+from daibiao.records.activities.models import Bulletin
+from daibiao.records.matters.models import Bill, Suggestion
+from daibiao.records.money.models import FundEntry
 from tests.support import builders
 
 pytestmark = pytest.mark.django_db

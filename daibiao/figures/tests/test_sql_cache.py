@@ -7,13 +7,13 @@ from unittest.mock import patch
 import pytest
 from django.db.models import F
 
+from daibiao.core.places.models import Township, Village
 from daibiao.figures import sql_cache
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
 from daibiao.figures.sql_cache import PLACEHOLDERS, CountScope, Values, prepare
 from daibiao.figures.tests.full_office import a_full_office
 from daibiao.figures.tests.office import YEAR
-from daibiao.places.models import Township, Village
 from tests.support.builders import a_township
 from tests.support.plain_django import without_sql_cache
 

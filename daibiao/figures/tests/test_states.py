@@ -13,15 +13,15 @@ from typing import Any
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.catalogue import BY_SLUG
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.required_columns import COUNTING
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.kinds.opinion_choices import Result, Route
-from daibiao.matters.kinds.suggestions import Fate
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.registers.row_creation import record
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models.disputes import Outcome
+from daibiao.records.matters.models.opinion_choices import Result, Route
+from daibiao.records.matters.models.suggestions import Fate
+from daibiao.records.matters.status import DeadlineContext, status_of
 from tests.support.builders import OPERATOR
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles

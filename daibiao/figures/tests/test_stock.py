@@ -6,11 +6,11 @@ from datetime import date, timedelta
 
 import pytest
 
+from daibiao.core.people.models import Group, GroupRole
+from daibiao.core.places.models import County, Home, Township, Village
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.homes.models import Equipment, HomeStandard, StandardItem, WallBoard
-from daibiao.households.models import Household, IncomeSurvey, Pairing
-from daibiao.people.models import Group, GroupRole
-from daibiao.places.models import County, Home, Township, Village
+from daibiao.records.homes.models import Equipment, HomeStandard, StandardItem, WallBoard
+from daibiao.records.households.models import Household, IncomeSurvey, Pairing
 
 DAY = timedelta(days=1)
 NEXT = YEAR.last + DAY

@@ -6,9 +6,8 @@ from datetime import date
 
 import pytest
 
-from daibiao.congress.kinds.sessions import Resolution
-from daibiao.congress.models import Session, Tenure
-from daibiao.events.models import EventKind
+from daibiao.core.places.models import Village
+from daibiao.core.places.models.districts import District
 from daibiao.figures.basis import Basis
 from daibiao.figures.certainty import assess
 from daibiao.figures.codes import of_subject, require_figure
@@ -19,9 +18,10 @@ from daibiao.figures.register_queries.roster import parse_age_range
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
-from daibiao.places.kinds.districts import District
-from daibiao.places.models import Village
+from daibiao.records.congress.models import Session, Tenure
+from daibiao.records.congress.models.sessions import Resolution
+from daibiao.records.events.models import EventKind
+from daibiao.records.matters.models import Suggestion
 
 # name, level, sex, party, birth, education, ethnicity. The cut-off day is 2023-11-20.
 ROSTER = (

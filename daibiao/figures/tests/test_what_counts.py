@@ -12,6 +12,8 @@ from typing import Any
 
 import pytest
 
+from daibiao.core.people.models import Term
+from daibiao.core.places.models import Home
 from daibiao.figures.catalogue.homes import names_in_order
 from daibiao.figures.tests import ledgers
 from daibiao.figures.tests.ledgers import (
@@ -36,10 +38,8 @@ from daibiao.figures.tests.ledgers import (
     village,
 )
 from daibiao.figures.tests.office import Office, an_office
-from daibiao.homes.models import Equipment, StandardItem
-from daibiao.matters.models import FormerWord
-from daibiao.people.models import Term
-from daibiao.places.models import Home
+from daibiao.records.homes.models import Equipment, StandardItem
+from daibiao.records.matters.models import FormerWord
 
 VOID = {"standing": "void"}
 

@@ -29,8 +29,8 @@ from daibiao.figures.tests.ledgers import (
     home,
 )
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.homes.models import Equipment
-from daibiao.money.models import BudgetLine
+from daibiao.records.homes.models import Equipment
+from daibiao.records.money.models import BudgetLine
 
 
 def cases(ledger: Ledger, *table: tuple[Row, str, str]) -> Iterator[Any]:

@@ -11,18 +11,18 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.activities.models import Bulletin, Campaign, ReceivedPaper, Training
-from daibiao.congress.models import DeputyReport, Official, Session
-from daibiao.elections.models import Candidate, Contest, Election
-from daibiao.events.models import Attendance, EventKind, NewsGenre
+from daibiao.core.people.models import Award, Term
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.figures.tests.test_elections import figures, voted
-from daibiao.homes.models import HouseRule
-from daibiao.households.models import Household, IndustryLeader
-from daibiao.matters.models import Suggestion
-from daibiao.money.models import BudgetLine
-from daibiao.people.models import Award, Term
-from daibiao.supervision.models import SupervisedProject
+from daibiao.records.activities.models import Bulletin, Campaign, ReceivedPaper, Training
+from daibiao.records.congress.models import DeputyReport, Official, Session
+from daibiao.records.elections.models import Candidate, Contest, Election
+from daibiao.records.events.models import Attendance, EventKind, NewsGenre
+from daibiao.records.homes.models import HouseRule
+from daibiao.records.households.models import Household, IndustryLeader
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.money.models import BudgetLine
+from daibiao.records.supervision.models import SupervisedProject
 
 FIRST, LAST = YEAR.first, YEAR.last
 BEFORE, AFTER = FIRST - timedelta(days=1), LAST + timedelta(days=1)

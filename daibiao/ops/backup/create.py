@@ -15,8 +15,8 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
 from daibiao import __version__
-from daibiao.audit.reading import snapshot
 from daibiao.configuration import Configuration
+from daibiao.core.audit.reading import snapshot
 from daibiao.lib.file_lock import exclusive_lock
 from daibiao.ops.backup.archive import BackupWriter, Manifest, open_writer
 from daibiao.ops.backup.counter import next_number

@@ -15,12 +15,12 @@ from typing import IO
 
 from django.conf import settings
 
+from daibiao.core.registers.id_keys import reload_key_ring
 from daibiao.lib import recovery_code
 from daibiao.lib.encryption import DecryptionFailed, Key
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup.archive import ENCRYPTED_MAGIC as MAGIC
 from daibiao.ops.backup.archive import NotABackup
-from daibiao.registers.id_keys import reload_key_ring
 
 MARK_BYTES = 8
 NONCE_BYTES = 16

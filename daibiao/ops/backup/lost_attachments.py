@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from daibiao.files import store
-from daibiao.files.models import Attachment
+from daibiao.core.files import store
+from daibiao.core.files.models import Attachment
 
 
 def missing_digests() -> list[str]:

@@ -12,7 +12,8 @@ from pathlib import Path
 from django.conf import settings
 from django.utils import timezone
 
-from daibiao.audit.actions import Note, note
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import rotation
 from daibiao.ops.backup.archive import BackupReader
@@ -28,7 +29,6 @@ from daibiao.ops.backup.ownership import (
 from daibiao.ops.backup.pool import AttachmentPool
 from daibiao.ops.backup.restore import load_tables, restore_files, verify
 from daibiao.ops.id_key import select_key
-from daibiao.registers.author import Author
 
 FOLDER = "backups"
 MANUAL_NAME = "daibiao-{now:%Y-%m-%d-%H%M%S}.backup"

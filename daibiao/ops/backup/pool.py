@@ -13,7 +13,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import IO
 
-from daibiao.files import store
+from daibiao.core.files import store
 from daibiao.lib.atomic_write import atomic_file
 from daibiao.lib.encryption import Key
 from daibiao.lib.refusal import Refused

@@ -14,7 +14,10 @@ from django.conf import settings
 from django.db import connections
 from django.utils import timezone
 
-from daibiao.audit.actions import Note, note
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.drives import drives
 from daibiao.lib.refusal import Refused
 from daibiao.lib.retry import retry_if_locked
@@ -31,9 +34,6 @@ from daibiao.ops.id_key import select_key
 from daibiao.ops.identity import adopt_restored_database, keep_folder_identity
 from daibiao.ops.one_time_urls import is_empty
 from daibiao.ops.schema_setup import make_tables
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
 
 # The log goes first: left behind alone, it would be replayed into the next database.
 DATABASE_SUFFIXES = ("-wal", "-shm", "")

@@ -14,8 +14,13 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, connection
 from django.db.migrations.loader import MigrationLoader
 
-from daibiao.audit.queries import first_broken, head_matches
 from daibiao.configuration import Configuration
+from daibiao.core.audit.queries import first_broken, head_matches
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
+from daibiao.core.registers import search
+from daibiao.core.registers.id_keys import ensure_key
+from daibiao.core.registers.resealing import sealed_columns
 from daibiao.lib.refusal import Refused
 from daibiao.ops import citus
 from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, digest_of
@@ -51,11 +56,6 @@ from daibiao.ops.schema_setup import (
 )
 from daibiao.ops.schema_version import require_compatible
 from daibiao.ops.stray_keys import mend_joined_towns
-from daibiao.people.models import User
-from daibiao.places.models import Township
-from daibiao.registers import search
-from daibiao.registers.id_keys import ensure_key
-from daibiao.registers.resealing import sealed_columns
 
 Progress = Callable[[str], None]
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from django.conf import settings
 from django.utils import timezone
 
-from daibiao.audit.queries import first_written
+from daibiao.core.audit.queries import first_written
 from daibiao.ops.backup.create import LAST, create_pooled_backup
 from daibiao.ops.backup.ownership import own_backups, own_folder, prepare_folder
 

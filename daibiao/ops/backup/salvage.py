@@ -19,16 +19,16 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from daibiao.audit.actions import relink_chain
-from daibiao.audit.models import Entry, Head
-from daibiao.audit.queries import READING_VERBS, first_broken, head_matches, newest_entry
+from daibiao.core.audit.actions import relink_chain
+from daibiao.core.audit.models import Entry, Head
+from daibiao.core.audit.queries import READING_VERBS, first_broken, head_matches, newest_entry
+from daibiao.core.registers import search
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.ops.backup.readable_rows import MAX_ROWID, TableScan, open_damaged
 from daibiao.ops.backup.tables import Table, all_models, columns_of, dump_rows
 from daibiao.ops.integrity import is_intact
 from daibiao.ops.one_time_urls import is_empty
 from daibiao.ops.schema_setup import atomic_schema_change
-from daibiao.registers import search
 
 NAMING_COLUMNS = ("title", "name", "content", "summary", "text")
 EXCERPT_CHARS = 30

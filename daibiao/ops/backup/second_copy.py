@@ -19,9 +19,11 @@ from django.conf import settings
 from django.db import DatabaseError
 from django.utils import timezone
 
-from daibiao.audit.actions import Note, note
-from daibiao.audit.models import Entry
-from daibiao.audit.queries import newest_entry
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.audit.models import Entry
+from daibiao.core.audit.queries import newest_entry
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.id_keys import reload_key_ring
 from daibiao.lib.atomic_write import delete_temporary_files
 from daibiao.lib.drives import drives, is_folder, on_same_disk
 from daibiao.lib.encryption import Key
@@ -40,8 +42,6 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.identity import folder_owner
 from daibiao.ops.one_time_urls import is_empty
 from daibiao.ops.state_files import read_state, write_state
-from daibiao.registers.author import Author
-from daibiao.registers.id_keys import reload_key_ring
 
 STATE_FILE = "second_copy.json"
 LOCK_FILE = "second_copy.lock"

@@ -17,9 +17,9 @@ from django.apps.registry import Apps
 from django.db import connection
 from django.db.models import Field, Max, Model
 
-from daibiao.audit.queries import newest_digest
-from daibiao.registers.resealing import as_stored
-from daibiao.registers.sealed import SEALED, SealedText
+from daibiao.core.audit.queries import newest_digest
+from daibiao.core.registers.resealing import as_stored
+from daibiao.core.registers.sealed import SEALED, SealedText
 
 # After a restore users log in again, and the server requeues unfinished imports when it starts.
 EXCLUDED_TABLES = frozenset({"django_session", "django_tasks_database_dbtaskresult"})

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.messages.addresses import is_internal_address
-from daibiao.messages.models import Channel
+from daibiao.core.notifications.addresses import is_internal_address
+from daibiao.core.notifications.models import Channel
 
 
 def check_channels() -> Iterator[str]:

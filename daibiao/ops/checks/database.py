@@ -8,15 +8,15 @@ from collections.abc import Iterator
 
 from django.db import IntegrityError, connection
 
-from daibiao.audit.models import OlderLog
-from daibiao.audit.queries import first_broken, head_matches, is_chain_intact
-from daibiao.entries.general_register import find_mismatches, find_unlisted
+from daibiao.core.audit.models import OlderLog
+from daibiao.core.audit.queries import first_broken, head_matches, is_chain_intact
+from daibiao.core.registers.search import compare
+from daibiao.office.entries.general_register import find_mismatches, find_unlisted
 from daibiao.ops.backup.tables import all_models, columns_of
 from daibiao.ops.database_requirements import find_database_problem
 from daibiao.ops.error_messages import DAMAGED, one_line
 from daibiao.ops.integrity import INTEGRITY_OK
 from daibiao.ops.stray_keys import find_stray_keys
-from daibiao.registers.search import compare
 
 FIXED_IN = (3, 51, 3)
 BACKPORTS = ((3, 44, 6), (3, 50, 7))

@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterator
 
 from django.utils import timezone
 
-from daibiao.audit.models import Entry
+from daibiao.core.audit.models import Entry
+from daibiao.core.places.models import ReportYear, Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.lib.periods import Period
-from daibiao.places.models import ReportYear, Township
 
 NUMERIC_FIGURES = tuple(figure for figure in FIGURES if figure.kind is not Kind.NAME)
 

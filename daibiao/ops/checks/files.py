@@ -12,13 +12,13 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.pdf import available_families
-from daibiao.exchange.models import BookBytes
-from daibiao.files.models import Attachment
-from daibiao.files.store import is_intact
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.store import is_intact
+from daibiao.office.importing.models import BookBytes
 from daibiao.ops.health import disk_findings
-from daibiao.prose.name_tagger.names import TaggerUnavailable, load_weights
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.pdf import available_families
+from daibiao.text.prose.name_tagger.names import TaggerUnavailable, load_weights
 
 GROUP_AND_OTHER_BITS = stat.S_IRWXG | stat.S_IRWXO
 HAS_MODES = os.name == "posix"  # elsewhere the bits say nothing of who may read

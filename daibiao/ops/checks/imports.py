@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.exchange.review.recovery.detection import find_overwrites
-from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
-from daibiao.people.double_seats import find_double_seats
+from daibiao.core.people.double_seats import find_double_seats
+from daibiao.office.importing.review.recovery.detection import find_overwrites
+from daibiao.office.importing.write.interrupted_batches import (
+    describe_incomplete,
+    incomplete_batches,
+)
 
 
 def check_interrupted_imports() -> Iterator[str]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.lib.starred_text import find_masks
-from daibiao.reports.models import Report, Template
-from daibiao.reports.queries import draft_of_report
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.queries import draft_of_report
 
 MAX_QUOTED = 5
 

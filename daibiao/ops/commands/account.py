@@ -7,13 +7,13 @@ import argparse
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from daibiao.core.people.actions import grant, open_account, require_password_change
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.people.passwords import generate_password
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line
-from daibiao.people.actions import grant, open_account, require_password_change
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.passwords import generate_password
-from daibiao.places.models import County, Township
-from daibiao.registers.author import Author
 
 # deputies and units are bound to a person, a unit: their accounts are made in the browser
 ROLES = (Role.CLERK, Role.PRESIDIUM, Role.COUNTY, Role.SYSTEM)

@@ -5,13 +5,13 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
 from daibiao.lib.refusal import Refused
 from daibiao.ops.archive import write_archive, years_with_rows
 from daibiao.ops.output import print_line, progress
 from daibiao.ops.parser import parse_year
 from daibiao.ops.town_arguments import find_town
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

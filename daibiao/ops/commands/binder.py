@@ -7,16 +7,16 @@ from pathlib import Path
 
 from django.utils import timezone
 
-from daibiao.binder.evidence import Scope, gather_evidence, news_notes
-from daibiao.binder.output import WRITERS, write_volume
-from daibiao.binder.queries import checklists_for, items_in_force
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_line, progress
 from daibiao.ops.parser import parse_year
 from daibiao.ops.town_arguments import find_town
-from daibiao.reports.sheet.doubts import Doubts
-from daibiao.walls.queries import home_named
+from daibiao.papers.binder.evidence import Scope, gather_evidence, news_notes
+from daibiao.papers.binder.output import WRITERS, write_volume
+from daibiao.papers.binder.queries import checklists_for, items_in_force
+from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.walls.queries import home_named
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

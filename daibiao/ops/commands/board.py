@@ -8,15 +8,15 @@ from pathlib import Path
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.documents.boards import SIZES, write
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.ops.network import Reach, reach_of, site_address
 from daibiao.ops.output import print_line, progress
 from daibiao.ops.town_arguments import find_town
-from daibiao.registers.author import Author
-from daibiao.walls.actions import print_board
-from daibiao.walls.queries import home_named
+from daibiao.papers.walls.actions import print_board
+from daibiao.papers.walls.queries import home_named
+from daibiao.text.documents.boards import SIZES, write
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -7,18 +7,18 @@ from collections.abc import Iterator
 
 from django.db import DatabaseError
 
-from daibiao.exchange.review.recovery.detection import find_overwrites
-from daibiao.exchange.review.recovery.restore import dismiss, restore
-from daibiao.model_service.actions import try_service, try_whole_sheet
-from daibiao.model_service.failures import ModelFailed
-from daibiao.model_service.queries import configured_service
+from daibiao.core.model_service.actions import try_service, try_whole_sheet
+from daibiao.core.model_service.failures import ModelFailed
+from daibiao.core.model_service.queries import configured_service
+from daibiao.core.people.double_seats import join_double_seats
+from daibiao.core.registers import search
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.review.recovery.detection import find_overwrites
+from daibiao.office.importing.review.recovery.restore import dismiss, restore
 from daibiao.ops.checks import CHECKS, Check
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.stray_keys import mend_joined_towns
-from daibiao.people.double_seats import join_double_seats
-from daibiao.registers import search
-from daibiao.registers.author import Author
 
 EXIT_PROBLEMS = 1
 

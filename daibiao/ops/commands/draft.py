@@ -8,30 +8,30 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from daibiao.exchange.queries import left_in
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.queries import left_in
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
-from daibiao.people.models import Person
-from daibiao.places.models import Township
-from daibiao.reports.drafts.draft import Paragraph
-from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.review import review
-from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentences
-from daibiao.reports.facts.citations import Citation
-from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.facts.store import STATED, Facts
-from daibiao.reports.forms import BY_SLUG, main_form
-from daibiao.reports.forms.composer import table_start
-from daibiao.reports.forms.described import OTHER, described_form, is_described
-from daibiao.reports.forms.form import ReportForm
-from daibiao.reports.paper.exporting import export, writer_for
-from daibiao.reports.paper.pictures import read_pictures
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.queries import wanted_for_draft
-from daibiao.reports.writing.drafting import DraftedPaper, deputy_named_in, draft_paper
-from daibiao.reports.writing.gaps import missing_towns
+from daibiao.papers.reports.drafts.draft import Paragraph
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, split_sentences
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.facts.store import STATED, Facts
+from daibiao.papers.reports.forms import BY_SLUG, main_form
+from daibiao.papers.reports.forms.composer import table_start
+from daibiao.papers.reports.forms.described import OTHER, described_form, is_described
+from daibiao.papers.reports.forms.form import ReportForm
+from daibiao.papers.reports.paper.exporting import export, writer_for
+from daibiao.papers.reports.paper.pictures import read_pictures
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.writing.drafting import DraftedPaper, deputy_named_in, draft_paper
+from daibiao.papers.reports.writing.gaps import missing_towns
 
 MAX_KEY_DIGITS = 15
 
@@ -119,8 +119,8 @@ def run(args: argparse.Namespace) -> int:
 
 def _with_news_items(form: ReportForm, drafted: DraftedPaper, town: Township) -> DraftedPaper:
     """Quote the record's news items, and list what is masked in them without an answer."""
-    from daibiao.reports.sheet.doubts import Doubts  # noqa: PLC0415 - slow to load
-    from daibiao.reports.writing import stored_items  # noqa: PLC0415 - as above
+    from daibiao.papers.reports.sheet.doubts import Doubts  # noqa: PLC0415 - slow to load
+    from daibiao.papers.reports.writing import stored_items  # noqa: PLC0415 - as above
 
     for line in Doubts(town, stored_items.quoted_notes(form, drafted.facts)).describe():
         progress(line)
@@ -139,7 +139,7 @@ def _form_named(name: str) -> ReportForm:
 
 def _described(town: Township, args: argparse.Namespace) -> ReportForm:
     """Return the form of `draft other`, on the town, a deputy or a record. Raises Refused."""
-    from daibiao.documents.reader import read  # noqa: PLC0415 - it loads every reader
+    from daibiao.text.documents.reader import read  # noqa: PLC0415 - it loads every reader
 
     register_slug = (args.record or "").partition(":")[0]
     if args.deputy or (not args.record and deputy_named_in(args.about or "", town)):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import argparse
 
 from daibiao.ops.output import print_json, print_line
-from daibiao.reports.forms import FORMS
-from daibiao.reports.forms.described import OTHER
+from daibiao.papers.reports.forms import FORMS
+from daibiao.papers.reports.forms.described import OTHER
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

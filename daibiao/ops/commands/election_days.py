@@ -6,9 +6,9 @@ import argparse
 from datetime import date
 from typing import Any
 
-from daibiao.elections.rules.days import Due, calendar, latest_birth
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line
+from daibiao.records.elections.rules.days import Due, calendar, latest_birth
 
 MAX_MARGIN_DAYS = 10
 

@@ -9,13 +9,13 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from daibiao.exports.audit_log import log_export
-from daibiao.exports.blank_sheet import export_blank
-from daibiao.exports.sheet import export, register_named
+from daibiao.core.registers.author import Author
+from daibiao.office.exports.audit_log import log_export
+from daibiao.office.exports.blank_sheet import export_blank
+from daibiao.office.exports.sheet import export, register_named
 from daibiao.ops.output import print_line
 from daibiao.ops.parser import parse_year
 from daibiao.ops.town_arguments import find_town
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -7,18 +7,18 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
-from daibiao.exchange.queries import Left, left_in
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.certainty import incomplete_notes, unfilled_notes
 from daibiao.figures.count import Counts, FigureResult, Value, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.queries import Left, left_in
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.text_table import align_columns
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
-from daibiao.places.models import Township
-from daibiao.reports.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 
 NONE = "—"
 RIGHT = frozenset({2})

@@ -8,29 +8,29 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from daibiao.exchange.actions import ImportRequest, confirm, preview, preview_with_figures
-from daibiao.exchange.plan.files import read_plan_file, write_plan_file
-from daibiao.exchange.resolve.verdicts import Verdict
-from daibiao.exchange.review.editor.corrections import with_corrections
-from daibiao.exchange.review.questions.grouping import (
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
+from daibiao.office.importing.actions import ImportRequest, confirm, preview, preview_with_figures
+from daibiao.office.importing.plan.files import read_plan_file, write_plan_file
+from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.review.editor.corrections import with_corrections
+from daibiao.office.importing.review.questions.grouping import (
     GroupedQuestion,
     group_questions,
 )
-from daibiao.exchange.review.questions.question_workbook import (
+from daibiao.office.importing.review.questions.question_workbook import (
     read_answers,
     write_questions,
 )
-from daibiao.exchange.review.questions.reading_sheet import read_corrections
-from daibiao.exchange.review.questions.trial_run import YearFigures, count_year
-from daibiao.exchange.write.import_run import walk
-from daibiao.lib.refusal import Refused
+from daibiao.office.importing.review.questions.reading_sheet import read_corrections
+from daibiao.office.importing.review.questions.trial_run import YearFigures, count_year
+from daibiao.office.importing.write.import_run import walk
+from daibiao.office.parsing.lines import Severity
 from daibiao.ops.import_report import details, summary, table_lines
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.parser import parse_year
 from daibiao.ops.town_arguments import find_town
-from daibiao.places.queries import period_of
-from daibiao.reading.lines import Severity
-from daibiao.registers.author import Author
 
 QUIET_SECONDS = 2.0
 PROSE_SUFFIXES = frozenset({".txt", ".docx", ".doc", ".wps", ".html"})

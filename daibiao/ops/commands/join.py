@@ -5,13 +5,13 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
+from daibiao.core.registers.author import Author
 from daibiao.lib import recovery_code
 from daibiao.ops.commands.key import describe_key_state
 from daibiao.ops.id_key import add_recovery_code, key_state
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.town_merge.merge import merge_backup, preview_merge
 from daibiao.ops.town_merge.plan import describe_plan
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -6,16 +6,16 @@ import argparse
 import sys
 from pathlib import Path
 
-from daibiao.documents import docx, pdf
-from daibiao.documents.paper import Paper
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import atomic_file
 from daibiao.lib.refusal import Refused
 from daibiao.ops.id_key import KeyState, add_recovery_code
 from daibiao.ops.id_key import key_state as state
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.recovery_sheet import recovery_sheet
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.text.documents import docx, pdf
+from daibiao.text.documents.paper import Paper
 
 WRITERS = {".docx": docx.write, ".pdf": pdf.write}
 PROMPT = "恢复码（8组，每组6位数字）："

@@ -11,27 +11,27 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.catalogue import BY_SLUG
-from daibiao.documents.reader import parse_document
-from daibiao.entries.actions import InvalidForm
-from daibiao.entries.lookups import TownLookups
-from daibiao.exchange.write.import_run import walk
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.news.actions import ConfirmedEvent, likely_home, record_event
+from daibiao.news.days import Filing
+from daibiao.news.event_types import EVENT_TYPES
+from daibiao.news.own_news import OwnNews, as_result, as_topic, may_be_bound
+from daibiao.news.proposal import MAX_CHARACTERS, Proposal, propose
+from daibiao.office.entries.actions import InvalidForm
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.importing.write.import_run import walk
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.parser import parse_day
 from daibiao.ops.town_arguments import find_town
-from daibiao.pasting.actions import ConfirmedEvent, likely_home, record_event
-from daibiao.pasting.days import Filing
-from daibiao.pasting.event_types import EVENT_TYPES
-from daibiao.pasting.own_news import OwnNews, as_result, as_topic, may_be_bound
-from daibiao.pasting.proposal import MAX_CHARACTERS, Proposal, propose
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.records.activities.models.trainings import TrainingCategory
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.text.documents.reader import parse_document
 
 NONE_READ = 2
 

@@ -7,23 +7,23 @@ import sys
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
-from daibiao.documents.reader import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.parser import UsageError, parse_day, parse_year
-from daibiao.proofreading.facts import Facts, HouseStyle
-from daibiao.proofreading.language_model.proofreader import (
+from daibiao.settings import CONFIGURATION
+from daibiao.text.documents.parsed_document import ParsedDocument, describe_omissions
+from daibiao.text.documents.reader import parse_document
+from daibiao.text.proofreading.facts import Facts, HouseStyle
+from daibiao.text.proofreading.language_model.proofreader import (
     CODE,
     ModelProofreader,
     findings,
     paragraphs_of,
 )
-from daibiao.proofreading.rule import Finding
-from daibiao.proofreading.rules import CODES
-from daibiao.proofreading.run import proofread
-from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.settings import CONFIGURATION
+from daibiao.text.proofreading.rule import Finding
+from daibiao.text.proofreading.rules import CODES
+from daibiao.text.proofreading.run import proofread
+from daibiao.text.proofreading.typos.bigrams import reduced_notice
 
 LEVELS = {"error": "错误", "warning": "疑问", "hint": "提示"}
 

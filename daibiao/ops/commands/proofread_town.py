@@ -7,16 +7,16 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from daibiao.documents.reader import parse_document
 from daibiao.ops.commands import proofread as without_town
 from daibiao.ops.scope_options import choose_scope
 from daibiao.ops.town_arguments import find_town
-from daibiao.prose.document import parse
-from daibiao.reports.check_results import VerdictCounts
-from daibiao.reports.evidence.outside_text import facts_of
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.verification import verify_text
-from daibiao.reports.queries import wanted_in
+from daibiao.papers.reports.check_results import VerdictCounts
+from daibiao.papers.reports.evidence.outside_text import facts_of
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.queries import wanted_in
+from daibiao.text.documents.reader import parse_document
+from daibiao.text.prose.document import parse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -5,10 +5,10 @@ from __future__ import annotations
 import argparse
 from typing import Any
 
-from daibiao.catalogue import REGISTERS
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.register import Register
 from daibiao.ops.output import print_json, print_line
-from daibiao.registers.columns import Column
-from daibiao.registers.register import Register
+from daibiao.records.catalogue import REGISTERS
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

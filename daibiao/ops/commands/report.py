@@ -8,14 +8,14 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from daibiao.documents.blanks import BLANK
-from daibiao.documents.paper import Paper
-from daibiao.exchange.queries import left_in
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.figures.codes import filters_of
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
+from daibiao.office.importing.queries import left_in
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.link_options import (
     add_link_options,
@@ -30,32 +30,46 @@ from daibiao.ops.report_for_each import validate_folder, write_each
 from daibiao.ops.report_remarks import PaperRemarks
 from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
-from daibiao.places.models import Township
-from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.registers.author import Author
-from daibiao.reports.drafts.conversion import draft_of
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.review import open_places
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.figure_matching.matching.result import Binding
-from daibiao.reports.figure_matching.tables.form_cells import form_cells
-from daibiao.reports.filling.paper_scope import scope_of
-from daibiao.reports.filling.papers_for_each import SettledPaper, subjects_in
-from daibiao.reports.filling.renewal import LinkedRenewal, renew_for, template_job, with_links
-from daibiao.reports.filling.subject_columns import SubjectColumns
-from daibiao.reports.filling.template_blanks import places_of_template
-from daibiao.reports.filling.unstored_offers import OpenBlanks
-from daibiao.reports.filling.value_table import ValueRow
-from daibiao.reports.linking.answer import LinkAnswer
-from daibiao.reports.linking.unstored import UnstoredLinking
-from daibiao.reports.links import NO_LINKS
-from daibiao.reports.paper.exporting import export, writer_for
-from daibiao.reports.paper.own_file import CannotCarry, Spans, fill_own_file, hidden_content_notice
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.renewing.compose import Composed
-from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.uploads.reader import UploadedReport, read_template, read_uploaded_report
-from daibiao.reports.values import as_json
+from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.tables.form_cells import form_cells
+from daibiao.papers.reports.filling.paper_scope import scope_of
+from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
+from daibiao.papers.reports.filling.renewal import (
+    LinkedRenewal,
+    renew_for,
+    template_job,
+    with_links,
+)
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.filling.template_blanks import places_of_template
+from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
+from daibiao.papers.reports.filling.value_table import ValueRow
+from daibiao.papers.reports.linking.answer import LinkAnswer
+from daibiao.papers.reports.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.links import NO_LINKS
+from daibiao.papers.reports.paper.exporting import export, writer_for
+from daibiao.papers.reports.paper.own_file import (
+    CannotCarry,
+    Spans,
+    fill_own_file,
+    hidden_content_notice,
+)
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.renewing.compose import Composed
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.reader import (
+    UploadedReport,
+    read_template,
+    read_uploaded_report,
+)
+from daibiao.papers.reports.values import as_json
+from daibiao.text.documents.blanks import BLANK
+from daibiao.text.documents.paper import Paper
+from daibiao.text.proofreading.typos.bigrams import reduced_notice
 
 MAX_CLAUSE_CHARS = 14
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from django.utils import timezone
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup.archive import MissingAttachments
 from daibiao.ops.backup.opening import open_backup
@@ -16,7 +17,6 @@ from daibiao.ops.backup.restore import restore
 from daibiao.ops.commands.key import describe_key_state, read_code
 from daibiao.ops.id_key import add_recovery_code, key_state
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

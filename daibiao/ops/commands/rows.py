@@ -6,6 +6,7 @@ import argparse
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure, Kind
@@ -16,7 +17,6 @@ from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.row_origins import Origin, find_origins
 from daibiao.ops.text_table import align_columns
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
-from daibiao.places.models import Township
 
 HEADINGS = ("编号", "日期", "内容", "计入", "出处")
 RIGHT = frozenset({0, 3})

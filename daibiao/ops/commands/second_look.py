@@ -7,8 +7,8 @@ from pathlib import Path
 
 from daibiao.ops.language_model import DOWNLOAD, SIZE, fetch, install_from_path, remove
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from daibiao.settings import CONFIGURATION
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 DESCRIPTION = (
     "语义校对按上下文找错别字，例如“听取财政所的回报”应为“汇报”。计算在本机完成，文稿不上网。"

@@ -8,10 +8,10 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from daibiao.documents.reader import read
 from daibiao.ops.output import print_json, print_line
-from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.figure_matching.binding.original_text import bind_original
+from daibiao.papers.reports.figure_matching.binding.original_text import bind_original
+from daibiao.text.documents.reader import read
+from daibiao.text.prose.quantities.slots import Slot
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -11,14 +11,14 @@ from typing import Any
 
 from django.db import transaction
 
-from daibiao.homes.actions import demand_equipment
+from daibiao.core.people.actions import begin_term
+from daibiao.core.people.models import Term
+from daibiao.core.places.actions import TownshipPlan, create_township
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line
-from daibiao.people.actions import begin_term
-from daibiao.people.models import Term
-from daibiao.places.actions import TownshipPlan, create_township
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.records.homes.actions import demand_equipment
 
 CODE = re.compile(r"^[A-Za-z0-9_-]{1,40}$")
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import argparse
 
+from daibiao.core.places.models import Township
 from daibiao.ops.output import print_json, print_line
-from daibiao.places.models import Township
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.exchange.actions import undo
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.actions import undo
 from daibiao.ops.output import print_json, print_line
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

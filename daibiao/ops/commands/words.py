@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.exchange.resolve.word_meanings import hand_down, meanings
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.resolve.word_meanings import hand_down, meanings
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.town_arguments import find_town
-from daibiao.registers.author import Author
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

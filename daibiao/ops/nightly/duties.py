@@ -9,23 +9,23 @@ from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.utils import timezone
 
-from daibiao.events.models import Event
-from daibiao.files.actions import clean
+from daibiao.core.files.actions import clean
+from daibiao.core.model_service.actions import delete_old_requests
+from daibiao.core.people.logins import store_readings
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.queries import report_years
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.number_sealing import delete_orphaned_numbers
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Opinion
-from daibiao.model_service.actions import delete_old_requests
+from daibiao.office.reminders.notifications import send_daily_digests
 from daibiao.ops.backup import manual, rotation, second_copy
 from daibiao.ops.backup.pool import AttachmentPool
 from daibiao.ops.backup.recovery import DATA_LOST, is_data_lost
 from daibiao.ops.identity import refresh_folder_name
 from daibiao.ops.packing import delete_old_archives
-from daibiao.people.logins import store_readings
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import report_years
-from daibiao.registers.author import Author
-from daibiao.registers.number_sealing import delete_orphaned_numbers
-from daibiao.reminders.notifications import send_daily_digests
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
 
 ANSWER_RETENTION_SECONDS = 24 * 60 * 60
 

@@ -8,14 +8,14 @@ from pathlib import Path
 
 from pytest_django import Settings
 
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.models import Attachment
-from daibiao.files.tests.samples import a_photo
-from daibiao.matters.models import Opinion
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.ops.id_key import select_key
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_township, an_account
 
 

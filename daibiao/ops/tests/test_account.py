@@ -5,10 +5,10 @@ import json
 import pytest
 from django.test import Client
 
+from daibiao.core.people.models import Identity, Role, User
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import account
 from daibiao.ops.parser import Parser
-from daibiao.people.models import Identity, Role, User
 from tests.support.builders import a_county, a_township
 
 pytestmark = pytest.mark.django_db

@@ -11,8 +11,8 @@ from zipfile import ZipFile
 import pytest
 from pytest_django import Settings
 
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import archive
 from daibiao.ops.parser import Parser

@@ -13,7 +13,7 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.files import store
+from daibiao.core.files import store
 from daibiao.ops import health
 from daibiao.ops.backup import create, manual
 from daibiao.ops.backup.archive import MissingAttachments, open_reader

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.homes.models import BoardPrint
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import board
 from daibiao.ops.parser import Parser
+from daibiao.records.homes.models import BoardPrint
 from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db

@@ -11,18 +11,18 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from pytest_django import DjangoAssertNumQueries, Settings
 
-from daibiao.audit.models import Entry
 from daibiao.configuration import Configuration
-from daibiao.exchange.tests.overwritten_records import an_overwritten_opinion
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.store import path_of
-from daibiao.matters.models import Opinion
+from daibiao.core.audit.models import Entry
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.store import path_of
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.registers import wordtable
+from daibiao.office.importing.tests.overwritten_records import an_overwritten_opinion
 from daibiao.ops.checks import CHECKS, database, figures, imports
 from daibiao.ops.commands import doctor
 from daibiao.ops.parser import Parser
 from daibiao.ops.tests.archive_samples import a_backup
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers import wordtable
+from daibiao.records.matters.models import Opinion
 from tests.support import desk
 from tests.support.builders import OPERATOR, a_county, a_township, some_opinions
 

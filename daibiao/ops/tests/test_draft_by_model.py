@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
+from daibiao.core.model_service.failures import ModelFailed
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.failures import ModelFailed
 from daibiao.ops.cli import find_command
 from daibiao.ops.commands import draft
 from daibiao.ops.input_guard import protecting_inputs
 from daibiao.ops.parser import Parser
-from daibiao.reports.assistant.fact_sheets import NoSheet
-from daibiao.reports.models import Report
-from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.sheet.incoming import UnusableAnswer
-from daibiao.reports.tests.cited_town import SPEAKER, a_cited_report, with_numbers
+from daibiao.papers.reports.assistant.fact_sheets import NoSheet
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.sheet.incoming import UnusableAnswer
+from daibiao.papers.reports.tests.cited_town import SPEAKER, a_cited_report, with_numbers
 from tests.support.builders import a_county, a_township
 from tests.support.chat_server import ChatServer, Reply, error_reply
 

@@ -9,15 +9,15 @@ from typing import Any
 
 import pytest
 
-from daibiao.activities.models import Training
-from daibiao.exchange.models import ImportBatch, ImportedRow
+from daibiao.core.places.models import ReportYear
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.tests.office import Office, an_office
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Opinion
+from daibiao.office.importing.models import ImportBatch, ImportedRow
 from daibiao.ops.commands import figures, rows
 from daibiao.ops.parser import Parser, UsageError
-from daibiao.places.models import ReportYear
+from daibiao.records.activities.models import Training
+from daibiao.records.matters.models import Opinion
 
 Capture = pytest.CaptureFixture[str]
 TOWN = ("--town", "qinghe", "--year", "2023")

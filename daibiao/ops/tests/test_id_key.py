@@ -14,23 +14,23 @@ from django.db.migrations.executor import MigrationExecutor
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.audit.models import Entry
-from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save, save_new
+from daibiao.core.registers.id_keys import get_key_ring
+from daibiao.core.registers.resealing import for_migration
+from daibiao.core.registers.sealed import ENCRYPTED_LABEL
 from daibiao.lib.recovery_code import format_code
-from daibiao.money.actions import save_card
-from daibiao.money.models import BankCard
+from daibiao.office.importing.models import BookBytes, ImportBatch, ImportedRow
 from daibiao.ops.backup.create import create_backup
 from daibiao.ops.backup.opening import open_backup
 from daibiao.ops.backup.recovery import restore_new_computer
 from daibiao.ops.checks.backups import check_id_key
 from daibiao.ops.id_key import WrongKey, add_recovery_code, key_state, reset_key, select_key
 from daibiao.ops.recovery_sheet import recovery_sheet
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save, save_new
-from daibiao.registers.id_keys import get_key_ring
-from daibiao.registers.resealing import for_migration
-from daibiao.registers.sealed import ENCRYPTED_LABEL
+from daibiao.records.money.actions import save_card
+from daibiao.records.money.models import BankCard
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -11,7 +11,8 @@ import pytest
 from django.conf import settings as current
 from pytest_django import Settings
 
-from daibiao.audit.models import DatabaseIdentity
+from daibiao.core.audit.models import DatabaseIdentity
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
 from daibiao.ops import identity
 from daibiao.ops.backup import manual, recovery, rotation
@@ -20,7 +21,6 @@ from daibiao.ops.backup.ownership import other_owner
 from daibiao.ops.checks.backups import check_backup_age
 from daibiao.ops.state_files import write_state
 from daibiao.ops.tests.backup_fixtures import add_opinion, set_up_office
-from daibiao.places.models import Township
 
 pytestmark = pytest.mark.django_db(transaction=True)
 DAY = date(2026, 12, 28)

@@ -11,13 +11,17 @@ from typing import Any
 import pytest
 from openpyxl import load_workbook
 
-from daibiao.exchange.review.questions.question_workbook import ANSWER, HEADING, read_answers
-from daibiao.exchange.review.questions.reading_sheet import read_corrections
+from daibiao.core.places.models import ReportYear, Township
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinions import Opinion
+from daibiao.office.importing.review.questions.question_workbook import (
+    ANSWER,
+    HEADING,
+    read_answers,
+)
+from daibiao.office.importing.review.questions.reading_sheet import read_corrections
 from daibiao.ops.commands import import_, town, undo_import
 from daibiao.ops.parser import Parser
-from daibiao.places.models import ReportYear, Township
+from daibiao.records.matters.models.opinions import Opinion
 from tests.support import desk
 
 pytestmark = pytest.mark.django_db

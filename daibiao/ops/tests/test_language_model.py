@@ -9,8 +9,8 @@ import pytest
 
 from daibiao.ops import cli
 from daibiao.ops.commands import proofread, second_look
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE
-from daibiao.proofreading.language_model.tests.tiny import publish
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE
+from daibiao.text.proofreading.language_model.tests.tiny import publish
 
 
 @pytest.fixture

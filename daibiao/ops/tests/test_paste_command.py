@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.activities.models import Training
 from daibiao.ops.commands import paste
 from daibiao.ops.parser import Parser
+from daibiao.records.activities.models import Training
 from tests.support.builders import a_township
 
 

@@ -16,7 +16,8 @@ from django.test.utils import CaptureQueriesContext
 from django_tasks_db.models import DBTaskResult, TaskResultStatus
 from pytest_django import Settings
 
-from daibiao.exchange.kinds.jobs import RUNNING, ImportJob, JobState
+from daibiao.core.places.models import Township
+from daibiao.office.importing.models.jobs import RUNNING, ImportJob, JobState
 from daibiao.ops.backup.tables import reset_sequences
 from daibiao.ops.checks import database
 from daibiao.ops.idle import Activity
@@ -25,8 +26,7 @@ from daibiao.ops.pending_tasks import has_pending_work
 from daibiao.ops.tests.process_state import is_alive
 from daibiao.ops.tests.server_process import daibiao, environ, serving, status, wait_for
 from daibiao.ops.tests.worker_helpers import wait_until
-from daibiao.places.models import Township
-from daibiao.proofreading.language_model.proofreader import ModelProofreader
+from daibiao.text.proofreading.language_model.proofreader import ModelProofreader
 from tests.support.builders import a_township
 
 __all__ = ["environ"]

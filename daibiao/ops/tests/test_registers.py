@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue import REGISTERS
+from daibiao.core.audit.models import Entry
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Opinion
 from daibiao.ops.commands import export, registers
-from daibiao.places.models import Township
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.matters.models import Opinion
 
 KEYS = {"field", "heading", "kind", "unit", "also", "required", "restricted", "choices"}
 

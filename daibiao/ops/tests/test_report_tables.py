@@ -9,7 +9,7 @@ import docx
 import pytest
 
 from daibiao.ops.commands import report
-from daibiao.reports.tests.word_files import TITLE, add_table, document_of
+from daibiao.papers.reports.tests.word_files import TITLE, add_table, document_of
 from tests.support.builders import a_township
 
 

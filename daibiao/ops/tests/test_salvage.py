@@ -36,7 +36,7 @@ for number in range(60):
     add_opinion(f"备份以后第{number}条" + "水渠漏水" * 20)
 """
 REPAIR = """
-from daibiao.matters.models import Opinion
+from daibiao.records.matters.models import Opinion
 result = recovery.repair_damaged(recovery.newest_valid_backup()).salvage
 print(json.dumps({
     "succeeded": result.succeeded,

@@ -19,12 +19,12 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.files import store
+from daibiao.core.files import store
+from daibiao.core.people.models import User
 from daibiao.lib.encryption import Key
 from daibiao.lib.file_lock import LockTimeout, exclusive_lock
 from daibiao.lib.recovery_code import format_code
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Opinion
 from daibiao.ops import health
 from daibiao.ops.backup import encryption, manual, recovery, second_copy
 from daibiao.ops.backup.archive import ENCRYPTED_MAGIC, NotABackup
@@ -36,7 +36,7 @@ from daibiao.ops.id_key import key_for_printing
 from daibiao.ops.nightly import duties
 from daibiao.ops.state_files import write_state
 from daibiao.ops.tests.backup_fixtures import add_opinion, add_photo, set_up_office
-from daibiao.people.models import User
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from daibiao.core.places.models import County
 from daibiao.ops.backup.tables import columns_of
 from daibiao.ops.stored_keys import DECLARED, Keys, label_of, needs_declaration
 from daibiao.ops.town_merge.rewrite_rows import ROW_ADAPTERS, tables_to_copy
-from daibiao.places.models import County
 
 
 def test_each_field_that_may_hold_keys_is_declared() -> None:

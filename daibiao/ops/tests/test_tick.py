@@ -14,13 +14,13 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from pytest_django import Settings
 
-from daibiao.exchange.tasks import look
+from daibiao.core.people.models import Role
+from daibiao.office.importing.tasks import look
 from daibiao.ops import nightly
 from daibiao.ops.backup.archive import read_manifest
 from daibiao.ops.backup.create import LAST, create_backup
 from daibiao.ops.commands import tick
 from daibiao.ops.commands.tick import run
-from daibiao.people.models import Role
 from tests.support.builders import a_township, an_account
 
 QUEUE = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend"}}

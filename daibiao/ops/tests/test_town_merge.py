@@ -12,26 +12,26 @@ from django.db import connection
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.audit.models import OlderEntry, OlderLog
-from daibiao.audit.queries import first_broken, head_matches, history_of, is_chain_intact
-from daibiao.catalogue.follow_ups import ledger_of
-from daibiao.events.models import Event
+from daibiao.core.audit.models import OlderEntry, OlderLog
+from daibiao.core.audit.queries import first_broken, head_matches, history_of, is_chain_intact
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.actions import create_wall_code
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.number_reading import unsealed_copy
+from daibiao.county.given_values import load_given, state_values
+from daibiao.county.township_list import list_townships
 from daibiao.figures.count import count
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
 from daibiao.ops.backup.create import create_backup
 from daibiao.ops.town_merge.merge import merge_backup, preview_merge
 from daibiao.ops.town_merge.plan import MergeConflict
-from daibiao.people.models import Role, User
-from daibiao.places.actions import create_wall_code
-from daibiao.places.models import County, Township
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.reports.models import Report
-from daibiao.reports.queries import review_of
-from daibiao.reports.tests.drafting import drafted
-from daibiao.rollup.given_values import load_given, state_values
-from daibiao.rollup.township_list import list_townships
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.records.catalogue.follow_ups import ledger_of
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import (
     OPERATOR,
     a_deputy,

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from daibiao.exchange.actions import confirm
-from daibiao.exchange.models import CountyWord
-from daibiao.exchange.resolve.question_keys import question_of
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import County, Township
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.actions import confirm
+from daibiao.office.importing.models import CountyWord
+from daibiao.office.importing.resolve.question_keys import question_of
 from daibiao.ops.commands import words
 from daibiao.ops.parser import Parser
-from daibiao.people.models import Role
-from daibiao.places.models import County, Township
 from tests.support import desk
 from tests.support.builders import an_account
 

@@ -21,16 +21,16 @@ ROWS = 13_000  # so many that their writing can be seen, and cut short
 OPEN_OFFICE = """
 import django; django.setup()
 from pathlib import Path
-from daibiao.exchange.jobs.lifecycle import Upload, start
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.queries import author_of
+from daibiao.office.importing.jobs.lifecycle import Upload, start
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.people.queries import author_of
 from tests.support import desk
 town = desk.office()
 user = User.objects.create(username="ma", name="马晓芸")
 Identity.objects.create(user=user, role=Role.CLERK, township=town)
 """
 ASK_THE_MODEL = """
-from daibiao.model_service.actions import start_request
+from daibiao.core.model_service.actions import start_request
 start_request(author_of(user), town, "起草", "请写")
 """
 UPLOAD = f"""
@@ -45,13 +45,13 @@ ASK = """SELECT state, (SELECT COUNT(*) FROM matters_opinion), tries, folder
     FROM exchange_importjob"""
 KILL_WHILE_WRITING = """
 import django; django.setup()
-from daibiao.exchange.jobs.lifecycle import write
-from daibiao.exchange.models import ImportJob
-from daibiao.people.models import User
-from daibiao.people.queries import author_of
+from daibiao.office.importing.jobs.lifecycle import write
+from daibiao.office.importing.models import ImportJob
+from daibiao.core.people.models import User
+from daibiao.core.people.queries import author_of
 import os, signal, sqlite3, time
 from django.conf import settings
-from daibiao.exchange.write.job_files import silent_for
+from daibiao.office.importing.write.job_files import silent_for
 books = sqlite3.connect(settings.CONFIGURATION.data / "daibiao.sqlite3", 0, isolation_level=None)
 def is_written_to():
     try:
@@ -158,8 +158,8 @@ def test_a_busy_database_does_not_end_the_worker(environ: dict[str, str]) -> Non
 
 LINGERING = """
 from django_tasks_db.models import DBTaskResult
-from daibiao.exchange.jobs.lifecycle import write
-from daibiao.exchange.models import ImportJob
+from daibiao.office.importing.jobs.lifecycle import write
+from daibiao.office.importing.models import ImportJob
 from daibiao.ops.idle import activity
 from daibiao.ops.worker import QuietWorker
 def may_end_after_its_tasks():

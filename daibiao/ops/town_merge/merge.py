@@ -11,11 +11,16 @@ from pathlib import Path, PurePosixPath
 from django.conf import settings
 from django.db import DatabaseError
 
-from daibiao.audit.actions import Note, note
-from daibiao.audit.models import OlderEntry, OlderLog
-from daibiao.audit.queries import is_chain_intact
-from daibiao.exchange.models import BookBytes
-from daibiao.files import store
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.audit.models import OlderEntry, OlderLog
+from daibiao.core.audit.queries import is_chain_intact
+from daibiao.core.files import store
+from daibiao.core.places.actions import found_county
+from daibiao.core.places.models import County
+from daibiao.core.registers import search
+from daibiao.core.registers.author import Author
+from daibiao.county.township_list import hand_over, set_listed_aside
+from daibiao.office.importing.models import BookBytes
 from daibiao.ops.backup.archive import BackupReader, NotABackup, open_reader, read_table
 from daibiao.ops.backup.create import UPLOADS
 from daibiao.ops.backup.opening import sources_in
@@ -24,11 +29,6 @@ from daibiao.ops.error_messages import free_megabytes
 from daibiao.ops.schema_setup import atomic_schema_change
 from daibiao.ops.town_merge.plan import MergeConflict, MergePlan, plan_merge
 from daibiao.ops.town_merge.rewrite_rows import rewrite_lines, tables_to_copy
-from daibiao.places.actions import found_county
-from daibiao.places.models import County
-from daibiao.registers import search
-from daibiao.registers.author import Author
-from daibiao.rollup.township_list import hand_over, set_listed_aside
 
 
 def preview_merge(path: Path, county: str = "", *, is_checked: bool = False) -> MergePlan:

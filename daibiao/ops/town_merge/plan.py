@@ -8,13 +8,13 @@ from typing import Any
 from django.apps import apps
 from django.db.migrations.loader import MigrationLoader
 
+from daibiao.core.people.models import User
+from daibiao.core.places.models import County, Door, Township
+from daibiao.core.places.place_edits import is_only_listed
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup.archive import BackupReader, read_table
 from daibiao.ops.schema_version import SchemaVersion, require_compatible
 from daibiao.ops.town_merge.rewrite_rows import TownMove, greatest_key, tables_to_copy
-from daibiao.people.models import User
-from daibiao.places.models import County, Door, Township
-from daibiao.places.place_edits import is_only_listed
 
 StoredRow = dict[str, Any]
 OFFSET_STEP = 1_000_000

@@ -8,8 +8,8 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 from django.urls import reverse
 
-from daibiao.people.models import User
-from daibiao.people.queries import scope_of
+from daibiao.core.people.models import User
+from daibiao.core.people.queries import scope_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.identity import START_PAGES, NotLoggedIn, apply_chosen_identity
 

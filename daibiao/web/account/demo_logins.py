@@ -12,14 +12,14 @@ from django import forms
 from django.http import HttpRequest
 from django.utils import timezone
 
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Door
+from daibiao.core.places.queries import DEMO_COUNTY
 from daibiao.demo.accounts import PASSWORD
 from daibiao.demo.vocabulary import MAIN_TOWN_CODE
 from daibiao.ops import shared_demo
-from daibiao.people.models import User
-from daibiao.places.models import Door
-from daibiao.places.queries import DEMO_COUNTY
-from daibiao.reports.filling import sample_template
-from daibiao.reports.models import Report
+from daibiao.papers.reports.filling import sample_template
+from daibiao.papers.reports.models import Report
 from daibiao.web.site import is_from_this_computer
 
 ONLY_HERE = (

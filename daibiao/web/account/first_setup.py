@@ -18,17 +18,17 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.people.rules import MIN_PASSWORD_LENGTH
+from daibiao.core.places.actions import TownshipPlan
+from daibiao.core.places.models import Township
+from daibiao.core.places.village_names import parse_village_names
+from daibiao.core.registers.author import Author
 from daibiao.lib.file_lock import NotLocked, exclusive_lock
 from daibiao.lib.numerals import to_number
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import recovery
 from daibiao.ops.first_setup import NewOffice, NotEmpty, create_first_county, create_first_office
 from daibiao.ops.one_time_urls import OneTimePage, is_empty, is_valid_code, revoke_code
-from daibiao.people.rules import MIN_PASSWORD_LENGTH
-from daibiao.places.actions import TownshipPlan
-from daibiao.places.models import Township
-from daibiao.places.village_names import parse_village_names
-from daibiao.registers.author import Author
 from daibiao.web.account.login import LoginAttempt, complete_login
 from daibiao.web.account.sessions import Device
 from daibiao.web.backup_source import BackupSourceForm, render_restored

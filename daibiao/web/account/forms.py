@@ -8,9 +8,9 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.http import QueryDict
 
-from daibiao.people.models import User
-from daibiao.people.queries import identities_of
-from daibiao.slips.rules import normalize_code
+from daibiao.core.people.models import User
+from daibiao.core.people.queries import identities_of
+from daibiao.records.submissions.rules import normalize_code
 from daibiao.web.form_input import PresenceField
 
 MAX_LOGIN_LENGTH = 150

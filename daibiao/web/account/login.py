@@ -18,21 +18,21 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.demo.accounts import PASSWORD
-from daibiao.lib.date_text import format_day
-from daibiao.people import factors
-from daibiao.people.actions import use_code
-from daibiao.people.entry_codes import was_used_by
-from daibiao.people.lockout import (
+from daibiao.core.people import factors
+from daibiao.core.people.actions import use_code
+from daibiao.core.people.entry_codes import was_used_by
+from daibiao.core.people.lockout import (
     is_slowed,
     locked_until,
     may_try_codes,
     record_wrong_code,
     tries_left,
 )
-from daibiao.people.logins import login_before, record_failure, record_login, record_logout
-from daibiao.people.models import Login, User
-from daibiao.slips.rules import format_code, normalize_code
+from daibiao.core.people.logins import login_before, record_failure, record_login, record_logout
+from daibiao.core.people.models import Login, User
+from daibiao.demo.accounts import PASSWORD
+from daibiao.lib.date_text import format_day
+from daibiao.records.submissions.rules import format_code, normalize_code
 from daibiao.web import saved_input
 from daibiao.web.account import sessions
 from daibiao.web.account.client_ip import client_address

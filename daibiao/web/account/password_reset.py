@@ -12,10 +12,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.people.actions import reset_forgotten_password
+from daibiao.core.people.models import Role, User
+from daibiao.core.registers.author import Author
 from daibiao.ops.one_time_urls import OneTimePage, is_valid_code, revoke_code
-from daibiao.people.actions import reset_forgotten_password
-from daibiao.people.models import Role, User
-from daibiao.registers.author import Author
 from daibiao.web.account.first_setup import PASSWORD
 from daibiao.web.form_input import posted_data, status_of
 

@@ -15,20 +15,24 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.lib import qr
-from daibiao.messages.actions import mark_read
-from daibiao.messages.queries import MAX_DELIVERIES, inbox, unread
-from daibiao.people import factors
-from daibiao.people.actions import (
+from daibiao.core.notifications.actions import mark_read
+from daibiao.core.notifications.queries import MAX_DELIVERIES, inbox, unread
+from daibiao.core.people import factors
+from daibiao.core.people.actions import (
     change_password,
     confirm_second_factor,
     new_recovery_codes,
     stop_second_factor,
 )
-from daibiao.people.logins import end_logins, end_single_login, open_logins, update_session_key
-from daibiao.people.models import User
-from daibiao.people.queries import must_change_password
-from daibiao.people.rules import MIN_CHARACTER_CLASSES, MIN_PASSWORD_LENGTH, PASSWORD_HISTORY_SIZE
+from daibiao.core.people.logins import end_logins, end_single_login, open_logins, update_session_key
+from daibiao.core.people.models import User
+from daibiao.core.people.queries import must_change_password
+from daibiao.core.people.rules import (
+    MIN_CHARACTER_CLASSES,
+    MIN_PASSWORD_LENGTH,
+    PASSWORD_HISTORY_SIZE,
+)
+from daibiao.lib import qr
 from daibiao.web.account.access import base_context, require_user
 from daibiao.web.account.access import base_context as surroundings
 from daibiao.web.account.forms import (

@@ -12,8 +12,8 @@ from django.conf import settings
 from django.contrib.auth import logout
 from django.http import HttpRequest, HttpResponse
 
-from daibiao.people.last_use import last_reading, note_reading
-from daibiao.people.logins import record_activity, record_logout
+from daibiao.core.people.last_use import last_reading, note_reading
+from daibiao.core.people.logins import record_activity, record_logout
 from daibiao.web.account.demo_logins import accepts_published_password
 from daibiao.web.identity import BY_PUBLISHED_PASSWORD
 

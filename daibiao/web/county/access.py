@@ -12,18 +12,18 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.people.queries import TownScope, author_in
+from daibiao.core.places.models import County, FigureSource, Township
+from daibiao.core.places.queries import years_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.status import Holder, Party
+from daibiao.county.models import Circular
+from daibiao.county.queries import collections_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.queries import TownScope, author_in
-from daibiao.places.models import County, FigureSource, Township
-from daibiao.places.queries import years_of
-from daibiao.registers.author import Author
-from daibiao.registers.status import Holder, Party
-from daibiao.reports.periods import Span, month_spans, spans_of
-from daibiao.reports.totals.reporting_year import most_reported_year
-from daibiao.rollup.models import Circular
-from daibiao.rollup.queries import collections_of
+from daibiao.papers.reports.periods import Span, month_spans, spans_of
+from daibiao.papers.reports.totals.reporting_year import most_reported_year
 from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"

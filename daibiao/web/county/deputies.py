@@ -7,10 +7,10 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.dossier.counts import COUNTS, SESSIONS
-from daibiao.dossier.overview import DossierGap
-from daibiao.places.models import FigureSource
-from daibiao.rollup.county_deputies import list_county_deputies
+from daibiao.core.places.models import FigureSource
+from daibiao.county.county_deputies import list_county_deputies
+from daibiao.office.dossier.counts import COUNTS, SESSIONS
+from daibiao.office.dossier.overview import DossierGap
 from daibiao.web.county.access import get_county_context
 from daibiao.web.county.views import period_query
 

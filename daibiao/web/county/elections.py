@@ -10,11 +10,11 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.elections.statistics import ElectionStatistics
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.people.models.mandates import Level
+from daibiao.county.elections import ElectionProgress, elections_in, total_of
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
-from daibiao.people.kinds.mandates import Level
-from daibiao.rollup.elections import ElectionProgress, elections_in, total_of
+from daibiao.records.elections.statistics import ElectionStatistics
 from daibiao.web.county.access import get_county_context
 
 LEVELS = {"": Level.TOWNSHIP, "county": Level.COUNTY}

@@ -11,11 +11,11 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.actions import EditConflict, InvalidForm
+from daibiao.core.registers.status import Party
+from daibiao.county.escalated_opinions import CountyReply, answer, escalated_to, with_status
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
-from daibiao.registers.status import Party
-from daibiao.rollup.escalated_opinions import CountyReply, answer, escalated_to, with_status
+from daibiao.office.entries.actions import EditConflict, InvalidForm
 from daibiao.web.county.access import get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data

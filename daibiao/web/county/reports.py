@@ -12,16 +12,16 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.documents.reader import MAX_FILE_BYTES
-from daibiao.files.pictures import Picture
+from daibiao.core.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.models import Report
-from daibiao.reports.paper.word_files import store_upload
-from daibiao.reports.queries import reports_of, reports_of_other_years
-from daibiao.reports.uploads.reader import UploadedReport, read_template
-from daibiao.reports.uploads.structure import SourceStructure
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.word_files import store_upload
+from daibiao.papers.reports.queries import reports_of, reports_of_other_years
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.uploads.structure import SourceStructure
+from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.form_input import posted_data

@@ -18,23 +18,23 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.places.models import FigureSource, Township
+from daibiao.county.county_sheet import CountySheet, SheetCell, build_county_sheet, load_request
+from daibiao.county.given_values import GivenValues, load_given, state_values, stated_history
+from daibiao.county.models import Circular
+from daibiao.county.queries import circulars_of
+from daibiao.county.request_answers import asked_items
+from daibiao.county.request_periods import describe_period, name_period, name_with_year
+from daibiao.county.sheet_blocks import MAX_ITEMS, BlockReader
+from daibiao.county.sheet_doubts import check_files_read_before, parts_above_wholes
+from daibiao.county.sheet_items import MAX_NAME_CHARS, SheetItem, item_of_heading, item_of_key
+from daibiao.county.submitted_figures import find_files_left_out
+from daibiao.county.table_requests import MAX_FILE_BYTES
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.places.models import FigureSource, Township
-from daibiao.reports.search.figure_search import search_figures
-from daibiao.reports.totals.reported_totals import Key
-from daibiao.rollup.county_sheet import CountySheet, SheetCell, build_county_sheet, load_request
-from daibiao.rollup.given_values import GivenValues, load_given, state_values, stated_history
-from daibiao.rollup.models import Circular
-from daibiao.rollup.queries import circulars_of
-from daibiao.rollup.request_answers import asked_items
-from daibiao.rollup.request_periods import describe_period, name_period, name_with_year
-from daibiao.rollup.sheet_blocks import MAX_ITEMS, BlockReader
-from daibiao.rollup.sheet_doubts import check_files_read_before, parts_above_wholes
-from daibiao.rollup.sheet_items import MAX_NAME_CHARS, SheetItem, item_of_heading, item_of_key
-from daibiao.rollup.submitted_figures import find_files_left_out
-from daibiao.rollup.table_requests import MAX_FILE_BYTES
+from daibiao.papers.reports.search.figure_search import search_figures
+from daibiao.papers.reports.totals.reported_totals import Key
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.views import MAX_TABLE_COLUMNS, find_group, home_context
 from daibiao.web.county.workbooks import lacking_lines, write_sheet

@@ -13,14 +13,14 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.places.models import FigureSource, Township
-from daibiao.places.place_edits import (
+from daibiao.core.places.models import FigureSource, Township
+from daibiao.core.places.place_edits import (
     choose_figure_source,
     order_townships,
     rename_listed_township,
 )
-from daibiao.rollup.queries import can_read_here
-from daibiao.rollup.township_list import list_townships, strike_township
+from daibiao.county.queries import can_read_here
+from daibiao.county.township_list import list_townships, strike_township
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.township_names import MAX_NAME_CHARS, TownshipNamesField

@@ -13,30 +13,30 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.binder.queries import checklists_for, items_in_force
-from daibiao.catalogue import BY_SLUG
-from daibiao.events.models import Event, EventKind
-from daibiao.events.queries import CALLED
+from daibiao.core.places.models import County, FigureSource, Township, TownshipKind
+from daibiao.county.county_sheet import CountySheet, build_county_sheet
+from daibiao.county.county_table import CountyFigures, TownCell, build_county_table
+from daibiao.county.escalated_opinions import held_by, with_status
+from daibiao.county.given_values import load_given
+from daibiao.county.overdue import find_backlogs
+from daibiao.county.queries import tables_to_review
+from daibiao.county.sheet_items import SheetItem
+from daibiao.county.shortfalls import Minimum, find_shortfalls
+from daibiao.county.submitted_figures import (
+    find_files_left_out,
+    load_submitted_figures,
+)
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.places.models import County, FigureSource, Township, TownshipKind
-from daibiao.reports.models import Edition
-from daibiao.reports.values import as_cell
-from daibiao.rollup.county_sheet import CountySheet, build_county_sheet
-from daibiao.rollup.county_table import CountyFigures, TownCell, build_county_table
-from daibiao.rollup.escalated_opinions import held_by, with_status
-from daibiao.rollup.given_values import load_given
-from daibiao.rollup.overdue import find_backlogs
-from daibiao.rollup.queries import tables_to_review
-from daibiao.rollup.sheet_items import SheetItem
-from daibiao.rollup.shortfalls import Minimum, find_shortfalls
-from daibiao.rollup.submitted_figures import (
-    find_files_left_out,
-    load_submitted_figures,
-)
+from daibiao.papers.binder.queries import checklists_for, items_in_force
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.values import as_cell
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.events.queries import CALLED
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.workbooks import NOT_APPLICABLE, NOT_REPORTED
 from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of

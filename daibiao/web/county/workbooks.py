@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
+from daibiao.county.county_sheet import CountySheet, SheetCell, SheetTotal
+from daibiao.county.models import Enclosure
+from daibiao.county.request_answers import FormLines
+from daibiao.county.table_requests import ITEM_TAB, period_lines
 from daibiao.figures.basis import Basis
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets.cell_writer import fill_cells
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
-from daibiao.rollup.county_sheet import CountySheet, SheetCell, SheetTotal
-from daibiao.rollup.models import Enclosure
-from daibiao.rollup.request_answers import FormLines
-from daibiao.rollup.table_requests import ITEM_TAB, period_lines
 
 NOT_REPORTED = "未报"
 PARTLY_REPORTED = "不全"  # the periods that were reported do not make up this one

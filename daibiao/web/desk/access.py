@@ -11,18 +11,18 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
+from daibiao.core.people.models import Identity, User
+from daibiao.core.people.queries import TownScope, author_in
+from daibiao.core.people.visibility import may_see, may_unmask, refusal_for
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.queries import report_years
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.workflow import Step
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.lib.periods import Period
-from daibiao.people.models import Identity, User
-from daibiao.people.queries import TownScope, author_in
-from daibiao.people.visibility import may_see, may_unmask, refusal_for
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import report_years
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.register import Register
-from daibiao.registers.workflow import Step
-from daibiao.reports.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.web.desk.signed_figures import watch_signed_figures
 from daibiao.web.desk.usage import usage_key
 from daibiao.web.identity import NoDesk, get_user_scope, is_backup_manager

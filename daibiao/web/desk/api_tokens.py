@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.api.actions import MAX_TOKEN_DAYS, issue, revoke
 from daibiao.api.models import Scope, Token
-from daibiao.people.queries import author_of
+from daibiao.core.people.queries import author_of
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.form_input import posted_data
 

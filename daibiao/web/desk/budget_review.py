@@ -6,11 +6,11 @@ from dataclasses import dataclass
 
 from django.db.models import Exists, Max, OuterRef
 
-from daibiao.congress.kinds.agenda import AgendaItem, Topic
-from daibiao.congress.kinds.fiscal import FiscalLine
-from daibiao.events.models import Event
-from daibiao.matters.session_suggestions import sessions_of_year
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
+from daibiao.records.congress.models.agenda import AgendaItem, Topic
+from daibiao.records.congress.models.fiscal import FiscalLine
+from daibiao.records.events.models import Event
+from daibiao.records.matters.session_suggestions import sessions_of_year
 
 
 @dataclass(frozen=True)

@@ -16,19 +16,19 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.dossier.records import OWN_ROWS, find_register_row
-from daibiao.events.models import EventKind
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.models import Holiday, Township
+from daibiao.core.registers.due import ActionPage, Due
 from daibiao.lib.ical import CalendarEntry
 from daibiao.lib.ical import calendar as written
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
-from daibiao.places.limits import limits_of
-from daibiao.places.models import Holiday, Township
-from daibiao.plans.calendar_events import DatedEvent, list_events, open_items
-from daibiao.plans.calendar_links import close_links, open_link, township_of
-from daibiao.plans.models import CalendarLink
-from daibiao.registers.due import ActionPage, Due
-from daibiao.reminders.queries import dues_of
+from daibiao.office.dossier.records import OWN_ROWS, find_register_row
+from daibiao.office.reminders.queries import dues_of
+from daibiao.records.events.models import EventKind
+from daibiao.records.plans.calendar_events import DatedEvent, list_events, open_items
+from daibiao.records.plans.calendar_links import close_links, open_link, township_of
+from daibiao.records.plans.models import CalendarLink
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.row_urls import row_url
 from daibiao.web.form_input import describe_errors

@@ -15,24 +15,24 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.documents import pdf
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.queries import calendar
+from daibiao.core.registers.due import ActionPage, Due, Urgency
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.refusal import Refused
-from daibiao.matters.status import DeadlineContext
-from daibiao.people.models import HandlingUnit
-from daibiao.places.limits import limits_of
-from daibiao.places.queries import calendar
-from daibiao.plans.queries import year_plan
-from daibiao.registers.due import ActionPage, Due, Urgency
-from daibiao.reminders.actions import urge
-from daibiao.reminders.backlog import DISPUTE_OUTCOMES, settle
-from daibiao.reminders.digest import build_sheet
-from daibiao.reminders.models import Urging, Way
-from daibiao.reminders.notifications import remind_unit
-from daibiao.reminders.parties import PartyIndex, index_parties
-from daibiao.reminders.queries import clock_of, dues_of, urged_lately
-from daibiao.reminders.worklists import open_at_unit
+from daibiao.office.reminders.actions import urge
+from daibiao.office.reminders.backlog import DISPUTE_OUTCOMES, settle
+from daibiao.office.reminders.digest import build_sheet
+from daibiao.office.reminders.models import Urging, Way
+from daibiao.office.reminders.notifications import remind_unit
+from daibiao.office.reminders.parties import PartyIndex, index_parties
+from daibiao.office.reminders.queries import clock_of, dues_of, urged_lately
+from daibiao.office.reminders.worklists import open_at_unit
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.status import DeadlineContext
+from daibiao.records.plans.queries import year_plan
+from daibiao.text.documents import pdf
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.home.due_items import group_due_items, sort_into_groups
 from daibiao.web.desk.rows.access import get_row

@@ -10,11 +10,11 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.row_places import place_of
+from daibiao.core.people.visibility import may_see_all
+from daibiao.office.entries.row_places import place_of
 from daibiao.ops.text_erasure import Erasure, Mention, Review
-from daibiao.people.visibility import may_see_all
-from daibiao.reports.models import Edition, Publication, Report
+from daibiao.papers.reports.models import Edition, Publication, Report
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 from daibiao.web.form_input import ListField, cleaned_or_refused
 

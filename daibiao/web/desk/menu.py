@@ -10,8 +10,8 @@ from django.core.cache import cache
 from django.http import HttpRequest
 from django.urls import NoReverseMatch, reverse
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.places.models import Township
+from daibiao.core.places.models import Township
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.usage import ELECTIONS, find_recorded, shown_when_empty, usage_key
 from daibiao.web.site import site_url

@@ -13,8 +13,8 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.model_service.actions import cancel_request, own_request, settle_request
-from daibiao.model_service.models import ModelRequest, State
+from daibiao.core.model_service.actions import cancel_request, own_request, settle_request
+from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.form_input import PresenceField, cleaned_or_refused
 

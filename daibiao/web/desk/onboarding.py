@@ -13,12 +13,12 @@ from django.shortcuts import redirect, render
 from django.urls import NoReverseMatch, reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.events.models import Event
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Mandate, Term
-from daibiao.places.models import Home, Township, Village
-from daibiao.registers.standing import Standing
-from daibiao.reports.models import Report
+from daibiao.core.people.models import Mandate, Term
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.core.registers.standing import Standing
+from daibiao.papers.reports.models import Report
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
 from daibiao.web.desk.access import get_desk
 from daibiao.web.form_input import PresenceField, cleaned_or_refused
 

@@ -15,20 +15,20 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import urlencode
 
-from daibiao.catalogue import REGISTERS
-from daibiao.congress.kinds.agenda import Topic
-from daibiao.dossier.overview import DOSSIER_GAPS, DossierGap
-from daibiao.election_papers.catalogue import TEMPLATES
-from daibiao.elections.models import Election
-from daibiao.events.models import Event, EventKind
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Home, Village
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_day
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Home, Village
-from daibiao.prose.periods import NamedPeriod, read_period
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
-from daibiao.reports.forms import BY_SLUG as REPORT_FORMS
-from daibiao.session_papers import standing_texts
+from daibiao.office.dossier.overview import DOSSIER_GAPS, DossierGap
+from daibiao.papers.elections.catalogue import TEMPLATES
+from daibiao.papers.meetings import standing_texts
+from daibiao.papers.reports.forms import BY_SLUG as REPORT_FORMS
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.congress.models.agenda import Topic
+from daibiao.records.elections.models import Election
+from daibiao.records.events.models import Event, EventKind
+from daibiao.text.prose.periods import NamedPeriod, read_period
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.budget_review import offer_budget_review
 from daibiao.web.desk.page_search import MIN_WORD_LENGTH, Page

@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from daibiao.prose.segmentation import STATEMENT
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.stories.hints import Hint, HintKind
-from daibiao.reports.stories.sources import Source
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.stories.hints import Hint, HintKind
+from daibiao.papers.reports.stories.sources import Source
+from daibiao.text.prose.segmentation import STATEMENT
 
 HINT_TITLES = {
     HintKind.RESIDENT: "登记过的群众姓名",

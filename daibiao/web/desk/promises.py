@@ -11,10 +11,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.entries.part_steps import PartStep, step_on
-from daibiao.matters.models import Commitment
-from daibiao.matters.replies import fulfil_commitment, reopen_commitment
-from daibiao.matters.selectors import promises_of
+from daibiao.office.entries.part_steps import PartStep, step_on
+from daibiao.records.matters.models import Commitment
+from daibiao.records.matters.replies import fulfil_commitment, reopen_commitment
+from daibiao.records.matters.selectors import promises_of
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.undo_offer import confirm_step

@@ -12,12 +12,12 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.public_numbers import ONLY_THE_CLERK, declare_public, hide_again
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.models import PublicNumber, SealedNumber
+from daibiao.core.registers.town_texts import find_rows_sealing
 from daibiao.lib.personal_numbers import MAX_WRITTEN_LENGTH, fold_digits
-from daibiao.people.visibility import may_see_all
-from daibiao.registers.author import Author
-from daibiao.registers.models import PublicNumber, SealedNumber
-from daibiao.registers.town_texts import find_rows_sealing
+from daibiao.office.entries.public_numbers import ONLY_THE_CLERK, declare_public, hide_again
 from daibiao.web.desk.access import get_desk
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.saved_input import referring_page

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 
-from daibiao.model_service.actions import unsettled_requests
-from daibiao.model_service.models import ModelRequest, State
-from daibiao.registers.author import Author
-from daibiao.reports.models import ApprovalStep, Edition, Report, RequestPurpose
-from daibiao.reports.signing.approval import describe_approval, open_remarks, unsigned
+from daibiao.core.model_service.actions import unsettled_requests
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.models import ApprovalStep, Edition, Report, RequestPurpose
+from daibiao.papers.reports.signing.approval import describe_approval, open_remarks, unsigned
 from daibiao.web.desk.access import Desk
 
 MAX_REPORTS = 5

@@ -9,10 +9,10 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.congress.actions import sitting_of
-from daibiao.events.models import Event
-from daibiao.events.queries import CALLED
-from daibiao.registers.standing import Standing
+from daibiao.core.registers.standing import Standing
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.events.models import Event
+from daibiao.records.events.queries import CALLED
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.views import show_home
 from daibiao.web.desk.households.views import show_household

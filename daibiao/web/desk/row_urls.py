@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.urls import NoReverseMatch, reverse
 
-from daibiao.registers.due import ActionPage, Due
+from daibiao.core.registers.due import ActionPage, Due
 
 WORKPLACE_FLAG = "work"  # in the query of a session's address: go on to where it is worked on
 

@@ -18,27 +18,27 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.resident_search import find_resident_rows
-from daibiao.events.models import Event
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.core.registers.due import shorten
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.search import find_newest
+from daibiao.core.registers.search_schema import indexed_fields
 from daibiao.figures.everyday import HOW_MANY
-from daibiao.files.models import Attachment
 from daibiao.lib.date_text import format_day
 from daibiao.lib.pinyin import spells
-from daibiao.matters.escalation import confidential_files
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Home, Township, Village
-from daibiao.reading.identifiers import is_id_number
-from daibiao.registers.due import shorten
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.register import Register
-from daibiao.registers.search import find_newest
-from daibiao.registers.search_schema import indexed_fields
-from daibiao.reports.search.figure_answers import (
+from daibiao.office.entries.resident_search import find_resident_rows
+from daibiao.office.parsing.identifiers import is_id_number
+from daibiao.papers.reports.search.figure_answers import (
     answer_questions,
     sentence_to_copy,
     unanswered_parts,
 )
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.events.models import Event
+from daibiao.records.matters.escalation import confidential_files
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.page_search import Page, find_advice, find_in_guide, find_pages
 from daibiao.web.desk.phrase_search import find_named_inside, find_papers

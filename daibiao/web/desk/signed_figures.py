@@ -7,8 +7,8 @@ from functools import partial
 from django.contrib import messages
 from django.http import HttpRequest
 
-from daibiao.places.models import Township
-from daibiao.reports.signing.signed_figures import SignedFigures, count_signed, find_moved
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.signing.signed_figures import SignedFigures, count_signed, find_moved
 from daibiao.web.after_writing import AFTER_WRITING
 from daibiao.web.office_wording import worded
 

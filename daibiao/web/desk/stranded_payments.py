@@ -8,12 +8,12 @@ from typing import Any
 
 from django import forms
 
-from daibiao.events.models import Event
-from daibiao.money.actions import move_payments, return_payments
-from daibiao.money.models import Subsidy
-from daibiao.money.payments import STANDS, describe_payments
-from daibiao.registers.author import Author
-from daibiao.registers.register import Register
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.register import Register
+from daibiao.records.events.models import Event
+from daibiao.records.money.actions import move_payments, return_payments
+from daibiao.records.money.models import Subsidy
+from daibiao.records.money.payments import STANDS, describe_payments
 
 LATER, RETURNED, KEPT = "later", "returned", "kept"
 MAX_OFFERED_EVENTS = 30

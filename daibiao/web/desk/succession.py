@@ -14,12 +14,12 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.account_handover import find_account_handover
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.succession.plan import Succession, fill_vacancies, plan_succession
-from daibiao.entries.succession.vacancies import Choice, Vacancy
-from daibiao.messages.deputy_notices import describe_calls
-from daibiao.people.models import Person
+from daibiao.core.notifications.deputy_notices import describe_calls
+from daibiao.core.people.models import Person
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.succession.plan import Succession, fill_vacancies, plan_succession
+from daibiao.office.entries.succession.vacancies import Choice, Vacancy
+from daibiao.records.congress.account_handover import find_account_handover
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.form_input import posted_data, status_of

@@ -7,13 +7,13 @@ from typing import cast
 
 from django.db.models import Exists, Model, OuterRef
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.groups import starting_registers
-from daibiao.dossier.models import Announcement, Handout
-from daibiao.elections.models import Election
+from daibiao.core.places.models import Township
+from daibiao.county.models import HandedUp, Receipt
 from daibiao.figures.sql_cache import Values, read_prepared
-from daibiao.places.models import Township
-from daibiao.rollup.models import HandedUp, Receipt
+from daibiao.office.dossier.models import Announcement, Handout
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.groups import starting_registers
+from daibiao.records.elections.models import Election
 
 ELECTIONS = "elections"
 # Features that are no register, with the tables that hold their records.

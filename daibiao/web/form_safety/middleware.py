@@ -13,9 +13,9 @@ from django.contrib import messages
 from django.db import DatabaseError, connection
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
-from daibiao.audit.queries import has_writes_after, newest_entry
+from daibiao.core.audit.queries import has_writes_after, newest_entry
+from daibiao.core.people.queries import scope_of
 from daibiao.lib.file_lock import LockTimeout
-from daibiao.people.queries import scope_of
 from daibiao.web.form_safety import repeats
 from daibiao.web.form_safety.html_forms import (
     HtmlForm,

@@ -11,10 +11,10 @@ from typing import Any
 from django import forms
 from django.http import QueryDict
 
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.people.queries import members_on
+from daibiao.core.registers.rules import Question
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.people.queries import members_on
-from daibiao.registers.rules import Question
+from daibiao.office.entries.lookups import TownLookups
 
 UNITS_DATALIST = "known-units"
 UNIT_HELP = "从名单里选；新单位写全称"

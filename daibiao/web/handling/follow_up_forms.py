@@ -10,23 +10,23 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.catalogue.follow_ups import with_sources
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.part_steps import follow_up_step
-from daibiao.files.actions import detach
-from daibiao.files.queries import files_of
-from daibiao.files.rules import FileRejected
+from daibiao.core.files.actions import detach
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.rules import FileRejected
+from daibiao.core.people.actions import save_unit
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.author import Author
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
-from daibiao.people.actions import save_unit
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.author import Author
-from daibiao.supervision.handling import correct_step, take_step
-from daibiao.supervision.kinds.follow_ups import MAX_WORDS_LENGTH
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.replay import history_of
-from daibiao.supervision.steps import STEPS, TO_CHECK, State, Verb
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.part_steps import follow_up_step
+from daibiao.records.catalogue.follow_ups import with_sources
+from daibiao.records.supervision.handling import correct_step, take_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.models.follow_ups import MAX_WORDS_LENGTH
+from daibiao.records.supervision.replay import history_of
+from daibiao.records.supervision.steps import STEPS, TO_CHECK, State, Verb
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
 from daibiao.web.form_safety.html_forms import APPROVED

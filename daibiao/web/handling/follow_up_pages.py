@@ -10,17 +10,17 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
-from daibiao.catalogue.follow_ups import with_sources
-from daibiao.catalogue.reader import OUTSIDER, Reader
-from daibiao.documents import docx, pdf
-from daibiao.files.models import Attachment
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.rules import MEDIA, FileKind
 from daibiao.lib.text_filter import filter_content, filtering_text
-from daibiao.session_papers.follow_up_letters import UnitLetters, letters_by_unit, write_letter
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.replay import steps_of
-from daibiao.supervision.sources import entry_of, items_of
-from daibiao.supervision.status import follow_up_name
+from daibiao.papers.meetings.follow_up_letters import UnitLetters, letters_by_unit, write_letter
+from daibiao.records.catalogue.follow_ups import with_sources
+from daibiao.records.catalogue.reader import OUTSIDER, Reader
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.replay import steps_of
+from daibiao.records.supervision.sources import entry_of, items_of
+from daibiao.records.supervision.status import follow_up_name
+from daibiao.text.documents import docx, pdf
 from daibiao.web.downloads import attachment_response
 
 

@@ -8,23 +8,23 @@ from datetime import date
 
 from django.http import FileResponse, Http404
 
-from daibiao.documents.docx import write
-from daibiao.documents.paper import Block, Paper, Run, body, line
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.matters.deadlines import REPLY_MONTHS, reply_due
-from daibiao.matters.kinds.rounds import FIRST_ROUND
-from daibiao.matters.kinds.suggestions import ResultClass
-from daibiao.matters.models import Suggestion
-from daibiao.matters.selectors import assisting_units
-from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.places.limits import limits_of
-from daibiao.registers.due import Limits
-from daibiao.session_papers.unit_letters import (
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.places.limits import limits_of
+from daibiao.core.registers.due import Limits
+from daibiao.papers.meetings.unit_letters import (
     describe_time_left,
     letter_to_unit,
     office_of,
     placeholder,
 )
+from daibiao.records.matters.deadlines import REPLY_MONTHS, reply_due
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.rounds import FIRST_ROUND
+from daibiao.records.matters.models.suggestions import ResultClass
+from daibiao.records.matters.selectors import assisting_units
+from daibiao.records.matters.steps.suggestions import SuggestionState, state_of_suggestion
+from daibiao.text.documents.docx import write
+from daibiao.text.documents.paper import Block, Paper, Run, body, line
 from daibiao.web.formatting import format_chinese_day
 
 Write = Callable[[Suggestion, date, Limits], Paper]

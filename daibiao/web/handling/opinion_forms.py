@@ -8,15 +8,15 @@ from typing import Any
 
 from django import forms
 
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.author import Author
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import opinion_requests
-from daibiao.matters.assignments import RequestDetails
-from daibiao.matters.kinds.handlings import Wish
-from daibiao.matters.models import Opinion
-from daibiao.matters.selectors import open_opinion_requests
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.author import Author
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.matters import opinion_requests
+from daibiao.records.matters.assignments import RequestDetails
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.handlings import Wish
+from daibiao.records.matters.selectors import open_opinion_requests
 from daibiao.web.date_fields import DayField, set_start
 from daibiao.web.form_safety.html_forms import APPROVED
 from daibiao.web.handling.fields import FormWithUnits, UnitField

@@ -7,14 +7,14 @@ from typing import Any
 
 from django import forms
 
-from daibiao.matters.kinds.outcomes import (
+from daibiao.records.matters.models.outcomes import (
     OUTCOME_HEADING,
     OUTCOME_LINE_HEADING,
     OUTCOME_LINE_HELP,
     OUTCOME_LINE_LENGTH,
     Outcome,
 )
-from daibiao.matters.outcomes import StatedOutcome
+from daibiao.records.matters.outcomes import StatedOutcome
 from daibiao.web.lenient_fields import PastedTextField
 
 

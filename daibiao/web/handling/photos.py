@@ -6,12 +6,12 @@ from django import forms
 from django.db.models import Model
 from django.http import HttpRequest
 
-from daibiao.files.actions import IncomingFile, link_attachment, store_file
-from daibiao.files.pictures import PHONE_SIDE
-from daibiao.files.rules import FileKind, FileRejected, kind_of
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.opinion_rounds import present_round_number
-from daibiao.registers.author import Author
+from daibiao.core.files.actions import IncomingFile, link_attachment, store_file
+from daibiao.core.files.pictures import PHONE_SIDE
+from daibiao.core.files.rules import FileKind, FileRejected, kind_of
+from daibiao.core.registers.author import Author
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.opinion_rounds import present_round_number
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.lenient_fields import FilesField
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 
-from daibiao.matters.composing import ComposedSuggestion, compose_suggestion
+from daibiao.records.matters.composing import ComposedSuggestion, compose_suggestion
 
 MAX_ANSWER_LENGTH = 1000
 MAX_PLACE_LENGTH = 40

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
+from daibiao.core.registers.status import Holder, Party, Status
 from daibiao.lib.date_text import format_month_day
-from daibiao.matters.status import REJECTED_AGAIN, REOPENED
-from daibiao.matters.steps.opinions import OpinionState
-from daibiao.matters.steps.suggestions import SuggestionState
-from daibiao.registers.status import Holder, Party, Status
+from daibiao.records.matters.status import REJECTED_AGAIN, REOPENED
+from daibiao.records.matters.steps.opinions import OpinionState
+from daibiao.records.matters.steps.suggestions import SuggestionState
 
 # Outside the office, in place of states that name the office's own steps.
 PLAIN_STATES: dict[str, str] = {

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.http import HttpRequest
 
-from daibiao.audit.acts import undoable
-from daibiao.registers.author import Author
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.author import Author
 from daibiao.web.form_input import posted_data
 from daibiao.web.handling import suggestion_forms, unit_forms
 from daibiao.web.handling.opinion_forms import OpinionForm

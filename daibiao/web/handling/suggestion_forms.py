@@ -9,15 +9,15 @@ from typing import Any
 from django import forms
 from django.db import transaction
 
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.author import Author
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import assignments, drafts, replies
-from daibiao.matters.kinds.handlings import Wish
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.models import Suggestion
-from daibiao.matters.selectors import open_requests
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.author import Author
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.matters import assignments, drafts, replies
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.handlings import Wish
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.selectors import open_requests
 from daibiao.web.date_fields import DayField, set_start
 from daibiao.web.form_safety.html_forms import APPROVED
 from daibiao.web.handling.fields import FormWithUnits, PersonsField, UnitField, UnitsField

@@ -6,12 +6,12 @@ from typing import Any
 
 from django import forms
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import assignments, replies
-from daibiao.matters.kinds.suggestions import CLASSES_WITH_COMMITMENT, ResultClass
-from daibiao.matters.selectors import assisting_units
-from daibiao.registers.author import Author
+from daibiao.records.matters import assignments, replies
+from daibiao.records.matters.models.suggestions import CLASSES_WITH_COMMITMENT, ResultClass
+from daibiao.records.matters.selectors import assisting_units
 from daibiao.web.date_fields import DayField
 from daibiao.web.handling.outcome_fields import outcome_line_field
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm

@@ -10,12 +10,12 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.matters.status import DeadlineContext
-from daibiao.people.models import Person, Role, User
-from daibiao.people.queries import TownScope, author_in, is_in_office
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.status import Holder, Party
+from daibiao.core.people.models import Person, Role, User
+from daibiao.core.people.queries import TownScope, author_in, is_in_office
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.status import Holder, Party
+from daibiao.records.matters.status import DeadlineContext
 from daibiao.web.identity import NoDesk, OutOfOffice, get_user_scope
 from daibiao.web.office_wording import activate_wording
 

@@ -14,18 +14,18 @@ from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.events.models import Event
-from daibiao.events.presence import present_attendances
-from daibiao.households.models import Visit
-from daibiao.jottings.actions import JottingInput
-from daibiao.jottings.corrections import correct_jotting, opinion_of, withdraw_jotting
-from daibiao.jottings.editable_entries import own_entries
-from daibiao.jottings.models import Jotting
-from daibiao.matters.kinds.disputes import Part
-from daibiao.matters.models import Dispute, Opinion
-from daibiao.people.models import Person
-from daibiao.registers.author import Author
-from daibiao.registers.rules import ConfirmationNeeded, Question
+from daibiao.core.people.models import Person
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.rules import ConfirmationNeeded, Question
+from daibiao.records.deputy_notes.actions import JottingInput
+from daibiao.records.deputy_notes.corrections import correct_jotting, opinion_of, withdraw_jotting
+from daibiao.records.deputy_notes.editable_entries import own_entries
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.events.models import Event
+from daibiao.records.events.presence import present_attendances
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute, Opinion
+from daibiao.records.matters.models.disputes import Part
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused, posted_data
 from daibiao.web.phone.access import DeputyContext, get_deputy_context

@@ -11,11 +11,11 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.households.queries import measures_of
-from daibiao.jottings.actions import JottingInput, save_jotting
+from daibiao.core.registers.rules import ConfirmationNeeded, Question
 from daibiao.lib.refusal import Refused
-from daibiao.registers.rules import ConfirmationNeeded, Question
-from daibiao.supervision.queries import projects_watched_by
+from daibiao.records.deputy_notes.actions import JottingInput, save_jotting
+from daibiao.records.households.queries import measures_of
+from daibiao.records.supervision.queries import projects_watched_by
 from daibiao.web.form_input import describe_errors, posted_data
 from daibiao.web.lenient_fields import read_files
 from daibiao.web.negotiation import wants_json

@@ -9,10 +9,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.catalogue.follow_ups import valid_follow_ups, with_sources
-from daibiao.registers.workflow import Actor
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.steps import STEPS, WORKFLOW
+from daibiao.core.registers.workflow import Actor
+from daibiao.records.catalogue.follow_ups import valid_follow_ups, with_sources
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.steps import STEPS, WORKFLOW
 from daibiao.web.form_input import status_of
 from daibiao.web.handling.follow_up_forms import FollowUpStepForm
 from daibiao.web.handling.follow_up_pages import (

@@ -10,13 +10,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.dossier.models import Acknowledgement
-from daibiao.entries.roll_call import LeaveNotPossible, request_leave
-from daibiao.entries.upcoming_events import upcoming_for
-from daibiao.events.actions import Mark
-from daibiao.events.models import Event, Presence
-from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
-from daibiao.messages.queries import unread
+from daibiao.core.notifications.queries import unread
+from daibiao.office.dossier.models import Acknowledgement
+from daibiao.office.entries.roll_call import LeaveNotPossible, request_leave
+from daibiao.office.entries.upcoming_events import upcoming_for
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Event, Presence
+from daibiao.records.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.web.form_input import describe_errors
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.my_record import year_counts, year_period

@@ -9,18 +9,18 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.documents.paper import text_of
-from daibiao.dossier.models import Acknowledgement, Handout, Response
-from daibiao.events.models import Event, EventKind
-from daibiao.events.queries import CALLED
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import files_of
+from daibiao.core.registers.actions import save
 from daibiao.lib.laws import ARTICLES
-from daibiao.registers.actions import save
-from daibiao.session_papers.catalogue import Section
-from daibiao.session_papers.drafts import Draft
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.versions import PaperState, paper_states
+from daibiao.office.dossier.models import Acknowledgement, Handout, Response
+from daibiao.papers.meetings.catalogue import Section
+from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.versions import PaperState, paper_states
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.events.queries import CALLED
+from daibiao.text.documents.paper import text_of
 from daibiao.web.downloads import attachment_response
 from daibiao.web.phone.access import get_deputy_context
 

@@ -16,25 +16,25 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.dossier.actions import object_to
-from daibiao.dossier.models import Acknowledgement, Objection, Response
-from daibiao.dossier.parts import Basics, Dossier, DossierRecord
-from daibiao.dossier.queries import dossier_of, mandates_of, objections_of
-from daibiao.households.models import Visit
-from daibiao.households.queries import households_of, measures_of
-from daibiao.jottings.editable_entries import own_entries
+from daibiao.core.people.logins import open_logins
+from daibiao.core.people.models import Group, GroupRole
+from daibiao.core.people.queries import group_roles_on
+from daibiao.core.registers.due import shorten
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.matters.selectors import opinions_of_deputy
-from daibiao.money.payments import payments_to
-from daibiao.people.logins import open_logins
-from daibiao.people.models import Group, GroupRole
-from daibiao.people.queries import group_roles_on
-from daibiao.plans.queries import Planned, year_plan
-from daibiao.registers.due import shorten
-from daibiao.supervision.models import FollowUp
-from daibiao.supervision.queries import projects_watched_by
+from daibiao.office.dossier.actions import object_to
+from daibiao.office.dossier.models import Acknowledgement, Objection, Response
+from daibiao.office.dossier.parts import Basics, Dossier, DossierRecord
+from daibiao.office.dossier.queries import dossier_of, mandates_of, objections_of
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.deputy_notes.editable_entries import own_entries
+from daibiao.records.households.models import Visit
+from daibiao.records.households.queries import households_of, measures_of
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.selectors import opinions_of_deputy
+from daibiao.records.money.payments import payments_to
+from daibiao.records.plans.queries import Planned, year_plan
+from daibiao.records.supervision.models import FollowUp
+from daibiao.records.supervision.queries import projects_watched_by
 from daibiao.web.form_input import posted_data
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion

@@ -12,14 +12,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.datastructures import MultiValueDict
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.status import Party, Status
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Opinion
-from daibiao.matters.resident_letters import answer_letter, pass_letter_on, promise_to_look
-from daibiao.matters.selectors import opinions_of_deputy
-from daibiao.matters.status import status_of
-from daibiao.people.visibility import may_see
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.status import Party, Status
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.resident_letters import answer_letter, pass_letter_on, promise_to_look
+from daibiao.records.matters.selectors import opinions_of_deputy
+from daibiao.records.matters.status import status_of
 from daibiao.web import form_input
 from daibiao.web.form_input import PresenceField, posted_data
 from daibiao.web.handling.outcome_fields import outcome_field, outcome_line_field, stated_outcome

@@ -9,13 +9,13 @@ from typing import Any
 
 from django import forms
 
-from daibiao.households.models import PlanMeasure
-from daibiao.matters.kinds.disputes import DisputeKind, Part, Source
-from daibiao.matters.models import Dispute
-from daibiao.places.models import Village
-from daibiao.registers.standing import Standing
-from daibiao.supervision.kinds.livelihood_projects import REGISTER as PROJECTS
-from daibiao.supervision.models import FollowUp, LivelihoodProject
+from daibiao.core.places.models import Village
+from daibiao.core.registers.standing import Standing
+from daibiao.records.households.models import PlanMeasure
+from daibiao.records.matters.models import Dispute
+from daibiao.records.matters.models.disputes import DisputeKind, Part, Source
+from daibiao.records.supervision.models import FollowUp, LivelihoodProject
+from daibiao.records.supervision.models.livelihood_projects import REGISTER as PROJECTS
 from daibiao.web.phone.access import DeputyContext
 from daibiao.web.phone.entry_forms import MAX_TEXT_LENGTH, DatedEntryForm
 

@@ -16,26 +16,26 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.matters.drafts import save_draft, toggle_signature
-from daibiao.matters.escalation import files_for
-from daibiao.matters.kinds.opinion_choices import Topic
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.rules import warn_of_several_matters
-from daibiao.matters.selectors import (
+from daibiao.core.registers.status import Status
+from daibiao.core.registers.workflow import StepUnavailable
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.matters.drafts import save_draft, toggle_signature
+from daibiao.records.matters.escalation import files_for
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.models.opinion_choices import Topic
+from daibiao.records.matters.rules import warn_of_several_matters
+from daibiao.records.matters.selectors import (
     RoundRecord,
     load_rounds,
     opinions_of_deputy,
     suggestions_for_deputy,
 )
-from daibiao.matters.status import status_of
-from daibiao.matters.steps.suggestions import (
+from daibiao.records.matters.status import status_of
+from daibiao.records.matters.steps.suggestions import (
     DISSATISFIED_STATES,
     SuggestionState,
     state_of_suggestion,
 )
-from daibiao.registers.status import Status
-from daibiao.registers.workflow import StepUnavailable
 from daibiao.web.browser_drafts import discard_draft, draft_key
 from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import posted_data

@@ -14,11 +14,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.models import PhonePoll
-from daibiao.congress.polls import ENDED, INCOMPLETE, cast_ballot
-from daibiao.congress.vote_text import CHOICES
-from daibiao.entries.live_attendance import members_of, present_for
 from daibiao.lib.refusal import Refused
+from daibiao.office.entries.live_attendance import members_of, present_for
+from daibiao.records.congress.models import PhonePoll
+from daibiao.records.congress.polls import ENDED, INCOMPLETE, cast_ballot
+from daibiao.records.congress.vote_text import CHOICES
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.saved_input import SECRET_PREFIX
 

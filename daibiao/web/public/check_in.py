@@ -9,13 +9,13 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.roll import Roll, RollPerson, roll_of
-from daibiao.entries.roll_call import sign_in
-from daibiao.events.actions import CheckInClosed
-from daibiao.events.models import Event, Presence
-from daibiao.events.queries import event_by_code, may_check_in
-from daibiao.people.models import Person
+from daibiao.core.people.models import Person
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.roll import Roll, RollPerson, roll_of
+from daibiao.office.entries.roll_call import sign_in
+from daibiao.records.events.actions import CheckInClosed
+from daibiao.records.events.models import Event, Presence
+from daibiao.records.events.queries import event_by_code, may_check_in
 from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.public.forms import CheckInForm
 

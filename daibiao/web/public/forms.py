@@ -8,11 +8,11 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.http import QueryDict
 
-from daibiao.entries.roll import Roll
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.places.models import Village
-from daibiao.slips import rules
-from daibiao.slips.actions import Submission
+from daibiao.core.places.models import Village
+from daibiao.office.entries.roll import Roll
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.submissions import rules
+from daibiao.records.submissions.actions import Submission
 from daibiao.web.lenient_fields import FilesField, PastedTextField, read_files
 from daibiao.web.public.qr_codes import CodeTarget
 

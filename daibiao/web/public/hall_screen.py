@@ -16,20 +16,20 @@ from django.utils import timezone
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from daibiao.events.models import Event
+from daibiao.core.places.models import Township, Village
+from daibiao.core.places.queries import period_of, report_years, year_so_far
+from daibiao.core.registers.due import describe_days_left
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import FigureResult
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import MonthValue, by_months, by_part
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
-from daibiao.matters.selectors import published_suggestions, suggestions_awaiting_reply
-from daibiao.places.models import Township, Village
-from daibiao.places.queries import period_of, report_years, year_so_far
-from daibiao.plans.calendar_events import DatedEvent, list_events
-from daibiao.registers.due import describe_days_left
-from daibiao.reports.totals.counting import totals_of
-from daibiao.reports.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models.opinions import REGISTER as OPINIONS
+from daibiao.records.matters.selectors import published_suggestions, suggestions_awaiting_reply
+from daibiao.records.plans.calendar_events import DatedEvent, list_events
 from daibiao.web import chart_geometry
 from daibiao.web.public.qr_codes import resolve_code
 

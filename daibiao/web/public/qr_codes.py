@@ -9,10 +9,10 @@ from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 
-from daibiao.catalogue.reader import OUTSIDER
-from daibiao.people.models import DeputyDoor, Person
-from daibiao.places.models import Door, Home, HomeState, Township
-from daibiao.walls.queries import is_private
+from daibiao.core.people.models import DeputyDoor, Person
+from daibiao.core.places.models import Door, Home, HomeState, Township
+from daibiao.papers.walls.queries import is_private
+from daibiao.records.catalogue.reader import OUTSIDER
 from daibiao.web.office_wording import activate_wording
 from daibiao.web.readers import set_reader
 

@@ -16,25 +16,30 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.catalogue.reader import OUTSIDER
-from daibiao.consents.queries import consents_of
-from daibiao.entries.decisions import SUGGESTIONS, records_of
-from daibiao.files.actions import IncomingFile
+from daibiao.core.consents.queries import consents_of
+from daibiao.core.files.actions import IncomingFile
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.status import Party, Status
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.masks import mask_long_numbers
 from daibiao.lib.qr import svg
 from daibiao.lib.refusal import Refused
-from daibiao.matters.feedback import STATES_WITH_RESULT
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.models import Opinion
-from daibiao.matters.opinion_rounds import OpinionRound, assignment_days, result_files, rounds_of
-from daibiao.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
-from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
-from daibiao.registers.standing import Standing
-from daibiao.registers.status import Party, Status
-from daibiao.slips.additions import parse_additions
-from daibiao.slips.holder_actions import (
+from daibiao.office.entries.decisions import SUGGESTIONS, records_of
+from daibiao.records.catalogue.reader import OUTSIDER
+from daibiao.records.matters.feedback import STATES_WITH_RESULT
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.opinion_rounds import (
+    OpinionRound,
+    assignment_days,
+    result_files,
+    rounds_of,
+)
+from daibiao.records.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
+from daibiao.records.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.records.submissions.additions import parse_additions
+from daibiao.records.submissions.holder_actions import (
     ADDABLE,
     WITHDRAWABLE,
     add_details,
@@ -42,9 +47,9 @@ from daibiao.slips.holder_actions import (
     unpublish_opinion,
     withdraw_opinion,
 )
-from daibiao.slips.models import Slip
-from daibiao.slips.queries import slip_of
-from daibiao.slips.rules import MAX_VOICE_BYTES, find_referral, normalize_code
+from daibiao.records.submissions.models import Slip
+from daibiao.records.submissions.queries import slip_of
+from daibiao.records.submissions.rules import MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.office_wording import activate_wording

@@ -14,10 +14,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.places.models import Home
 from daibiao.lib.refusal import Refused
-from daibiao.places.models import Home
-from daibiao.slips.actions import RateLimitReached, RequestInfo, store_submission
-from daibiao.slips.proof import create_challenge, verify_solution
+from daibiao.records.submissions.actions import RateLimitReached, RequestInfo, store_submission
+from daibiao.records.submissions.proof import create_challenge, verify_solution
 from daibiao.web.account.client_ip import rate_limit_key
 from daibiao.web.negotiation import wants_json
 from daibiao.web.public.forms import SubmissionForm, error_text

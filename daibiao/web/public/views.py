@@ -13,28 +13,32 @@ from django.utils import timezone
 from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.http import require_safe
 
-from daibiao.consents.models import Part
-from daibiao.consents.queries import Consented, shown_in
-from daibiao.events.models import Event
+from daibiao.core.consents.models import Part
+from daibiao.core.consents.queries import Consented, shown_in
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Person
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.models import Home, Township
+from daibiao.core.places.queries import year_so_far
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.figures.measure import Number
-from daibiao.files.models import Attachment
-from daibiao.homes.membership import Member, members_of
-from daibiao.homes.queries import coming_days, receptions_of
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Letter, Suggestion
-from daibiao.matters.selectors import published_suggestions
-from daibiao.people.models import Person
-from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Home, Township
-from daibiao.places.queries import year_so_far
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Publication
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.signing.publishing import published_reports
-from daibiao.slips.publication import SettledOpinion, latest_settled, list_published_opinions
-from daibiao.walls.queries import boards_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Publication
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.signing.publishing import published_reports
+from daibiao.papers.walls.queries import boards_of
+from daibiao.records.events.models import Event
+from daibiao.records.homes.membership import Member, members_of
+from daibiao.records.homes.queries import coming_days, receptions_of
+from daibiao.records.matters.models import Letter, Suggestion
+from daibiao.records.matters.selectors import published_suggestions
+from daibiao.records.submissions.publication import (
+    SettledOpinion,
+    latest_settled,
+    list_published_opinions,
+)
 from daibiao.web.downloads import attachment_response
 from daibiao.web.public.qr_codes import is_closed, public_phone_of, resolve_code
 from daibiao.web.readers import current_reader, set_towns_shown

@@ -1,5 +1,5 @@
 /* 代表之家 rounds.js: who is chosen by a vote on several, and who is voted on next, without a network too.
-   The office's own rule is congress/rules.py and results.py; a test holds both to the same answers. */
+   The office's own rule is records/congress/rules.py and results.py; a test holds both to the same answers. */
 (function () {
   "use strict";
 

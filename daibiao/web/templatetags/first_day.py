@@ -9,13 +9,13 @@ from django import template
 from django.template.context import Context
 from django.utils import timezone
 
-from daibiao.homes.standard_templates import proposed_items
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.news.models import ItemState, NewsItem
 from daibiao.ops.one_time_urls import is_empty
-from daibiao.pasting.models import ItemState, NewsItem
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.forms import main_form
-from daibiao.reports.models import Report
-from daibiao.reports.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.forms import main_form
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
+from daibiao.records.homes.standard_templates import proposed_items
 from daibiao.web.desk.onboarding import HIDDEN_COOKIE, get_progress
 
 register = template.Library()

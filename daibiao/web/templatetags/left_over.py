@@ -5,7 +5,7 @@ from __future__ import annotations
 from django import template
 from django.template.context import Context
 
-from daibiao.exchange.queries import Left, left_by_year, left_in
+from daibiao.office.importing.queries import Left, left_by_year, left_in
 
 register = template.Library()
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django import template
 
-from daibiao.registers.status import Holder, Status
+from daibiao.core.registers.status import Holder, Status
 from daibiao.web.handling.status_wording import StatusLine, word_status
 
 register = template.Library()

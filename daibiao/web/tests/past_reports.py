@@ -6,8 +6,8 @@ from io import BytesIO
 
 from PIL import Image
 
-from daibiao.documents.docx import write as as_word
-from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
+from daibiao.text.documents.docx import write as as_word
+from daibiao.text.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
 
 
 def a_photo(colour: str) -> Run:

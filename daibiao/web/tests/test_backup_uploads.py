@@ -10,8 +10,8 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
+from daibiao.core.people.models import Role
 from daibiao.ops.backup import manual
-from daibiao.people.models import Role
 from daibiao.web import backup_uploads
 from tests.support.builders import a_township, an_account
 

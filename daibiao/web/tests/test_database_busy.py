@@ -10,9 +10,9 @@ import pytest
 from django.db import connection, transaction
 from django.test import Client
 
-from daibiao.audit.models import Head
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
+from daibiao.core.audit.models import Head
+from daibiao.core.people.models import Role
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import PASSWORD, a_township, an_account
 
 # it alone has one lock for all

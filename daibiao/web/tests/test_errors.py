@@ -10,8 +10,8 @@ from django.db import OperationalError
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.documents.pdf_process import end_idle_engines
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
+from daibiao.text.documents.pdf_process import end_idle_engines
 from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db

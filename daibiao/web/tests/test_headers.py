@@ -6,7 +6,7 @@ import pytest
 from django.test import Client, RequestFactory
 from pytest_django import Settings
 
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
 from daibiao.web.headers import CONTENT_SECURITY_POLICY
 from daibiao.web.log_format import RequestLogFormatter
 from tests.support.builders import a_township, an_account

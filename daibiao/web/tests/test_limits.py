@@ -9,19 +9,19 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client, RequestFactory
 
-from daibiao.documents.reader import MAX_TEXT_CHARS, UnreadableDocument, read
-from daibiao.files import pictures
-from daibiao.files.actions import IncomingFile, store_file
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
-from daibiao.files.tests.samples import A_VOICE, a_photo
+from daibiao.core.files import pictures
+from daibiao.core.files.actions import IncomingFile, store_file
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.core.files.tests.samples import A_VOICE, a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Home
 from daibiao.lib.sheets import UnreadableFile, read_bytes, zipped
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Home
-from daibiao.slips.actions import InvalidSubmission, Submission, store_submission
-from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
-from daibiao.slips.tests.submissions import request_info
+from daibiao.records.matters.models import Opinion
+from daibiao.records.submissions.actions import InvalidSubmission, Submission, store_submission
+from daibiao.records.submissions.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
+from daibiao.records.submissions.tests.submissions import request_info
+from daibiao.text.documents.reader import MAX_TEXT_CHARS, UnreadableDocument, read
 from daibiao.web.desk.registers import bulk_actions, printing
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.limits_docs import build_limits_page
@@ -30,9 +30,9 @@ from tests.support.builders import a_home, a_township, an_account, some_opinions
 
 PROJECT = Path(__file__).parents[3]
 HERE = "daibiao/web/tests/test_limits.py"
-UPLOADS = "daibiao/exchange/tests/test_jobs.py"
-MESSAGES = "daibiao/messages/tests/test_senders.py"
-PICTURES = "daibiao/files/tests/test_file_types.py"
+UPLOADS = "daibiao/office/importing/tests/test_jobs.py"
+MESSAGES = "daibiao/core/notifications/tests/test_senders.py"
+PICTURES = "daibiao/core/files/tests/test_file_types.py"
 ACCOUNT = "daibiao/web/account/tests/test_login.py"
 TRIED = {
     "一张表单里的文字": ("daibiao/web/tests/test_errors.py", "oversized_request_shows_the_limit"),
@@ -48,23 +48,23 @@ TRIED = {
     ),
     "一本工作簿的格": (HERE, "a_workbook_of_too_many_cells"),
     "一份文稿": (HERE, "overlong_text_is_refused"),
-    "发给大模型的文字": ("daibiao/model_service/tests/test_client.py", "too_long_a_prompt"),
+    "发给大模型的文字": ("daibiao/core/model_service/tests/test_client.py", "too_long_a_prompt"),
     "依据清单": (
-        "daibiao/reports/tests/test_fact_sheet.py",
+        "daibiao/papers/reports/tests/test_fact_sheet.py",
         "a_full_sheet_keeps_its_totals_and_says_what_found_no_room",
     ),
     "大模型的答复、粘贴的修改稿": (
-        "daibiao/reports/tests/test_fact_sheet.py",
+        "daibiao/papers/reports/tests/test_fact_sheet.py",
         "an_unusable_answer",
     ),
     "一个附件": (HERE, "a_file_that_is_too_large"),
     "一条登记的照片和附件": (
-        "daibiao/files/tests/test_attaching.py",
+        "daibiao/core/files/tests/test_attaching.py",
         "empty_file_and_too_many_files_are_refused",
     ),
     "手机、相机直接拍的 JPG": (HERE, "camera_photo_above_the_pixel_limit_is_refused"),
     "其他图片（PNG、WebP、渐进式 JPG）": (
-        "daibiao/files/tests/test_file_types.py",
+        "daibiao/core/files/tests/test_file_types.py",
         "pixel_limit_is_checked_from_the_image_header",
     ),
     "一次打印": (HERE, "row_limits_apply_to_printing_and_bulk_voiding"),
@@ -72,7 +72,7 @@ TRIED = {
     "扫码说的一句话": (HERE, "overlong_public_text_or_voice_is_refused"),
     "扫码说的录音": (HERE, "overlong_public_text_or_voice_is_refused"),
     "同一地址一小时的扫码留言": (
-        "daibiao/slips/tests/test_submission.py",
+        "daibiao/records/submissions/tests/test_submission.py",
         "submissions_are_rate_limited_per_address",
     ),
     "手机上记一件的照片": (HERE, "fourth_photo_is_left_out"),

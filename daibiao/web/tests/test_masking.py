@@ -7,9 +7,9 @@ from django.http import HttpRequest, HttpResponse
 from django.test import Client, RequestFactory
 from django.urls import reverse
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.web.masking import MaskPages, mark_read_only
 from daibiao.web.readers import set_reader
 from tests.support.builders import a_session, an_account

@@ -11,15 +11,15 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.matters.kinds.opinion_choices import Result, Route
-from daibiao.matters.models import Opinion
-from daibiao.people.models import FailedLogin, Role
-from daibiao.places.models import Door, Township
-from daibiao.plans.models import CalendarLink
-from daibiao.reminders.models import Urging
-from daibiao.rollup.circulars import send_circular
-from daibiao.rollup.models import Circular, Enclosure, Receipt
-from daibiao.slips.actions import issue
+from daibiao.core.people.models import FailedLogin, Role
+from daibiao.core.places.models import Door, Township
+from daibiao.county.circulars import send_circular
+from daibiao.county.models import Circular, Enclosure, Receipt
+from daibiao.office.reminders.models import Urging
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result, Route
+from daibiao.records.plans.models import CalendarLink
+from daibiao.records.submissions.actions import issue
 from daibiao.web.form_input import MALFORMED
 from tests.support.builders import OPERATOR, a_home, a_township, an_account, some_opinions
 

@@ -7,15 +7,15 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.matters.kinds.disputes import Dispute, DisputeKind
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import Home, ReportYear, Township, Village
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import Home, ReportYear, Township, Village
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
+from daibiao.office.importing.models import Did, ImportBatch, ImportedRow
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.disputes import Dispute, DisputeKind
 from tests.support.builders import (
     OPERATOR,
     a_county,

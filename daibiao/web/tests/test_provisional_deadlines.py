@@ -9,16 +9,16 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.matters.models import Opinion
-from daibiao.matters.workday_deadlines import SCREEN
-from daibiao.messages.models import Notice
-from daibiao.people.models import Role
-from daibiao.places.holiday_table import apply_holiday_notice
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.registers.row_creation import record
-from daibiao.reminders.digest import build_message, build_sheet
-from daibiao.reminders.notifications import notify_deputies
-from daibiao.reminders.queries import dues_on
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Role
+from daibiao.core.places.holiday_table import apply_holiday_notice
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.row_creation import record
+from daibiao.office.reminders.digest import build_message, build_sheet
+from daibiao.office.reminders.notifications import notify_deputies
+from daibiao.office.reminders.queries import dues_on
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.workday_deadlines import SCREEN
 from tests.support.builders import OPERATOR, a_township, an_account
 
 TODAY = date(2027, 2, 20)

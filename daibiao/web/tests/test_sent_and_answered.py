@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
-from daibiao.dossier.models import Objection
-from daibiao.households.models import Visit
-from daibiao.jottings.actions import REPEATED
+from daibiao.county.county_sheet import sheet_of_request
+from daibiao.county.models import Circular
 from daibiao.lib.sheets import read_bytes
-from daibiao.rollup.county_sheet import sheet_of_request
-from daibiao.rollup.models import Circular
+from daibiao.office.dossier.models import Objection
+from daibiao.records.deputy_notes.actions import REPEATED
+from daibiao.records.households.models import Visit
 from tests.support.builders import (
     a_training,
 )

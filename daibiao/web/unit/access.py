@@ -9,11 +9,11 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.people.models import HandlingUnit, Role, User
-from daibiao.people.queries import TownScope, author_in
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.status import Holder, Party
+from daibiao.core.people.models import HandlingUnit, Role, User
+from daibiao.core.people.queries import TownScope, author_in
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.status import Holder, Party
 from daibiao.web.identity import NoDesk, get_user_scope
 from daibiao.web.office_wording import activate_wording
 

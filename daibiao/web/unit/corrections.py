@@ -12,16 +12,16 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.unit_replies import TOO_LATE, is_correctable, take_back_reply
-from daibiao.matters.kinds.rounds import FIRST_ROUND
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.notifications import link_for, notify_of_withdrawn_reply
-from daibiao.matters.selectors import opinions_of_unit, suggestions_of_unit
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.registers.status import Party
-from daibiao.registers.undoing import CannotUndo
-from daibiao.registers.workflow import Actor, Step
+from daibiao.core.registers.status import Party
+from daibiao.core.registers.undoing import CannotUndo
+from daibiao.core.registers.workflow import Actor, Step
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.unit_replies import TOO_LATE, is_correctable, take_back_reply
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.models.rounds import FIRST_ROUND
+from daibiao.records.matters.notifications import link_for, notify_of_withdrawn_reply
+from daibiao.records.matters.selectors import opinions_of_unit, suggestions_of_unit
+from daibiao.records.matters.steps import WORKFLOWS
 from daibiao.web.handling.suggestion_forms import StepContext
 from daibiao.web.handling.unit_forms import ReplyForm
 from daibiao.web.unit import opinions, views

@@ -11,13 +11,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.catalogue.follow_ups import valid_follow_ups
+from daibiao.core.registers.workflow import Actor, StepUnavailable
 from daibiao.lib.text_filter import filtering_text
-from daibiao.registers.workflow import Actor, StepUnavailable
-from daibiao.session_papers.follow_up_letters import URGE
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.status import with_unit
-from daibiao.supervision.steps import ASKED, STEPS, WORKFLOW
+from daibiao.papers.meetings.follow_up_letters import URGE
+from daibiao.records.catalogue.follow_ups import valid_follow_ups
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.status import with_unit
+from daibiao.records.supervision.steps import ASKED, STEPS, WORKFLOW
 from daibiao.web.form_input import status_of
 from daibiao.web.form_safety.pages import render_closed_form
 from daibiao.web.handling.follow_up_forms import FollowUpStepForm

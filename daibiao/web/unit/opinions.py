@@ -14,28 +14,28 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.actions import EditConflict, InvalidForm, SubmittedForm, load
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import InputType, get_form_field
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.unit_replies import is_correctable
-from daibiao.entries.workflow_steps import apply_step, required_fields_of
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.status import Party
+from daibiao.core.registers.workflow import Actor, Step, StepUnavailable
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.assignments import RequestDetails
-from daibiao.matters.feedback import ANSWERS, finish_rework
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.opinion_requests import submit_request
-from daibiao.matters.selectors import opinions_of_unit
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.registers.status import Party
-from daibiao.registers.workflow import Actor, Step, StepUnavailable
-from daibiao.slips.additions import additions_for
+from daibiao.office.entries.actions import EditConflict, InvalidForm, SubmittedForm, load
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_fields import InputType, get_form_field
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.unit_replies import is_correctable
+from daibiao.office.entries.workflow_steps import apply_step, required_fields_of
+from daibiao.records.matters.assignments import RequestDetails
+from daibiao.records.matters.feedback import ANSWERS, finish_rework
+from daibiao.records.matters.models import Opinion, Rework
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.opinion_requests import submit_request
+from daibiao.records.matters.selectors import opinions_of_unit
+from daibiao.records.matters.status import DeadlineContext, status_of
+from daibiao.records.matters.steps import WORKFLOWS
+from daibiao.records.submissions.additions import additions_for
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
 from daibiao.web.handling.outcome_fields import outcome_field, outcome_line_field, stated_outcome

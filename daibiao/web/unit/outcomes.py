@@ -16,24 +16,24 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.files.rules import FileRejected
+from daibiao.core.files.rules import FileRejected
+from daibiao.core.notifications.actions import notify_users
+from daibiao.core.notifications.models import Notice
+from daibiao.core.notifications.recipients import accounts_of_office
+from daibiao.core.registers.due import Due, shorten
+from daibiao.core.registers.status import Party
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Commitment
-from daibiao.matters.notifications import link_for
-from daibiao.matters.replies import fulfil_commitment, report_on_commitment
-from daibiao.matters.selectors import promises_of
-from daibiao.messages.actions import notify_users
-from daibiao.messages.models import Notice
-from daibiao.messages.recipients import accounts_of_office
-from daibiao.registers.due import Due, shorten
-from daibiao.registers.status import Party
-from daibiao.supervision.actions import report_project
-from daibiao.supervision.handling import correct_step, take_step
-from daibiao.supervision.kinds.follow_ups import MAX_WORDS_LENGTH
-from daibiao.supervision.kinds.livelihood_projects import COMPLETE
-from daibiao.supervision.models import FollowUp, FollowUpStep, LivelihoodProject
-from daibiao.supervision.status import FOLLOW_UP, FOLLOW_UP_REQUEST, PROJECT, with_unit
-from daibiao.supervision.steps import OWED, STATE_AFTER, State, Verb
+from daibiao.records.matters.models import Commitment
+from daibiao.records.matters.notifications import link_for
+from daibiao.records.matters.replies import fulfil_commitment, report_on_commitment
+from daibiao.records.matters.selectors import promises_of
+from daibiao.records.supervision.actions import report_project
+from daibiao.records.supervision.handling import correct_step, take_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep, LivelihoodProject
+from daibiao.records.supervision.models.follow_ups import MAX_WORDS_LENGTH
+from daibiao.records.supervision.models.livelihood_projects import COMPLETE
+from daibiao.records.supervision.status import FOLLOW_UP, FOLLOW_UP_REQUEST, PROJECT, with_unit
+from daibiao.records.supervision.steps import OWED, STATE_AFTER, State, Verb
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.handling.photos import MAX_PHOTOS, attach_photos

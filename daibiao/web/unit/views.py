@@ -12,25 +12,25 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.unit_replies import is_correctable
-from daibiao.files.rules import FileRejected
-from daibiao.matters.escalation import files_for
-from daibiao.matters.kinds.handlings import Part
-from daibiao.matters.models import Handling, Suggestion
-from daibiao.matters.queries import due_next
-from daibiao.matters.selectors import load_rounds, opinions_of_unit, suggestions_of_unit
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.matters.steps.suggestions import IN_PROGRESS, state_of_suggestion
-from daibiao.messages.queries import unread
-from daibiao.places.limits import limits_of
-from daibiao.registers.due import Limits
-from daibiao.registers.status import Party
-from daibiao.registers.workflow import Actor, Step, StepUnavailable
-from daibiao.reminders.queries import clock_of, urged_lately
-from daibiao.reminders.worklists import open_at_unit
+from daibiao.core.audit.acts import undoable
+from daibiao.core.files.rules import FileRejected
+from daibiao.core.notifications.queries import unread
+from daibiao.core.places.limits import limits_of
+from daibiao.core.registers.due import Limits
+from daibiao.core.registers.status import Party
+from daibiao.core.registers.workflow import Actor, Step, StepUnavailable
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.unit_replies import is_correctable
+from daibiao.office.reminders.queries import clock_of, urged_lately
+from daibiao.office.reminders.worklists import open_at_unit
+from daibiao.records.matters.escalation import files_for
+from daibiao.records.matters.models import Handling, Suggestion
+from daibiao.records.matters.models.handlings import Part
+from daibiao.records.matters.queries import due_next
+from daibiao.records.matters.selectors import load_rounds, opinions_of_unit, suggestions_of_unit
+from daibiao.records.matters.status import DeadlineContext, status_of
+from daibiao.records.matters.steps import WORKFLOWS
+from daibiao.records.matters.steps.suggestions import IN_PROGRESS, state_of_suggestion
 from daibiao.web.downloads import attachment_response
 from daibiao.web.handling.letters import build_letter, required_letters
 from daibiao.web.handling.photos import MAX_PHOTOS, attach_photos

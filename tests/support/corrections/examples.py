@@ -7,21 +7,21 @@ from contextlib import suppress
 from datetime import date, timedelta
 from functools import cache
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import InvalidForm, SubmittedForm, load
-from daibiao.entries.attendance_counts import ROLL_FIELD
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import FormField, InputType, get_form_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.namesakes import find_first_seat, list_changed_details, separate_seat
-from daibiao.entries.next_records import correct_row, enter_row
-from daibiao.entries.register_row import RegisterRow
-from daibiao.exports.rows import rows_of
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.register import Register
 from daibiao.lib.date_text import format_day
-from daibiao.places.models import Township
-from daibiao.registers.columns import Kind
-from daibiao.registers.register import Register
+from daibiao.office.entries.actions import InvalidForm, SubmittedForm, load
+from daibiao.office.entries.attendance_counts import ROLL_FIELD
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.namesakes import find_first_seat, list_changed_details, separate_seat
+from daibiao.office.entries.next_records import correct_row, enter_row
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.exports.rows import rows_of
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from tests.support.builders import OPERATOR
 from tests.support.corrections.observer import rolled_back
 

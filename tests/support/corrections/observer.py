@@ -13,9 +13,9 @@ from typing import Any
 from django.apps import apps
 from django.db import connection, transaction
 
+from daibiao.core.places.models import Township
 from daibiao.figures.count import count_periods
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 # Logs, messages, tickets and the search index tell how a record came about, not what it is.
 NOT_FACTS = re.compile("audit_|axes_|django_|entries_ticket|jottings_|notices_|registers_words")

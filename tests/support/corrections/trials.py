@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from pathlib import Path
 
-from daibiao.entries.actions import InvalidForm, SubmittedForm, restore_row, void_row
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import InputType, get_form_field, get_form_fields
-from daibiao.entries.record_steps import ALL_WORKFLOWS
-from daibiao.entries.undo import find_last_act, take_back
-from daibiao.entries.workflow_steps import apply_step
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.workflow import Step
 from daibiao.lib.date_text import format_day
-from daibiao.registers.register import Register
-from daibiao.registers.workflow import Step
+from daibiao.office.entries.actions import InvalidForm, SubmittedForm, restore_row, void_row
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_fields import InputType, get_form_field, get_form_fields
+from daibiao.office.entries.record_steps import ALL_WORKFLOWS
+from daibiao.office.entries.undo import find_last_act, take_back
+from daibiao.office.entries.workflow_steps import apply_step
 from tests.support.builders import OPERATOR
 from tests.support.corrections.examples import Clerk, Texts
 from tests.support.corrections.observer import (

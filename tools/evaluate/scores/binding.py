@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.figure_matching.binding.binder import bind
-from daibiao.reports.figure_matching.binding.original_text import bind_original
-from daibiao.reports.figure_matching.matching.derived_numbers import bind_shares
-from daibiao.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.binding.binder import bind
+from daibiao.papers.reports.figure_matching.binding.original_text import bind_original
+from daibiao.papers.reports.figure_matching.matching.derived_numbers import bind_shares
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.text.prose.quantities.slots import find_slots
 from tests.support import blanks
 from tests.support.labelled import Labelled, labelled_in
 from tests.support.passages import bind_passages

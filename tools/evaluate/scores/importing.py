@@ -12,12 +12,12 @@ from typing import Any
 
 from django.db import connection
 
-from daibiao.exchange.tests.samples import NAMES, TOWNS
 from daibiao.lib.date_ranges import Month, Span
+from daibiao.office.importing.tests.samples import NAMES, TOWNS
+from daibiao.office.parsing import words
+from daibiao.office.parsing.choice_guesses import leading_code, rank_choices
+from daibiao.office.parsing.lines import Line, Name, Severity
 from daibiao.ops.schema_setup import make_tables
-from daibiao.reading import words
-from daibiao.reading.choice_guesses import leading_code, rank_choices
-from daibiao.reading.lines import Line, Name, Severity
 from tests.support import towns
 from tests.support.databases import in_the_sample_towns
 from tests.support.sample_pages import pages_of

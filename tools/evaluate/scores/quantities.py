@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from daibiao.prose.quantities.slots import find_slots
+from daibiao.text.prose.quantities.slots import find_slots
 from tests.support.shared_samples import SAMPLES
 from tools.evaluate.scores.share import Share
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.reports.check_results import Level
+from daibiao.papers.reports.check_results import Level
 from tools.evaluate.scores.share import Share
 from tools.evaluate.speeches.samples import DEVELOPED_ON, in_their_towns, trial_of
 

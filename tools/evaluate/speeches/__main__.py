@@ -12,7 +12,7 @@ import argparse
 from collections import Counter
 
 from tests.support.standalone import FOLDER
-from daibiao.reports.check_results import Level
+from daibiao.papers.reports.check_results import Level
 from tests.clock import DEFAULT_DAY, clock_on
 from tools.evaluate.speeches.samples import DEVELOPED_ON, SET_ASIDE, in_their_towns, trial_of
 from tools.evaluate.speeches.trial import Outcome, Trial

@@ -10,18 +10,18 @@ from random import Random
 
 from rapidfuzz import fuzz, process
 
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reports.assistant.fact_sheets import PASTED, Sheet
-from daibiao.reports.check_results import CheckedSentence
-from daibiao.reports.checking.draft_check import check_draft
-from daibiao.reports.checking.number_links import carry_notes
-from daibiao.reports.checking.period_records import PeriodRecords
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.sheet.answer import read_answer
-from daibiao.reports.sheet.entries import Entry
-from daibiao.reports.sheet.period_facts import period_facts
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet
+from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.number_links import carry_notes
+from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.sheet.answer import read_answer
+from daibiao.papers.reports.sheet.entries import Entry
+from daibiao.papers.reports.sheet.period_facts import period_facts
 from tools.evaluate.speeches.changes import Change, changes_of
 
 _FACT = re.compile(r"^［(\d+)］(.*)$", re.MULTILINE)

@@ -12,14 +12,14 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.actions import create_wall_code
 from daibiao.demo import vocabulary
 from daibiao.demo.accounts import PASSWORD
 from daibiao.ops import shared_demo
 from daibiao.ops.checks.accounts import check_published_passwords
 from daibiao.ops.commands import serve
 from daibiao.ops.preparation_steps import share_demo
-from daibiao.people.models import Role, User
-from daibiao.places.actions import create_wall_code
 from daibiao.web import lazy_startup
 from tests.support.builders import OPERATOR, a_county, a_home, a_township, an_account
 

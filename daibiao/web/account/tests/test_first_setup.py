@@ -15,18 +15,18 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
+from daibiao.core.people.models import Role, Term, User
+from daibiao.core.places.models import ReportYear, Township, Village
+from daibiao.core.registers.author import Author
 from daibiao.figures.count import count
-from daibiao.homes.models import Equipment
 from daibiao.lib.encryption import Key
 from daibiao.lib.periods import Period
 from daibiao.lib.recovery_code import format_code
 from daibiao.ops.backup import manual
 from daibiao.ops.backup.encryption import encrypt
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
-from daibiao.people.models import Role, Term, User
-from daibiao.places.models import ReportYear, Township, Village
-from daibiao.registers.author import Author
-from daibiao.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.records.homes.models import Equipment
 from tests.support.builders import a_home, an_account
 
 pytestmark = pytest.mark.django_db

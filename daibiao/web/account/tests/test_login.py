@@ -12,11 +12,11 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.people import last_use, lockout
-from daibiao.people.kinds.logins import Login
-from daibiao.people.last_use import last_reading
-from daibiao.people.logins import store_readings
-from daibiao.people.models import FailedLogin, Role
+from daibiao.core.people import last_use, lockout
+from daibiao.core.people.last_use import last_reading
+from daibiao.core.people.logins import store_readings
+from daibiao.core.people.models import FailedLogin, Role
+from daibiao.core.people.models.logins import Login
 from tests.support.builders import PASSWORD, a_township, an_account
 
 pytestmark = pytest.mark.django_db

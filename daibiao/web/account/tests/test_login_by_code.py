@@ -11,9 +11,9 @@ import time_machine
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.people.actions import grant, issue_code, require_password_change
-from daibiao.people.models import Identity, Login, Role, User
-from daibiao.people.rules import WRONG_CODES
+from daibiao.core.people.actions import grant, issue_code, require_password_change
+from daibiao.core.people.models import Identity, Login, Role, User
+from daibiao.core.people.rules import WRONG_CODES
 from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.html import unindented
 

@@ -16,25 +16,25 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.places.models import County
-from daibiao.rollup.actions import (
+from daibiao.core.places.models import County
+from daibiao.county.actions import (
     accept_key,
     forget_key,
     place_sender,
     receive_submission,
     send_back,
 )
-from daibiao.rollup.answer_sheets import build_answer_sheet, find_waiting_opinions
-from daibiao.rollup.models import Sender, TakenIn
-from daibiao.rollup.queries import before, content_of, taken_by, townships_of_senders
-from daibiao.rollup.submission_diff import (
+from daibiao.county.answer_sheets import build_answer_sheet, find_waiting_opinions
+from daibiao.county.models import Sender, TakenIn
+from daibiao.county.queries import before, content_of, taken_by, townships_of_senders
+from daibiao.county.submission_diff import (
     ChangedFigure,
     ChangedRegister,
     compare_figures,
     compare_rows,
 )
-from daibiao.rollup.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
+from daibiao.county.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.downloads import download_response
 from daibiao.web.form_input import posted_data, status_of

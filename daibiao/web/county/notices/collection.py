@@ -12,15 +12,15 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from daibiao.county.models import Enclosure
+from daibiao.county.request_answers import asked_items, read_form
+from daibiao.county.request_periods import describe_period, name_with_year, period_above
+from daibiao.county.sheet_blocks import MAX_ITEMS
+from daibiao.county.sheet_items import SheetItem
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
-from daibiao.reports.periods import month_spans, spans_of
-from daibiao.rollup.models import Enclosure
-from daibiao.rollup.request_answers import asked_items, read_form
-from daibiao.rollup.request_periods import describe_period, name_with_year, period_above
-from daibiao.rollup.sheet_blocks import MAX_ITEMS
-from daibiao.rollup.sheet_items import SheetItem
+from daibiao.papers.reports.periods import month_spans, spans_of
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.notices.views import NoticeForm, try_send
 from daibiao.web.county.views import find_group

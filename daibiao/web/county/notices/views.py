@@ -14,22 +14,22 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.lib.periods import Period
-from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.typed_dates import Timing
-from daibiao.places.models import Township
-from daibiao.rollup.circulars import record_offline_receipt, remind, review_table, send_circular
-from daibiao.rollup.county_sheet import sheet_of_request
-from daibiao.rollup.models import Circular, Enclosure, Receipt, Returned
-from daibiao.rollup.queries import can_read_here, circulars_of, receipts_of
-from daibiao.rollup.request_answers import answers_in, form_lines
-from daibiao.rollup.request_periods import period_in_title
-from daibiao.rollup.table_requests import (
+from daibiao.core.places.models import Township
+from daibiao.county.circulars import record_offline_receipt, remind, review_table, send_circular
+from daibiao.county.county_sheet import sheet_of_request
+from daibiao.county.models import Circular, Enclosure, Receipt, Returned
+from daibiao.county.queries import can_read_here, circulars_of, receipts_of
+from daibiao.county.request_answers import answers_in, form_lines
+from daibiao.county.request_periods import period_in_title
+from daibiao.county.table_requests import (
     MAX_FILES,
     EnclosureRejected,
     UploadedTable,
     build_request_form,
 )
+from daibiao.lib.periods import Period
+from daibiao.lib.sheets.model import UnreadableFile
+from daibiao.lib.typed_dates import Timing
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.workbooks import fill_form, write_sheet
 from daibiao.web.date_fields import DayField

@@ -15,31 +15,31 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.binder.queries import own_checklists
-from daibiao.documents.reader import MAX_FILE_BYTES
-from daibiao.exchange.models import CountyPlan
-from daibiao.exchange.resolve.word_meanings import (
+from daibiao.core.places.models import LocalValue
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
+from daibiao.core.places.parameters import BY_CODE, PARAMETERS, Parameter
+from daibiao.core.places.queries import held_in, set_by
+from daibiao.core.registers.actions import StillUsed
+from daibiao.lib.refusal import Refused
+from daibiao.lib.typed_dates import Timing
+from daibiao.office.importing.models import CountyPlan
+from daibiao.office.importing.resolve.word_meanings import (
     WordMeaning,
     collect_county_answers,
     hand_down,
     handed_down,
     withdraw_county_word,
 )
-from daibiao.exchange.write.saved_choices import newest_plans, share_plan, unshare_plan
-from daibiao.homes.actions import drop_standard, save_standard
-from daibiao.homes.kinds.standards import Evidence, HomeStandard
-from daibiao.homes.queries import standards_given_by
-from daibiao.homes.standard_items import AN_ITEM, lines_of, read_items
-from daibiao.lib.refusal import Refused
-from daibiao.lib.typed_dates import Timing
-from daibiao.places.models import LocalValue
-from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
-from daibiao.places.parameters import BY_CODE, PARAMETERS, Parameter
-from daibiao.places.queries import held_in, set_by
-from daibiao.registers.actions import StillUsed
-from daibiao.reports.paper.templates import save_county_template, withdraw_template
-from daibiao.reports.queries import templates_given_by
-from daibiao.reports.uploads.reader import read_template
+from daibiao.office.importing.write.saved_choices import newest_plans, share_plan, unshare_plan
+from daibiao.papers.binder.queries import own_checklists
+from daibiao.papers.reports.paper.templates import save_county_template, withdraw_template
+from daibiao.papers.reports.queries import templates_given_by
+from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.records.homes.actions import drop_standard, save_standard
+from daibiao.records.homes.models.standards import Evidence, HomeStandard
+from daibiao.records.homes.queries import standards_given_by
+from daibiao.records.homes.standard_items import AN_ITEM, lines_of, read_items
+from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.checklist_form import ChecklistForm
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField

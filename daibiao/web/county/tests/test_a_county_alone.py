@@ -8,10 +8,10 @@ from urllib.parse import unquote
 import pytest
 from django.test import Client
 
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.places.models import Township
 from daibiao.ops.first_setup import create_first_county
-from daibiao.people.models import Identity, Role, User
-from daibiao.places.models import Township
-from daibiao.reports.models import StatedFact
+from daibiao.papers.reports.models import StatedFact
 from tests.support.builders import PASSWORD, a_county, a_township, an_account
 from tests.support.forms import form_having, open_form
 

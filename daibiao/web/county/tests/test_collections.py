@@ -9,17 +9,17 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import County, FigureSource, Township
+from daibiao.county.actions import SubmissionRequest, create_submission
+from daibiao.county.models import Circular
+from daibiao.county.tests.files import trusted
+from daibiao.county.tests.test_sheet_blocks import as_workbook
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
-from daibiao.people.models import Role
-from daibiao.places.models import County, FigureSource, Township
-from daibiao.reports.models import Report, StatedFact
-from daibiao.reports.periods import QUARTERS, quarter
-from daibiao.reports.queries import draft_of_report
-from daibiao.rollup.actions import SubmissionRequest, create_submission
-from daibiao.rollup.models import Circular
-from daibiao.rollup.tests.files import trusted
-from daibiao.rollup.tests.test_sheet_blocks import as_workbook
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.periods import QUARTERS, quarter
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.county.tests.test_one_period import a_town, client_of
 from daibiao.web.county.tests.test_sheet import HEADINGS, RECEIVED, box, cell, send
 from tests.support.builders import OPERATOR, a_county, a_township, some_opinions

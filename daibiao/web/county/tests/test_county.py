@@ -10,13 +10,13 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.sheets import read_bytes
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import (
     OPERATOR,
     PASSWORD,

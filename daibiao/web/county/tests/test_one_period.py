@@ -9,23 +9,23 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.row_creation import record
+from daibiao.county.actions import SubmissionRequest, create_submission
+from daibiao.county.county_sheet import sheet_of_request
+from daibiao.county.item_forms import read_items
+from daibiao.county.models import Circular, TakenIn
+from daibiao.county.table_requests import ITEM_TAB
+from daibiao.county.tests.files import YEAR, trusted
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role, User
-from daibiao.places.models import County, Township
-from daibiao.registers.row_creation import record
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.sheet.contents import contents
-from daibiao.reports.sheet.fact_book import FactBook
-from daibiao.rollup.actions import SubmissionRequest, create_submission
-from daibiao.rollup.county_sheet import sheet_of_request
-from daibiao.rollup.item_forms import read_items
-from daibiao.rollup.models import Circular, TakenIn
-from daibiao.rollup.table_requests import ITEM_TAB
-from daibiao.rollup.tests.files import YEAR, trusted
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.sheet.contents import contents
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.records.matters.models import Opinion
 from daibiao.web.county.workbooks import write_sheet
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 

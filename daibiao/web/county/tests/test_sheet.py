@@ -12,26 +12,26 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.test.utils import ContextList
 
+from daibiao.core.people.models import Role
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import County, Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.county.actions import send_back
+from daibiao.county.county_sheet import SheetCell
+from daibiao.county.given_values import state_values
+from daibiao.county.item_forms import read_items
+from daibiao.county.models import Circular
+from daibiao.county.table_requests import ITEM_TAB
+from daibiao.county.tests.files import YEAR
+from daibiao.county.tests.test_sheet_blocks import as_workbook
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Role
-from daibiao.places.models import County, Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.reports.models import Report, StatedFact
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.totals.counting import counts_of, totals_of
-from daibiao.rollup.actions import send_back
-from daibiao.rollup.county_sheet import SheetCell
-from daibiao.rollup.given_values import state_values
-from daibiao.rollup.item_forms import read_items
-from daibiao.rollup.models import Circular
-from daibiao.rollup.table_requests import ITEM_TAB
-from daibiao.rollup.tests.files import YEAR
-from daibiao.rollup.tests.test_sheet_blocks import as_workbook
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.totals.counting import counts_of, totals_of
 from daibiao.web.county.tests.test_one_period import (
     QUARTER,
     TITLE,

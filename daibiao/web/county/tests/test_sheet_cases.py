@@ -10,16 +10,16 @@ from django.contrib.messages import get_messages
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.core.people.models import Role, User
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import County, FigureSource, ReportYear, Township
+from daibiao.county.given_values import state_values
+from daibiao.county.models import Circular
+from daibiao.county.tests.test_sheet_blocks import as_workbook
+from daibiao.county.township_list import list_townships
 from daibiao.lib.sheets import read_bytes
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Role, User
-from daibiao.places.models import County, FigureSource, ReportYear, Township
-from daibiao.reports.models import StatedFact
-from daibiao.reports.periods import quarter
-from daibiao.rollup.given_values import state_values
-from daibiao.rollup.models import Circular
-from daibiao.rollup.tests.test_sheet_blocks import as_workbook
-from daibiao.rollup.township_list import list_townships
+from daibiao.papers.reports.models import StatedFact
+from daibiao.papers.reports.periods import quarter
 from daibiao.web.county.tests.test_sheet import CONCLUDED, RECEIVED, box, cell, town
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
-from daibiao.people.account_permissions import AccountManager, accounts_of, get_account_manager
-from daibiao.people.models import User
+from daibiao.core.people.account_permissions import AccountManager, accounts_of, get_account_manager
+from daibiao.core.people.models import User
 from daibiao.web.desk.access import Desk, get_desk
 
 NOT_A_MANAGER = "您现在的身份不能管理账号。开通、停用账号请找本乡镇人大干事或系统管理员。"

@@ -10,10 +10,10 @@ from django.core.validators import RegexValidator
 from django.http import QueryDict
 from django.utils import timezone
 
-from daibiao.people.account_permissions import AccountManager
-from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
-from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Township
+from daibiao.core.people.account_permissions import AccountManager
+from daibiao.core.people.models import HandlingUnit, Identity, Person, Role, User
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.models import Township
 from daibiao.web.form_input import ListField
 
 LOGIN_VALIDATOR = RegexValidator(

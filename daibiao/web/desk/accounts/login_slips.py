@@ -16,14 +16,14 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from daibiao.core.people import factors
+from daibiao.core.people.actions import end_device, issue_code, issue_codes
+from daibiao.core.people.models import Identity, Login, Person, Role
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.people.rules import CODE_DAYS
+from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.qr import svg
-from daibiao.people import factors
-from daibiao.people.actions import end_device, issue_code, issue_codes
-from daibiao.people.models import Identity, Login, Person, Role
-from daibiao.people.queries import mandates_in_office
-from daibiao.people.rules import CODE_DAYS
-from daibiao.registers.author import NotAllowed
-from daibiao.slips.rules import format_code
+from daibiao.records.submissions.rules import format_code
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import PhoneLogoutForm, SlipRecipientsForm

@@ -17,16 +17,16 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.congress.account_handover import find_account_handover
-from daibiao.matters.notifications import relaying_for
-from daibiao.people import actions, factors
-from daibiao.people.account_permissions import accounts_of, get_account_manager
-from daibiao.people.entry_codes import why_no_code
-from daibiao.people.lockout import locked_among
-from daibiao.people.logins import open_logins
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.passwords import generate_password
-from daibiao.registers.author import NotAllowed
+from daibiao.core.people import actions, factors
+from daibiao.core.people.account_permissions import accounts_of, get_account_manager
+from daibiao.core.people.entry_codes import why_no_code
+from daibiao.core.people.lockout import locked_among
+from daibiao.core.people.logins import open_logins
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.core.people.passwords import generate_password
+from daibiao.core.registers.author import NotAllowed
+from daibiao.records.congress.account_handover import find_account_handover
+from daibiao.records.matters.notifications import relaying_for
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, NameForm, RevokeIdentityForm

@@ -12,19 +12,25 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.binder.actions import mark_reported
-from daibiao.binder.output import WRITERS, write_record_sheet, write_sheet
-from daibiao.binder.platform import TEXT, pack_photos, photos_of, platform_fields, title_for_file
-from daibiao.binder.queries import platform_mark_of
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
-from daibiao.prose.name_tagger.names import TaggerUnavailable
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.standing import Standing
-from daibiao.reports.facts.material import note_of
-from daibiao.reports.sheet.doubts import Doubts
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.binder.actions import mark_reported
+from daibiao.papers.binder.output import WRITERS, write_record_sheet, write_sheet
+from daibiao.papers.binder.platform import (
+    TEXT,
+    pack_photos,
+    photos_of,
+    platform_fields,
+    title_for_file,
+)
+from daibiao.papers.binder.queries import platform_mark_of
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.text.prose.name_tagger.names import TaggerUnavailable
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.roll_call.access import get_event_row
 from daibiao.web.desk.rows.access import get_row, lookups_for, title_of

@@ -12,23 +12,23 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.binder.evidence import (
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.refusal import Refused
+from daibiao.news.news_items import waiting_items
+from daibiao.ops.binding import FILE, binding_status, cancel_binding, folder, start_binding
+from daibiao.papers.binder.evidence import (
     Scope,
     count_struck_news,
     find_thin_events,
     gather_evidence,
     news_notes,
 )
-from daibiao.binder.output import WRITERS
-from daibiao.binder.queries import checklists_for, items_in_force
-from daibiao.binder.story_names import find_naming_stories
-from daibiao.lib.refusal import Refused
-from daibiao.ops.binding import FILE, binding_status, cancel_binding, folder, start_binding
-from daibiao.pasting.news_items import waiting_items
-from daibiao.places.models import Home, Township
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.sheet.doubts import Doubts
-from daibiao.reports.writing.news_piece import follow_account
+from daibiao.papers.binder.output import WRITERS
+from daibiao.papers.binder.queries import checklists_for, items_in_force
+from daibiao.papers.binder.story_names import find_naming_stories
+from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.news_piece import follow_account
 from daibiao.web.checklist_form import ChecklistForm
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.rows.doubts import AnswersForm

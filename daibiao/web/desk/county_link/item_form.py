@@ -10,11 +10,11 @@ from typing import Any
 from django import forms
 from django.http import QueryDict
 
+from daibiao.county.block_layouts import FormItem
+from daibiao.county.item_forms import is_text
 from daibiao.figures.count import FigureResult
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
-from daibiao.rollup.block_layouts import FormItem
-from daibiao.rollup.item_forms import is_text
 from daibiao.web.date_fields import DayField
 
 

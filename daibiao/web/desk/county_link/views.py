@@ -15,19 +15,19 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.county.actions import SubmissionRequest, create_submission
+from daibiao.county.answer_sheets import import_answers
+from daibiao.county.circulars import confirm_read
+from daibiao.county.item_forms import count_items, fill_items, read_items
+from daibiao.county.models import Circular, HandedUp, Receipt, Returned, TownKey
+from daibiao.county.queries import circulars_to, sent_by
+from daibiao.county.request_periods import describe_period, period_in_title
+from daibiao.county.submission_file import EXTENSION
+from daibiao.county.table_requests import EnclosureRejected, UploadedTable, send_back
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.rollup.actions import SubmissionRequest, create_submission
-from daibiao.rollup.answer_sheets import import_answers
-from daibiao.rollup.circulars import confirm_read
-from daibiao.rollup.item_forms import count_items, fill_items, read_items
-from daibiao.rollup.models import Circular, HandedUp, Receipt, Returned, TownKey
-from daibiao.rollup.queries import circulars_to, sent_by
-from daibiao.rollup.request_periods import describe_period, period_in_title
-from daibiao.rollup.submission_file import EXTENSION
-from daibiao.rollup.table_requests import EnclosureRejected, UploadedTable, send_back
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.county_link.item_form import ItemForm, PeriodForm

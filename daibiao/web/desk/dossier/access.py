@@ -9,10 +9,10 @@ from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
-from daibiao.dossier.parts import Dossier
-from daibiao.dossier.queries import HeldMandates, dossier_of, mandates_of
+from daibiao.core.people.models import Person
 from daibiao.lib.periods import Period
-from daibiao.people.models import Person
+from daibiao.office.dossier.parts import Dossier
+from daibiao.office.dossier.queries import HeldMandates, dossier_of, mandates_of
 from daibiao.web.desk.access import Desk, get_reporting_desk
 
 TERM = "term"  # what `?span=` says for the whole term

@@ -16,25 +16,25 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.dossier.distribution import distribute_file, send_announcement, withdraw
-from daibiao.dossier.models import Announcement, Handout
-from daibiao.dossier.notified import Group, Reach, group_recipients, notice_key
-from daibiao.entries.public_numbers import declare_public
-from daibiao.events.models import Event, EventKind
-from daibiao.events.queries import CALLED
-from daibiao.files.actions import IncomingFile
+from daibiao.core.files.actions import IncomingFile
+from daibiao.core.notifications.actions import Recalled, enabled_channels, send_out
+from daibiao.core.notifications.models import Channel, Means, Notice
+from daibiao.core.notifications.queries import left_in_month
+from daibiao.core.notifications.rules import count_sms_segments, is_quiet
+from daibiao.core.people.models import Identity, Person, Role
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.registers.public_numbers import is_public
+from daibiao.county.models import Enclosure
 from daibiao.lib.id_numbers import find_id_numbers, mask_of
 from daibiao.lib.personal_numbers import FoundNumber
 from daibiao.lib.refusal import Refused
-from daibiao.messages.actions import Recalled, enabled_channels, send_out
-from daibiao.messages.models import Channel, Means, Notice
-from daibiao.messages.queries import left_in_month
-from daibiao.messages.rules import count_sms_segments, is_quiet
-from daibiao.people.models import Identity, Person, Role
-from daibiao.people.queries import mandates_in_office
-from daibiao.people.visibility import may_see_all
-from daibiao.registers.public_numbers import is_public
-from daibiao.rollup.models import Enclosure
+from daibiao.office.dossier.distribution import distribute_file, send_announcement, withdraw
+from daibiao.office.dossier.models import Announcement, Handout
+from daibiao.office.dossier.notified import Group, Reach, group_recipients, notice_key
+from daibiao.office.entries.public_numbers import declare_public
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.events.queries import CALLED
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.form_input import PresenceField, posted_data
 from daibiao.web.site import site_url

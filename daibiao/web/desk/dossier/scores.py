@@ -16,16 +16,16 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.actions import Note, note
-from daibiao.dossier.models import Allowance, RuleSet
-from daibiao.dossier.score_settings import (
+from daibiao.core.audit.actions import Note, note
+from daibiao.office.dossier.models import Allowance, RuleSet
+from daibiao.office.dossier.score_settings import (
     adopt_rules,
     full_score,
     items_of,
     save_allowance,
     score_of,
 )
-from daibiao.dossier.scoring import MEASURES, ScoringRule
+from daibiao.office.dossier.scoring import MEASURES, ScoringRule
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
 from daibiao.web.form_input import posted_data

@@ -21,16 +21,18 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.activities.models import Campaign
-from daibiao.documents import form_docx, form_pdf
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.printed_form import PrintedForm
-from daibiao.dossier import counts
-from daibiao.dossier.actions import answer, object_to
-from daibiao.dossier.coverage import Way, reached
-from daibiao.dossier.heat_map import build_heat_maps
-from daibiao.dossier.models import Objection, Outcome
-from daibiao.dossier.overview import (
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.people.actions import create_deputy_codes
+from daibiao.core.people.composition import composition
+from daibiao.core.people.models import Person
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.lib.periods import Period
+from daibiao.office.dossier import counts
+from daibiao.office.dossier.actions import answer, object_to
+from daibiao.office.dossier.coverage import Way, reached
+from daibiao.office.dossier.heat_map import build_heat_maps
+from daibiao.office.dossier.models import Objection, Outcome
+from daibiao.office.dossier.overview import (
     DOSSIER_GAPS,
     DossierGap,
     OverviewRow,
@@ -38,17 +40,15 @@ from daibiao.dossier.overview import (
     build_count_table,
     build_overview,
 )
-from daibiao.dossier.parts import Basics, Dossier, DossierRecord
-from daibiao.dossier.printed_form import build_dossier_form
-from daibiao.dossier.queries import objections_of
-from daibiao.dossier.training_certificate import training_certificate
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.lib.periods import Period
-from daibiao.people.actions import create_deputy_codes
-from daibiao.people.composition import composition
-from daibiao.people.models import Person
-from daibiao.people.queries import mandates_in_office
-from daibiao.walls.qr_labels import build_deputy_labels
+from daibiao.office.dossier.parts import Basics, Dossier, DossierRecord
+from daibiao.office.dossier.printed_form import build_dossier_form
+from daibiao.office.dossier.queries import objections_of
+from daibiao.office.dossier.training_certificate import training_certificate
+from daibiao.papers.walls.qr_labels import build_deputy_labels
+from daibiao.records.activities.models import Campaign
+from daibiao.text.documents import form_docx, form_pdf
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.printed_form import PrintedForm
 from daibiao.web.desk.access import get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access, year_period
 from daibiao.web.desk.dossier.scores import is_scored

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
-from daibiao.elections.models import Contest, Election
-from daibiao.elections.queries import elections_of
-from daibiao.elections.records import ElectionRecords
+from daibiao.records.elections.models import Contest, Election
+from daibiao.records.elections.queries import elections_of
+from daibiao.records.elections.records import ElectionRecords
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.readers import set_towns_shown
 

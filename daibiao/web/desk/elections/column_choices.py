@@ -6,8 +6,8 @@ from django import forms
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from daibiao.election_papers.import_tables import ChosenColumns, Layout
 from daibiao.lib.refusal import Refused
+from daibiao.papers.elections.import_tables import ChosenColumns, Layout
 
 PREFIX = "column:"  # before the heading, in the name of its select
 # For the file's input. The file stays there, so it is sent again with the choices.

@@ -16,14 +16,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.elections.corrections import reopen_sheet
-from daibiao.elections.models import Contest, Station, Tally
-from daibiao.elections.results import ENTRIES, PollResult, box_of, sheet_of
-from daibiao.elections.rules.ballots import CountSheet, compare_sheets
-from daibiao.elections.voting import SheetEntry, enter_sheet, key_votes_by_name
-from daibiao.files.actions import IncomingFile, attach, describe
-from daibiao.files.models import Attachment
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.core.files.actions import IncomingFile, attach, describe
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.records.elections.corrections import reopen_sheet
+from daibiao.records.elections.models import Contest, Station, Tally
+from daibiao.records.elections.results import ENTRIES, PollResult, box_of, sheet_of
+from daibiao.records.elections.rules.ballots import CountSheet, compare_sheets
+from daibiao.records.elections.voting import SheetEntry, enter_sheet, key_votes_by_name
 from daibiao.web.desk.elections.access import (
     ElectionAccess,
     get_election_access,

@@ -15,11 +15,16 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.congress.account_handover import find_account_handover
-from daibiao.elections.kinds.candidates import Opinion
-from daibiao.elections.kinds.elections import ElectionKind
-from daibiao.elections.models import Candidate, Credential
-from daibiao.elections.seating import (
+from daibiao.core.people.models import Person, Term
+from daibiao.lib.typed_dates import Timing
+from daibiao.office.entries.first_session import create_first_session, first_session_of
+from daibiao.office.entries.succession.plan import plan_succession
+from daibiao.papers.walls.queries import stale_boards
+from daibiao.records.congress.account_handover import find_account_handover
+from daibiao.records.elections.models import Candidate, Credential
+from daibiao.records.elections.models.candidates import Opinion
+from daibiao.records.elections.models.elections import ElectionKind
+from daibiao.records.elections.seating import (
     SeatingRequest,
     confirmed_winners,
     save_credential,
@@ -27,12 +32,7 @@ from daibiao.elections.seating import (
     seat_winners,
     seated_mandates,
 )
-from daibiao.entries.first_session import create_first_session, first_session_of
-from daibiao.entries.succession.plan import plan_succession
-from daibiao.lib.typed_dates import Timing
-from daibiao.money.actions import save_card
-from daibiao.people.models import Person, Term
-from daibiao.walls.queries import stale_boards
+from daibiao.records.money.actions import save_card
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import (
     ElectionAccess,

@@ -12,22 +12,26 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.election_papers.ballot_proofs import BallotProof, load_ballot_proof
-from daibiao.election_papers.notices_candidates import order_of
-from daibiao.election_papers.template import PaperContext
-from daibiao.elections.candidate_selection import check_name, move_up, select_final_candidates
-from daibiao.elections.models import Contest, Poll
-from daibiao.elections.results import PollResult, describe_result
-from daibiao.elections.rules.counting import allowed_candidate_counts
-from daibiao.elections.voting import (
+from daibiao.lib.strokes import find_tied_names
+from daibiao.papers.elections.ballot_proofs import BallotProof, load_ballot_proof
+from daibiao.papers.elections.notices_candidates import order_of
+from daibiao.papers.elections.template import PaperContext
+from daibiao.records.elections.candidate_selection import (
+    check_name,
+    move_up,
+    select_final_candidates,
+)
+from daibiao.records.elections.models import Contest, Poll
+from daibiao.records.elections.results import PollResult, describe_result
+from daibiao.records.elections.rules.counting import allowed_candidate_counts
+from daibiao.records.elections.voting import (
     NextRound,
     confirm_ballot_proof,
     first_round,
     is_expected_round,
     next_round,
 )
-from daibiao.lib.strokes import find_tied_names
+from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.web.desk.elections.access import (
     ElectionAccess,
     get_district,

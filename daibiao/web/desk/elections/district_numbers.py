@@ -15,9 +15,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.elections.actions import save_election_row
-from daibiao.elections.district_copy import copy_current_districts
-from daibiao.elections.models import Contest
+from daibiao.records.elections.actions import save_election_row
+from daibiao.records.elections.district_copy import copy_current_districts
+from daibiao.records.elections.models import Contest
 from daibiao.web.desk.elections.access import get_writable_election
 from daibiao.web.form_input import posted_data
 

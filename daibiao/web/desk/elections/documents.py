@@ -18,13 +18,13 @@ from django.utils.dateparse import parse_date
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.documents import html, wall_notice
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.paper import Paper, line
-from daibiao.documents.printed_register import PrintedRegister as Roll
-from daibiao.election_papers.ballot_proofs import ballots_to_print
-from daibiao.election_papers.catalogue import BY_CODE, FORMS, NOTICES, SESSION_NOTICE
-from daibiao.election_papers.output import (
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.lib.date_text import format_day
+from daibiao.lib.typed_dates import Timing
+from daibiao.office.entries.first_session import first_session_of
+from daibiao.papers.elections.ballot_proofs import ballots_to_print
+from daibiao.papers.elections.catalogue import BY_CODE, FORMS, NOTICES, SESSION_NOTICE
+from daibiao.papers.elections.output import (
     ENDINGS,
     EXCEL,
     PDF,
@@ -34,21 +34,27 @@ from daibiao.election_papers.output import (
     with_correction,
     write,
 )
-from daibiao.election_papers.rewordings import (
+from daibiao.papers.elections.rewordings import (
     build_paper,
     find_stale_rewordings,
     list_editable_paragraphs,
 )
-from daibiao.election_papers.template import BuiltPaper, PaperContext, PaperScope, PaperTemplate
-from daibiao.elections.actions import Published, delete_step_done, publish, record_step_done, reword
-from daibiao.elections.checks import find_blocking_messages, run_checks
-from daibiao.elections.findings import Severity
-from daibiao.elections.models import Contest, Done
-from daibiao.elections.rules.days import BY_CODE as STEPS
-from daibiao.entries.first_session import first_session_of
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.lib.date_text import format_day
-from daibiao.lib.typed_dates import Timing
+from daibiao.papers.elections.template import BuiltPaper, PaperContext, PaperScope, PaperTemplate
+from daibiao.records.elections.actions import (
+    Published,
+    delete_step_done,
+    publish,
+    record_step_done,
+    reword,
+)
+from daibiao.records.elections.checks import find_blocking_messages, run_checks
+from daibiao.records.elections.findings import Severity
+from daibiao.records.elections.models import Contest, Done
+from daibiao.records.elections.rules.days import BY_CODE as STEPS
+from daibiao.text.documents import html, wall_notice
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.paper import Paper, line
+from daibiao.text.documents.printed_register import PrintedRegister as Roll
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import (
     ElectionAccess,

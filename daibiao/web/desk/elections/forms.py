@@ -10,10 +10,10 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.forms.boundfield import BoundField
 
-from daibiao.election_papers.import_tables import parse_month_cell
-from daibiao.elections.models import Election
+from daibiao.core.places.models import Village
 from daibiao.lib.typed_dates import Timing
-from daibiao.places.models import Village
+from daibiao.papers.elections.import_tables import parse_month_cell
+from daibiao.records.elections.models import Election
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.form_fields import ReasonField
 

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from daibiao.elections.kinds.elections import ElectionKind
-from daibiao.elections.models import Contest
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.rules.counting import allowed_candidate_counts
-from daibiao.people.kinds.mandates import Level
-from daibiao.places.queries import districts_now
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.queries import districts_now
+from daibiao.records.elections.models import Contest
+from daibiao.records.elections.models.elections import ElectionKind
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.rules.counting import allowed_candidate_counts
 
 
 @dataclass(frozen=True)

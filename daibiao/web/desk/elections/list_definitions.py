@@ -9,7 +9,8 @@ from typing import Any
 
 from django.db.models import Model, QuerySet
 
-from daibiao.elections.models import (
+from daibiao.lib.date_text import format_day
+from daibiao.records.elections.models import (
     Candidate,
     CommitteeMember,
     Contest,
@@ -18,7 +19,6 @@ from daibiao.elections.models import (
     Proxy,
     Station,
 )
-from daibiao.lib.date_text import format_day
 
 
 @dataclass(frozen=True, kw_only=True)

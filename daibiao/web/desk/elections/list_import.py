@@ -17,20 +17,20 @@ from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.election_papers import candidate_import, count_import, district_import
-from daibiao.election_papers.import_preview import (
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.registers.author import NotAllowed
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.table import SheetTable, write
+from daibiao.office.importing.write.job_files import folder
+from daibiao.papers.elections import candidate_import, count_import, district_import
+from daibiao.papers.elections.import_preview import (
     PreviewEntry,
     entry_from_json,
     find_unanswered,
     is_skipped,
 )
-from daibiao.election_papers.import_tables import ChosenColumns, Layout
-from daibiao.elections.models import Election
-from daibiao.exchange.write.job_files import folder
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.lib.refusal import Refused
-from daibiao.lib.sheets.table import SheetTable, write
-from daibiao.registers.author import NotAllowed
+from daibiao.papers.elections.import_tables import ChosenColumns, Layout
+from daibiao.records.elections.models import Election
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
 from daibiao.web.desk.elections.column_choices import (
     PREVIEW_ON_CHANGE,

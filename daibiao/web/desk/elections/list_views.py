@@ -15,13 +15,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.elections.actions import save_election_row
-from daibiao.elections.models import Candidate
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.registers.actions import unlogged_columns
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
-from daibiao.registers.actions import unlogged_columns
-from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import StandingChange, set_standing
+from daibiao.records.elections.actions import save_election_row
+from daibiao.records.elections.models import Candidate
 from daibiao.web.desk.elections.access import (
     ElectionAccess,
     get_election_access,

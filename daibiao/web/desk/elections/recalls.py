@@ -14,18 +14,18 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.elections.models import Recall
-from daibiao.elections.recalls import (
+from daibiao.core.people.models import Mandate
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.voiding import StandingChange, set_standing
+from daibiao.records.elections.models import Recall
+from daibiao.records.elections.recalls import (
     MIN_SIGNERS,
     end_mandate,
     is_carried,
     list_recall_stages,
     save_recall,
 )
-from daibiao.people.models import Mandate
-from daibiao.people.queries import mandates_in_office
-from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.elections.forms import VoidForm, build_form, layout_fields
 from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid

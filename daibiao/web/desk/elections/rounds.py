@@ -12,11 +12,12 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from daibiao.elections.corrections import cancel_round, withdraw_declaration
-from daibiao.elections.models import Contest, Poll
-from daibiao.elections.results import PollResult
-from daibiao.elections.rules.counting import TurnoutReading, Verdict
-from daibiao.elections.voting import (
+from daibiao.lib.typed_dates import Timing
+from daibiao.records.elections.corrections import cancel_round, withdraw_declaration
+from daibiao.records.elections.models import Contest, Poll
+from daibiao.records.elections.results import PollResult
+from daibiao.records.elections.rules.counting import TurnoutReading, Verdict
+from daibiao.records.elections.voting import (
     Declaration,
     NextRound,
     begin_round,
@@ -25,7 +26,6 @@ from daibiao.elections.voting import (
     first_round,
     next_round,
 )
-from daibiao.lib.typed_dates import Timing
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, get_district, get_writable_election
 from daibiao.web.desk.form_fields import ReasonField

@@ -5,16 +5,16 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import date
 
-from daibiao.documents.paper import Paper
-from daibiao.election_papers.catalogue import BY_CODE, SESSION_NOTICE
-from daibiao.election_papers.output import find_changed_blocks, serialize_notice
-from daibiao.election_papers.rewordings import build_paper
-from daibiao.election_papers.template import PaperContext, PaperTemplate
-from daibiao.elections.queries import ENDING, OPEN, ContestLine, StepState
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.rules.days import SESSION_MONTHS
 from daibiao.lib.date_text import format_day
 from daibiao.lib.laws import NoSuchArticle, article
+from daibiao.papers.elections.catalogue import BY_CODE, SESSION_NOTICE
+from daibiao.papers.elections.output import find_changed_blocks, serialize_notice
+from daibiao.papers.elections.rewordings import build_paper
+from daibiao.papers.elections.template import PaperContext, PaperTemplate
+from daibiao.records.elections.queries import ENDING, OPEN, ContestLine, StepState
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.rules.days import SESSION_MONTHS
+from daibiao.text.documents.paper import Paper
 from daibiao.web.desk.elections.guide import Guide, build_guide
 
 ICONS = {

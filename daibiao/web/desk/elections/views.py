@@ -15,23 +15,23 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.elections.actions import move_election, save_election
-from daibiao.elections.checks import run_checks
-from daibiao.elections.district_copy import (
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.people.term_change import last_term
+from daibiao.core.registers.author import Author
+from daibiao.lib.date_text import format_day
+from daibiao.lib.typed_dates import Timing
+from daibiao.records.elections.actions import move_election, save_election
+from daibiao.records.elections.checks import run_checks
+from daibiao.records.elections.district_copy import (
     MAX_SEATS,
     copy_concurrent_districts,
     find_concurrent_election,
 )
-from daibiao.elections.findings import ElectionFinding, Severity
-from daibiao.elections.models import Election, Recall
-from daibiao.elections.queries import elections_of, lines_of, moves
-from daibiao.elections.statistics import compute_statistics, sum_statistics
-from daibiao.elections.voter_comparison import find_unlisted_adults
-from daibiao.lib.date_text import format_day
-from daibiao.lib.typed_dates import Timing
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.term_change import last_term
-from daibiao.registers.author import Author
+from daibiao.records.elections.findings import ElectionFinding, Severity
+from daibiao.records.elections.models import Election, Recall
+from daibiao.records.elections.queries import elections_of, lines_of, moves
+from daibiao.records.elections.statistics import compute_statistics, sum_statistics
+from daibiao.records.elections.voter_comparison import find_unlisted_adults
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.elections.access import get_election_access, get_writable_election

@@ -11,20 +11,20 @@ from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.election_papers.voter_import import read_earlier
-from daibiao.elections.models import Election
-from daibiao.elections.rules.days import is_of_age
-from daibiao.elections.voter_comparison import (
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.papers.elections.voter_import import read_earlier
+from daibiao.records.elections.models import Election
+from daibiao.records.elections.rules.days import is_of_age
+from daibiao.records.elections.voter_comparison import (
     ListDifference,
     ListedVoter,
     compare_voter_lists,
     election_before,
     listed,
 )
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.lib.refusal import Refused
-from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.elections.access import get_writable_election
 from daibiao.web.form_input import (
     PresenceField,

@@ -16,11 +16,19 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.election_papers.voter_import import LAYOUT, VoterList, read_list
-from daibiao.elections.kinds.voters import Exclusion
-from daibiao.elections.models import Voter
-from daibiao.elections.voter_comparison import KnownPerson, find_unlisted_adults
-from daibiao.elections.voter_list import (
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.people.visibility import may_see
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.masks import mask_number
+from daibiao.lib.refusal import Refused
+from daibiao.ops.erasure import erase_voter_list
+from daibiao.papers.elections.voter_import import LAYOUT, VoterList, read_list
+from daibiao.records.elections.models import Voter
+from daibiao.records.elections.models.voters import Exclusion
+from daibiao.records.elections.voter_comparison import KnownPerson, find_unlisted_adults
+from daibiao.records.elections.voter_list import (
     add_voters,
     clear_distinct_marks,
     find_possible_duplicates,
@@ -30,15 +38,7 @@ from daibiao.elections.voter_list import (
     restore_voter,
     save_voter,
 )
-from daibiao.households.models import Household
-from daibiao.lib.masks import mask_number
-from daibiao.lib.refusal import Refused
-from daibiao.ops.erasure import erase_voter_list
-from daibiao.people.queries import mandates_in_office
-from daibiao.people.visibility import may_see
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
+from daibiao.records.households.models import Household
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
 from daibiao.web.desk.elections.column_choices import (
     PREVIEW_ON_CHANGE,

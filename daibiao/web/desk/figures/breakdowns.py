@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from django.db.models import QuerySet
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.count import FigureResult, count
@@ -22,7 +23,6 @@ from daibiao.figures.series import (
 )
 from daibiao.figures.states import by_state, is_state
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
 
 MAX_COLUMNS = 6
 MAX_PARTS = 30

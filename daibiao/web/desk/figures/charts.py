@@ -9,6 +9,8 @@ from enum import StrEnum
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
 from daibiao.figures import count
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
@@ -19,9 +21,7 @@ from daibiao.figures.series import by_months, by_part
 from daibiao.figures.states import by_state, is_state
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
-from daibiao.reports.search.figure_answers import Value
+from daibiao.papers.reports.search.figure_answers import Value
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 
 MAX_BARS = 12

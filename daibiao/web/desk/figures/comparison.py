@@ -7,15 +7,15 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
 
-from daibiao.audit.versions import Versions
+from daibiao.core.audit.versions import Versions
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import FigureResult, count_periods
 from daibiao.figures.everyday import everyday_names
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.reports.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of
 
 

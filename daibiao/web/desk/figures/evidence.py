@@ -10,18 +10,18 @@ from datetime import date
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.models import ImportedRow
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.due import ActionPage
+from daibiao.core.registers.masking import mask_value
 from daibiao.figures.catalogue.follow_ups import FOLLOW_UPS
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Aggregation
 from daibiao.figures.rows import CountedRow, counted_by, list_counted_rows
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
-from daibiao.registers.due import ActionPage
-from daibiao.registers.masking import mask_value
+from daibiao.office.importing.models import ImportedRow
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.row_urls import row_url
 
 

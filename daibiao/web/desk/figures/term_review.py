@@ -12,6 +12,9 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
+from daibiao.core.people.models import Term
+from daibiao.core.people.term_change import term_to_review, terms_until
+from daibiao.core.places.models import Township
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.certainty import PARTLY_RECORDED, assess, gaps_of_sum
@@ -20,11 +23,8 @@ from daibiao.figures.figure import Kind
 from daibiao.figures.series import parts_add_up
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable
-from daibiao.people.models import Term
-from daibiao.people.term_change import term_to_review, terms_until
-from daibiao.places.models import Township
-from daibiao.reports.totals.count_assessment import as_totals
-from daibiao.reports.values import as_cell
+from daibiao.papers.reports.totals.count_assessment import as_totals
+from daibiao.papers.reports.values import as_cell
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.figures.workbooks import workbook_response
 from daibiao.web.figure_subjects import SUBJECTS, subject_of

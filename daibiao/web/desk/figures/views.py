@@ -19,7 +19,8 @@ from django.utils import timezone
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.audit.versions import versions
+from daibiao.core.audit.versions import versions
+from daibiao.core.places.models import Township
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of, require_figure
@@ -27,12 +28,11 @@ from daibiao.figures.everyday import common_figures
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.rows import ALL, counted_by
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.reports.facts.material import state_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.search.figure_answers import Answer, Value, sentence_to_copy
-from daibiao.reports.totals.reporting_year import year_reported_on
-from daibiao.walls.queries import first_door
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.search.figure_answers import Answer, Value, sentence_to_copy
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
+from daibiao.papers.walls.queries import first_door
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.figures import workbooks
 from daibiao.web.desk.figures.breakdowns import column_breakdowns, control_sum, monthly_breakdown

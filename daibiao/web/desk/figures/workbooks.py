@@ -8,12 +8,12 @@ from io import BytesIO
 
 from django.http import FileResponse
 
-from daibiao.exports.cell_formatter import day
-from daibiao.exports.sheet import mask_rows
 from daibiao.figures.count import FigureResult
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.reports.values import as_cell
+from daibiao.office.exports.cell_formatter import day
+from daibiao.office.exports.sheet import mask_rows
+from daibiao.papers.reports.values import as_cell
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.figures.comparison import FigureComparison
 from daibiao.web.desk.figures.evidence import Evidence

@@ -10,16 +10,16 @@ from django.db.models import Count, Max
 from django.urls import reverse
 from django.utils import timezone
 
-from daibiao.catalogue import REGISTERS
-from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.core.people.account_permissions import can_manage_accounts
+from daibiao.core.people.models import Identity
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.queries import parameters
+from daibiao.core.registers.status import describe_term
 from daibiao.lib.date_text import format_day
-from daibiao.people.account_permissions import can_manage_accounts
-from daibiao.people.models import Identity
-from daibiao.places.limits import limits_of
-from daibiao.places.queries import parameters
-from daibiao.plans.queries import year_plan
-from daibiao.registers.status import describe_term
-from daibiao.reminders.queries import dues_of
+from daibiao.office.reminders.queries import dues_of
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.plans.queries import year_plan
+from daibiao.text.documents.paper import Block, Kind, Paper, line
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.home.due_items import GROUPS
 from daibiao.web.desk.home.due_items import build_due_line as due_line

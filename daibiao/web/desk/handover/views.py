@@ -9,11 +9,11 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.documents.docx import write
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.people.visibility import may_see_all
 from daibiao.ops.archive import years_with_rows
 from daibiao.ops.packing import FILE, archive_status, cancel_archive, folder, start_archive
-from daibiao.people.visibility import may_see_all
+from daibiao.text.documents.docx import write
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.handover.forms import ArchiveForm
 from daibiao.web.desk.handover.sections import build_document, build_sections

@@ -15,22 +15,22 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.roll_call import approve_leave
-from daibiao.entries.upcoming_events import LEAVE
-from daibiao.events.models import ON_LEAVE, Attendance
-from daibiao.homes.duties import vacated_duties
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.author import ONLY_THE_PRESIDIUM
+from daibiao.core.registers.due import Due, Urgency, shorten
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.status import describe_term
+from daibiao.core.registers.workflow import Actor, StepUnavailable
 from daibiao.lib.date_text import format_month_day
-from daibiao.matters.extensions import grant_extension
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.steps import step_of
-from daibiao.registers.author import ONLY_THE_PRESIDIUM
-from daibiao.registers.due import Due, Urgency, shorten
-from daibiao.registers.standing import Standing
-from daibiao.registers.status import describe_term
-from daibiao.registers.workflow import Actor, StepUnavailable
-from daibiao.reminders.queries import Clock, clock_of
-from daibiao.reports.models import ApprovalStep, Edition, Report
+from daibiao.office.entries.roll_call import approve_leave
+from daibiao.office.entries.upcoming_events import LEAVE
+from daibiao.office.reminders.queries import Clock, clock_of
+from daibiao.papers.reports.models import ApprovalStep, Edition, Report
+from daibiao.records.events.models import ON_LEAVE, Attendance
+from daibiao.records.homes.duties import vacated_duties
+from daibiao.records.matters.extensions import grant_extension
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.steps import step_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.due_items import group_of
 from daibiao.web.desk.row_urls import due_item_url

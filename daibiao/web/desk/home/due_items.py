@@ -7,14 +7,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from daibiao.core.registers.due import ActionPage, Due, Urgency
+from daibiao.core.registers.status import describe_term
 from daibiao.lib.workdays import Calendar
-from daibiao.matters.steps import step_of
-from daibiao.registers.due import ActionPage, Due, Urgency
-from daibiao.registers.status import describe_term
-from daibiao.reminders.backlog import settling_key
-from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
-from daibiao.reminders.models import Urging
-from daibiao.reminders.queries import Clock, clock_of
+from daibiao.office.reminders.backlog import settling_key
+from daibiao.office.reminders.explanations import DeadlineExplanation, explain_deadline
+from daibiao.office.reminders.models import Urging
+from daibiao.office.reminders.queries import Clock, clock_of
+from daibiao.records.matters.steps import step_of
 from daibiao.web.desk.row_urls import due_item_url, row_url
 
 GROUPS = (

@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.exchange.review.recovery.published_replies import (
+from daibiao.office.importing.review.recovery.published_replies import (
     keep_public,
     published_by_tick,
     withdraw_from_public,

@@ -13,27 +13,27 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.audit.versions import versions
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.review.recovery.published_replies import published_by_tick
+from daibiao.core.audit.versions import versions
+from daibiao.core.notifications.queries import unread
+from daibiao.core.people.models import Role
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import year_without_holidays
+from daibiao.core.registers.due import Due, Urgency
+from daibiao.county.queries import unread_by
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.measure import Number
 from daibiao.figures.series import MonthValue, by_months
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
-from daibiao.messages.queries import unread
+from daibiao.office.importing.review.recovery.published_replies import published_by_tick
+from daibiao.office.reminders.models import Urging
+from daibiao.office.reminders.queries import Clock, dues_of, urged_lately
 from daibiao.ops import health, network
 from daibiao.ops.backup import second_copy
 from daibiao.ops.id_key import must_be_printed
-from daibiao.people.models import Role
-from daibiao.places.limits import limits_of
-from daibiao.places.models import Township
-from daibiao.places.queries import year_without_holidays
-from daibiao.plans.queries import Planned, Progress, year_plan
-from daibiao.registers.due import Due, Urgency
-from daibiao.reminders.models import Urging
-from daibiao.reminders.queries import Clock, dues_of, urged_lately
-from daibiao.rollup.queries import unread_by
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.plans.queries import Planned, Progress, year_plan
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 from daibiao.web.desk.home.decisions import pending_decisions

@@ -9,14 +9,14 @@ from datetime import date
 from django.db.models import Q
 from django.urls import reverse
 
-from daibiao.dossier.queries import OBJECTION
-from daibiao.events.models import Event, EventKind
-from daibiao.events.queries import CALLED
+from daibiao.core.places.models import Township
+from daibiao.core.registers.due import SOON, ActionPage, Due, Urgency
 from daibiao.lib.date_text import format_month_day
-from daibiao.places.models import Township
-from daibiao.registers.due import SOON, ActionPage, Due, Urgency
-from daibiao.reminders.models import Urging
-from daibiao.reminders.queries import Clock, clock_of
+from daibiao.office.dossier.queries import OBJECTION
+from daibiao.office.reminders.models import Urging
+from daibiao.office.reminders.queries import Clock, clock_of
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.events.queries import CALLED
 from daibiao.web.desk.home.due_items import DueLine, build_due_line, group_of
 
 SHOWN = 5

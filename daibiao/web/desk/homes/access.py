@@ -5,8 +5,8 @@ from __future__ import annotations
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
-from daibiao.places.models import Home
-from daibiao.registers.standing import Standing
+from daibiao.core.places.models import Home
+from daibiao.core.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
 
 

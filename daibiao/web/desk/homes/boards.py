@@ -15,24 +15,24 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.catalogue.reader import OUTSIDER, Reader
-from daibiao.documents import docx
-from daibiao.documents.boards import COLOURS, SIZES, Colour, Size, preview, write
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.homes.actions import hang_board
-from daibiao.homes.models import BoardPrint
-from daibiao.homes.queries import rules_of_home
-from daibiao.homes.rule_templates import unused_templates
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.places.models import Door, Home, HomeState
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.personal_numbers import NumberKind
 from daibiao.lib.text_filter import filtering_text
 from daibiao.ops.network import site_address
-from daibiao.places.models import Door, Home, HomeState
-from daibiao.registers.standing import Standing
-from daibiao.walls.actions import change_code, create_wall_codes, print_board
-from daibiao.walls.qr_labels import build_home_labels
-from daibiao.walls.queries import MAX_RULES, boards_of, is_private, stale_boards, with_photos
-from daibiao.walls.wall_texts import build_wall_texts
+from daibiao.papers.walls.actions import change_code, create_wall_codes, print_board
+from daibiao.papers.walls.qr_labels import build_home_labels
+from daibiao.papers.walls.queries import MAX_RULES, boards_of, is_private, stale_boards, with_photos
+from daibiao.papers.walls.wall_texts import build_wall_texts
+from daibiao.records.catalogue.reader import OUTSIDER, Reader
+from daibiao.records.homes.actions import hang_board
+from daibiao.records.homes.models import BoardPrint
+from daibiao.records.homes.queries import rules_of_home
+from daibiao.records.homes.rule_templates import unused_templates
+from daibiao.text.documents import docx
+from daibiao.text.documents.boards import COLOURS, SIZES, Colour, Size, preview, write
+from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import labels_response, pdf_response

@@ -10,7 +10,7 @@ from django.http import FileResponse, HttpRequest
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 
-from daibiao.documents.errors import PdfUnavailable
+from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.web.site import NO_ADDRESS, site_url
 
 

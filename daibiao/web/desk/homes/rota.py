@@ -15,19 +15,19 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.homes.membership import members_of
-from daibiao.homes.models import Reception
-from daibiao.homes.queries import coming_days
-from daibiao.homes.reception_days import ReceptionDuty, arrange_rota, swap_duty
-from daibiao.homes.rota import WEEKDAYS, days_of_month, weekdays_of_month
-from daibiao.homes.rota_proposals import propose_rota
+from daibiao.core.people.models import Person
+from daibiao.core.places.queries import parameter
 from daibiao.lib.date_text import format_month, format_month_day
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
-from daibiao.people.models import Person
-from daibiao.places.queries import parameter
-from daibiao.walls.reception_notice import build_reception_notice
+from daibiao.papers.walls.reception_notice import build_reception_notice
+from daibiao.records.homes.membership import members_of
+from daibiao.records.homes.models import Reception
+from daibiao.records.homes.queries import coming_days
+from daibiao.records.homes.reception_days import ReceptionDuty, arrange_rota, swap_duty
+from daibiao.records.homes.rota import WEEKDAYS, days_of_month, weekdays_of_month
+from daibiao.records.homes.rota_proposals import propose_rota
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import must_write
 from daibiao.web.desk.homes.access import get_desk_and_home

@@ -14,11 +14,11 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.homes.actions import check_home
-from daibiao.homes.kinds.standards import Result
-from daibiao.homes.models import HomeCheck, StandardItem
-from daibiao.homes.queries import Checked, last_checks, standards_for
-from daibiao.places.models import Home
+from daibiao.core.places.models import Home
+from daibiao.records.homes.actions import check_home
+from daibiao.records.homes.models import HomeCheck, StandardItem
+from daibiao.records.homes.models.standards import Result
+from daibiao.records.homes.queries import Checked, last_checks, standards_for
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, must_write
 from daibiao.web.desk.homes.access import get_desk_and_home

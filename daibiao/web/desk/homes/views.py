@@ -19,28 +19,28 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.activities.kinds.activities import ActivityKind
-from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.catalogue import REGISTERS
-from daibiao.entries.changed_plans import describe_who_was_told
-from daibiao.events.models import Event, EventKind
-from daibiao.homes.actions import retire_home
-from daibiao.homes.closing import planned_at
-from daibiao.homes.membership import members_of, serves_whole_office
-from daibiao.homes.models import Equipment, WallBoard
-from daibiao.homes.queries import Checked, coming_days, last_checks, rules_of_home
+from daibiao.core.people.models import Group
+from daibiao.core.places.models import Home, HomeState, Township
+from daibiao.core.places.queries import parameter
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.models import Opinion
-from daibiao.money.models import BudgetLine, FundEntry
+from daibiao.office.entries.changed_plans import describe_who_was_told
 from daibiao.ops.network import site_address
-from daibiao.people.models import Group
-from daibiao.places.models import Home, HomeState, Township
-from daibiao.places.queries import parameter
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
-from daibiao.walls.queries import Stale, stale_boards
+from daibiao.papers.walls.queries import Stale, stale_boards
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.activities.models.trainings import TrainingCategory
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.actions import retire_home
+from daibiao.records.homes.closing import planned_at
+from daibiao.records.homes.membership import members_of, serves_whole_office
+from daibiao.records.homes.models import Equipment, WallBoard
+from daibiao.records.homes.queries import Checked, coming_days, last_checks, rules_of_home
+from daibiao.records.matters.models import Opinion
+from daibiao.records.money.models import BudgetLine, FundEntry
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.homes.access import get_desk_and_home

@@ -12,14 +12,14 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.binder.output import WRITERS
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.record_sheet import RecordSheet
-from daibiao.documents.volume import Leaf, Volume
-from daibiao.entries.actions import open_row
-from daibiao.households.models import AssistancePlan, Household
-from daibiao.households.queries import load_history
 from daibiao.lib.date_text import format_day
+from daibiao.office.entries.actions import open_row
+from daibiao.papers.binder.output import WRITERS
+from daibiao.records.households.models import AssistancePlan, Household
+from daibiao.records.households.queries import load_history
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.record_sheet import RecordSheet
+from daibiao.text.documents.volume import Leaf, Volume
 from daibiao.web.desk.access import must_write
 from daibiao.web.desk.households.views import get_household_context
 

@@ -13,18 +13,18 @@ from django.utils import timezone
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents import docx
-from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.entries.actions import log_data_copy
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.entries.history import history_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.date_ranges import is_year_only
+from daibiao.office.entries.actions import log_data_copy
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.office.entries.history import history_of
+from daibiao.office.entries.register_row import RegisterRow
 from daibiao.ops.erasure import erase_households, erase_incomes
 from daibiao.ops.text_erasure import ReviewNeeded
-from daibiao.registers.personal_data import PersonalData
+from daibiao.records.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.text.documents import docx
+from daibiao.text.documents.paper import Block, Kind, Paper, line
 from daibiao.web.desk.erasure_form import ErasureForm
 from daibiao.web.desk.erasure_outcome import render_review, report_erasure, review_of
 from daibiao.web.desk.households.views import (

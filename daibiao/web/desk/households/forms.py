@@ -11,11 +11,11 @@ from django.core.exceptions import ValidationError
 from django.http import QueryDict
 from django.utils import timezone
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.households.models import IncomeSurvey, PlanMeasure
-from daibiao.households.queries import HouseholdHistory
+from daibiao.core.people.models import Person
 from daibiao.lib.amounts import read_text
-from daibiao.people.models import Person
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.households.models import IncomeSurvey, PlanMeasure
+from daibiao.records.households.queries import HouseholdHistory
 from daibiao.web.date_fields import DayField
 
 if TYPE_CHECKING:

@@ -17,20 +17,25 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.part_steps import PartStep, step_on
-from daibiao.entries.register_row import RegisterRow
-from daibiao.households.actions import carry_out, reassign_household, reopen_measure, survey_income
-from daibiao.households.models import Household, IncomeSurvey, PlanMeasure
-from daibiao.households.queries import (
+from daibiao.core.registers.masking import ANONYMOUS, mask_value
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.part_steps import PartStep, step_on
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.households.actions import (
+    carry_out,
+    reassign_household,
+    reopen_measure,
+    survey_income,
+)
+from daibiao.records.households.models import Household, IncomeSurvey, PlanMeasure
+from daibiao.records.households.queries import (
     HouseholdHistory,
     incomplete_surveys,
     load_history,
     missing_incomes,
     total_of,
 )
-from daibiao.households.trends import compute_income_trends, find_requested_trainings
-from daibiao.registers.masking import ANONYMOUS, mask_value
+from daibiao.records.households.trends import compute_income_trends, find_requested_trainings
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.households.forms import (
     DoneForm,

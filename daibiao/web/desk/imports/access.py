@@ -5,12 +5,12 @@ from __future__ import annotations
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
-from daibiao.catalogue import BY_CODE
-from daibiao.exchange.jobs.plan_changes import check_corrected_upload
-from daibiao.exchange.models import ImportBatch, ImportJob
-from daibiao.people.queries import author_of
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.office.importing.jobs.plan_changes import check_corrected_upload
+from daibiao.office.importing.models import ImportBatch, ImportJob
+from daibiao.records.catalogue import BY_CODE
 from daibiao.web.desk.access import Desk, get_desk
 
 LEADS_TO_GRID = "import_leads_to_grid"  # in the session: the ticket of a job

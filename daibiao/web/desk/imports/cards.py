@@ -7,8 +7,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.exchange.jobs.confirmation import tables_with_own_headings, unconfirmed_tables
-from daibiao.exchange.models import ImportJob, JobSheet
+from daibiao.office.importing.jobs.confirmation import tables_with_own_headings, unconfirmed_tables
+from daibiao.office.importing.models import ImportJob, JobSheet
 
 
 @dataclass

@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from django import forms
 from django.urls import reverse
 
-from daibiao.exchange.jobs.answers import MAX_REPLY_CHARS
-from daibiao.exchange.resolve.decisions import ALWAYS
+from daibiao.office.importing.jobs.answers import MAX_REPLY_CHARS
+from daibiao.office.importing.resolve.decisions import ALWAYS
 from daibiao.web.desk.form_fields import TOO_LONG, KeyField, YearField
 from daibiao.web.form_input import ListField, PresenceField
 from daibiao.web.lenient_fields import FilesInput, PastedTextField

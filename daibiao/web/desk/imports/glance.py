@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from daibiao.exchange.jobs.confirmation import LATER, general_answers, reply_to
-from daibiao.exchange.models import ImportJob, JobSheet
-from daibiao.exchange.plan.guesses import GuessKind, SettledBy
-from daibiao.reading.formatting import format_yuan
+from daibiao.office.importing.jobs.confirmation import LATER, general_answers, reply_to
+from daibiao.office.importing.models import ImportJob, JobSheet
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy
+from daibiao.office.parsing.formatting import format_yuan
 
 MAX_FIGURES = 12
 REPLY_PREFIX = "guess-"

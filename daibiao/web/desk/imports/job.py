@@ -13,12 +13,19 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.elections.queries import elections_of
-from daibiao.exchange.detect.contents_sheet import CONTENTS
-from daibiao.exchange.detect.evidence import ANSWERS as TABLE_ANSWERS
-from daibiao.exchange.detect.unknown_sheets import EMPTY
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.jobs.answers import (
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.certainty import assess, unfilled_notes
+from daibiao.figures.count import count
+from daibiao.figures.figure import Figure
+from daibiao.lib.refusal import Refused
+from daibiao.office.importing.detect.contents_sheet import CONTENTS
+from daibiao.office.importing.detect.evidence import ANSWERS as TABLE_ANSWERS
+from daibiao.office.importing.detect.unknown_sheets import EMPTY
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.jobs.answers import (
     SKIPPED,
     NotUnderstood,
     answer,
@@ -30,18 +37,25 @@ from daibiao.exchange.jobs.answers import (
     take_suggestions,
     workbook_of,
 )
-from daibiao.exchange.jobs.confirmation import (
+from daibiao.office.importing.jobs.confirmation import (
     confirm_table,
     tables_with_own_headings,
     unconfirmed_tables,
 )
-from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
-from daibiao.exchange.layouts.tables.election_tables import election_table_kind
-from daibiao.exchange.models import ImportBatch, ImportJob, JobQuestion, JobRow, JobSheet, JobState
-from daibiao.exchange.resolve.decisions import WHOLE_ROW
-from daibiao.exchange.review.questions.question_workbook import read_answers
-from daibiao.exchange.write import job_files
-from daibiao.exchange.write.job_files import (
+from daibiao.office.importing.layouts.legends.code_tables import EXPLAINED
+from daibiao.office.importing.layouts.tables.election_tables import election_table_kind
+from daibiao.office.importing.models import (
+    ImportBatch,
+    ImportJob,
+    JobQuestion,
+    JobRow,
+    JobSheet,
+    JobState,
+)
+from daibiao.office.importing.resolve.decisions import WHOLE_ROW
+from daibiao.office.importing.review.questions.question_workbook import read_answers
+from daibiao.office.importing.write import job_files
+from daibiao.office.importing.write.job_files import (
     folder,
     new_name,
     progress_of,
@@ -49,16 +63,9 @@ from daibiao.exchange.write.job_files import (
     silent_for,
     store_upload,
 )
-from daibiao.exchange.write.retained_workbooks import digest_of
-from daibiao.exchange.write.source_workbooks import superseded_digests
-from daibiao.figures.catalogue import BY_CODE, FIGURES
-from daibiao.figures.certainty import assess, unfilled_notes
-from daibiao.figures.count import count
-from daibiao.figures.figure import Figure
-from daibiao.lib.refusal import Refused
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.registers.author import Author
+from daibiao.office.importing.write.retained_workbooks import digest_of
+from daibiao.office.importing.write.source_workbooks import superseded_digests
+from daibiao.records.elections.queries import elections_of
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import (
     LEADS_TO_GRID,

@@ -5,12 +5,12 @@ from __future__ import annotations
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.models import JobSheet
-from daibiao.pasting.filed import take_for_news
-from daibiao.pasting.models import NewsItem, TakenFor
-from daibiao.registers.personal_data import PersonalData
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.news.filed import take_for_news
+from daibiao.news.models import NewsItem, TakenFor
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.models import JobSheet
 from daibiao.web.desk.access import Desk
 
 

@@ -8,9 +8,9 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from daibiao.exchange.models import ImportJob, JobSheet
-from daibiao.exchange.write.job_files import folder
-from daibiao.files.pictures import normalize_picture
+from daibiao.core.files.pictures import normalize_picture
+from daibiao.office.importing.models import ImportJob, JobSheet
+from daibiao.office.importing.write.job_files import folder
 from daibiao.web.desk.imports.access import get_job
 
 AN_HOUR = 3600

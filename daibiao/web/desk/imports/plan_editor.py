@@ -13,28 +13,32 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.catalogue import BY_CODE
-from daibiao.exchange.detect.column_doubts import KEEP_IN_REMARK, LEAVE_OUT
-from daibiao.exchange.execute.choices import DONE_UNDATED
-from daibiao.exchange.execute.operators import OPERATORS
-from daibiao.exchange.jobs.confirmation import confirm_table, save_replies, unconfirmed_tables
-from daibiao.exchange.jobs.lifecycle import refresh_preview
-from daibiao.exchange.jobs.plan_changes import (
+from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
+from daibiao.office.importing.detect.column_doubts import KEEP_IN_REMARK, LEAVE_OUT
+from daibiao.office.importing.execute.choices import DONE_UNDATED
+from daibiao.office.importing.execute.operators import OPERATORS
+from daibiao.office.importing.jobs.confirmation import (
+    confirm_table,
+    save_replies,
+    unconfirmed_tables,
+)
+from daibiao.office.importing.jobs.lifecycle import refresh_preview
+from daibiao.office.importing.jobs.plan_changes import (
     change_plan,
     check_corrected_upload,
     current_round,
     preview_file,
     read_sheet,
 )
-from daibiao.exchange.models import ImportJob, JobQuestion, JobRow, JobSheet
-from daibiao.exchange.pipeline import SheetReading
-from daibiao.exchange.plan.guesses import GuessKind
-from daibiao.exchange.plan.model import IGNORE, REMARK, TablePlan
-from daibiao.exchange.review.editor.changes import PlanEditor
-from daibiao.exchange.review.editor.overlay import Overlay, RowView
-from daibiao.exchange.review.questions.preview_store import open_problems
-from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
+from daibiao.office.importing.models import ImportJob, JobQuestion, JobRow, JobSheet
+from daibiao.office.importing.pipeline import SheetReading
+from daibiao.office.importing.plan.guesses import GuessKind
+from daibiao.office.importing.plan.model import IGNORE, REMARK, TablePlan
+from daibiao.office.importing.review.editor.changes import PlanEditor
+from daibiao.office.importing.review.editor.overlay import Overlay, RowView
+from daibiao.office.importing.review.questions.preview_store import open_problems
+from daibiao.records.catalogue import BY_CODE
 from daibiao.web.desk.imports.access import get_job_for_grid, lead_to_grid
 from daibiao.web.desk.imports.glance import ABOUT_ONE_COLUMN, describe_page, list_choices
 from daibiao.web.desk.imports.plan_forms import (

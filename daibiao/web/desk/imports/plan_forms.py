@@ -14,14 +14,19 @@ from typing import Any
 
 from django import forms
 
-from daibiao.catalogue import BY_CODE, REGISTERS
-from daibiao.exchange.execute.operators import OPERATORS
-from daibiao.exchange.plan.files import MAX_HEADER_SIZE
-from daibiao.exchange.plan.model import Edit, Step, TablePlan
-from daibiao.exchange.review.editor.changes import EMPTY_MEANING, Frame, PlanEditor, parse_row_list
-from daibiao.exchange.review.editor.overlay import Overlay
 from daibiao.lib.cell_names import cell_name, column_letter
 from daibiao.lib.sheets.formulas import column_of
+from daibiao.office.importing.execute.operators import OPERATORS
+from daibiao.office.importing.plan.files import MAX_HEADER_SIZE
+from daibiao.office.importing.plan.model import Edit, Step, TablePlan
+from daibiao.office.importing.review.editor.changes import (
+    EMPTY_MEANING,
+    Frame,
+    PlanEditor,
+    parse_row_list,
+)
+from daibiao.office.importing.review.editor.overlay import Overlay
+from daibiao.records.catalogue import BY_CODE, REGISTERS
 from daibiao.web.desk.form_fields import TOO_LONG, KeyField
 from daibiao.web.desk.imports.glance import REPLY_PREFIX
 from daibiao.web.form_input import ListField, PresenceField

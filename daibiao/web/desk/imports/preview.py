@@ -11,10 +11,10 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
-from daibiao.catalogue import BY_CODE
-from daibiao.exchange.jobs.answers import collect_answers
-from daibiao.exchange.models import ImportJob, JobRow, JobSheet
-from daibiao.exchange.resolve.decisions import WHOLE_ROW, all_rows_place
+from daibiao.office.importing.jobs.answers import collect_answers
+from daibiao.office.importing.models import ImportJob, JobRow, JobSheet
+from daibiao.office.importing.resolve.decisions import WHOLE_ROW, all_rows_place
+from daibiao.records.catalogue import BY_CODE
 from daibiao.web.desk.imports.photo_crops import PhotoCrop, find_crop
 from daibiao.web.paging import Page, requested_page
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from daibiao.catalogue import BY_CODE
-from daibiao.exchange.jobs.answers import questions_like
-from daibiao.exchange.models import JobQuestion
+from daibiao.office.importing.jobs.answers import questions_like
+from daibiao.office.importing.models import JobQuestion
+from daibiao.records.catalogue import BY_CODE
 
 
 def format_question(question: JobQuestion) -> str:

@@ -9,8 +9,8 @@ from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.models import JobSheet
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.models import JobSheet
 from daibiao.web.desk.imports.access import get_job
 from daibiao.web.desk.imports.news_files import find_listed_file, move_to_news
 from daibiao.web.desk.pasting.folders import table_address

@@ -16,26 +16,29 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.actions import undo as take_back
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.jobs.lifecycle import Upload
-from daibiao.exchange.jobs.plan_changes import reopen
-from daibiao.exchange.kinds.jobs import OPEN
-from daibiao.exchange.models import BookBytes, ImportBatch, ImportJob, JobState
-from daibiao.exchange.queries import left_by_year, left_in
-from daibiao.exchange.review.recovery.detection import changes, find_overwrites
-from daibiao.exchange.review.recovery.restore import dismiss, restore
-from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
-from daibiao.exchange.write.retained_workbooks import log_opened
-from daibiao.exchange.write.saved_choices import forget, list_remembered
-from daibiao.exchange.write.source_workbooks import current_sources
-from daibiao.exchange.write.unwritten_rows import close, files_of
+from daibiao.core.people.double_seats import find_double_seats, join_double_seats
+from daibiao.core.places.models import Township
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.people.double_seats import find_double_seats, join_double_seats
-from daibiao.places.models import Township
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.totals.reporting_year import year_of_first_papers
+from daibiao.office.importing.actions import undo as take_back
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.jobs.lifecycle import Upload
+from daibiao.office.importing.jobs.plan_changes import reopen
+from daibiao.office.importing.models import BookBytes, ImportBatch, ImportJob, JobState
+from daibiao.office.importing.models.jobs import OPEN
+from daibiao.office.importing.queries import left_by_year, left_in
+from daibiao.office.importing.review.recovery.detection import changes, find_overwrites
+from daibiao.office.importing.review.recovery.restore import dismiss, restore
+from daibiao.office.importing.write.interrupted_batches import (
+    describe_incomplete,
+    incomplete_batches,
+)
+from daibiao.office.importing.write.retained_workbooks import log_opened
+from daibiao.office.importing.write.saved_choices import forget, list_remembered
+from daibiao.office.importing.write.source_workbooks import current_sources
+from daibiao.office.importing.write.unwritten_rows import close, files_of
+from daibiao.papers.reports.totals.reporting_year import year_of_first_papers
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk, lead_to_grid
 from daibiao.web.desk.imports.forms import (

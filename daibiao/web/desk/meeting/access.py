@@ -14,10 +14,10 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 
-from daibiao.congress.actions import sitting_of
-from daibiao.entries.attendance_counts import main_register_slug
-from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
+from daibiao.office.entries.attendance_counts import main_register_slug
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.events.models import Event, EventKind
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.meeting.day_forms import TimestampForm
 

@@ -12,13 +12,21 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.congress.actions import sitting_of
-from daibiao.congress.agenda_templates import TEMPLATES
-from daibiao.congress.business import check_business
-from daibiao.congress.kinds.agenda import Deciding
-from daibiao.congress.models import AgendaItem, Candidate
-from daibiao.congress.nominations import check_nominations
-from daibiao.congress.preparation import (
+from daibiao.core.places.limits import limits_of
+from daibiao.lib.refusal import Refused
+from daibiao.office.entries.live_attendance import members_of
+from daibiao.office.entries.meeting_results import rename_project, updating_meeting_results
+from daibiao.papers.meetings.actions import choose_report
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.resolution_texts import usual_wording
+from daibiao.papers.meetings.reviews import check_listed_bills
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.congress.agenda_templates import TEMPLATES
+from daibiao.records.congress.business import check_business
+from daibiao.records.congress.models import AgendaItem, Candidate
+from daibiao.records.congress.models.agenda import Deciding
+from daibiao.records.congress.nominations import check_nominations
+from daibiao.records.congress.preparation import (
     apply_agenda_template,
     create_typed_agenda,
     delete_item,
@@ -28,20 +36,12 @@ from daibiao.congress.preparation import (
     save_sitting,
     typed_agenda,
 )
-from daibiao.congress.results import result_of, results_of
-from daibiao.congress.role_checks import check_roles
-from daibiao.congress.role_proposals import Proposals
-from daibiao.congress.roles import list_roles
-from daibiao.congress.session_deadlines import SessionDeadline, list_session_deadlines
-from daibiao.entries.live_attendance import members_of
-from daibiao.entries.meeting_results import rename_project, updating_meeting_results
-from daibiao.events.models import Event, EventKind
-from daibiao.lib.refusal import Refused
-from daibiao.places.limits import limits_of
-from daibiao.session_papers.actions import choose_report
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.resolution_texts import usual_wording
-from daibiao.session_papers.reviews import check_listed_bills
+from daibiao.records.congress.results import result_of, results_of
+from daibiao.records.congress.role_checks import check_roles
+from daibiao.records.congress.role_proposals import Proposals
+from daibiao.records.congress.roles import list_roles
+from daibiao.records.congress.session_deadlines import SessionDeadline, list_session_deadlines
+from daibiao.records.events.models import Event, EventKind
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import (
     get_meeting,

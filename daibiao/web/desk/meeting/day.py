@@ -15,7 +15,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from daibiao.events.models import Event
+from daibiao.records.events.models import Event
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import get_meeting, register_row_key
 from daibiao.web.desk.meeting.day_context import seats_context, votes_context

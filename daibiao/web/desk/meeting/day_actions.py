@@ -12,8 +12,14 @@ from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.congress.account_handover import find_account_handover
-from daibiao.congress.actions import (
+from daibiao.office.entries.bill_resolutions import name_bill_resolutions
+from daibiao.office.entries.live_attendance import apply_tap, count_present
+from daibiao.office.entries.meeting_results import updating_meeting_results, write_meeting_results
+from daibiao.office.entries.part_steps import roll_step
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.papers.meetings.actions import keep_reports_as_heard
+from daibiao.records.congress.account_handover import find_account_handover
+from daibiao.records.congress.actions import (
     WrongMeetingState,
     begin_item,
     close_meeting,
@@ -23,18 +29,12 @@ from daibiao.congress.actions import (
     require_no_poll,
     save_discussion_summary,
 )
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.preparation import reschedule_item
-from daibiao.congress.results import results_of
-from daibiao.congress.timetable import Timetable
-from daibiao.entries.bill_resolutions import name_bill_resolutions
-from daibiao.entries.live_attendance import apply_tap, count_present
-from daibiao.entries.meeting_results import updating_meeting_results, write_meeting_results
-from daibiao.entries.part_steps import roll_step
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind
-from daibiao.session_papers.actions import keep_reports_as_heard
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.preparation import reschedule_item
+from daibiao.records.congress.results import results_of
+from daibiao.records.congress.timetable import Timetable
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import ON_LEAVE, Attendance, Event, EventKind
 from daibiao.web.desk.meeting.access import (
     client_timestamp,
     day_address,

@@ -11,19 +11,19 @@ from uuid import uuid4
 from django.urls import reverse
 from django.utils import timezone
 
-from daibiao.congress.actions import Headcount, sitting_of
-from daibiao.congress.business import check_business
-from daibiao.congress.kinds.agenda import Disposition
-from daibiao.congress.models import SessionSitting, Sitting, Vote
-from daibiao.congress.nominations import check_nominations
-from daibiao.congress.results import VoteResult, results_of
-from daibiao.congress.rules import majority, quorum
-from daibiao.congress.timetable import Timetable
-from daibiao.entries.attendance_counts import describe_count_differences
-from daibiao.entries.live_attendance import count_present, members_of
-from daibiao.entries.roll import Roll, RollPerson, roll_of, tally_of
-from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
-from daibiao.events.presence import in_room, load_attendance_with_outings
+from daibiao.office.entries.attendance_counts import describe_count_differences
+from daibiao.office.entries.live_attendance import count_present, members_of
+from daibiao.office.entries.roll import Roll, RollPerson, roll_of, tally_of
+from daibiao.records.congress.actions import Headcount, sitting_of
+from daibiao.records.congress.business import check_business
+from daibiao.records.congress.models import SessionSitting, Sitting, Vote
+from daibiao.records.congress.models.agenda import Disposition
+from daibiao.records.congress.nominations import check_nominations
+from daibiao.records.congress.results import VoteResult, results_of
+from daibiao.records.congress.rules import majority, quorum
+from daibiao.records.congress.timetable import Timetable
+from daibiao.records.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
+from daibiao.records.events.presence import in_room, load_attendance_with_outings
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.meeting.access import register_row_key
 from daibiao.web.desk.meeting.vote_forms import named_voters

@@ -9,9 +9,9 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from daibiao.congress.kinds.agenda import Disposition
-from daibiao.congress.models import AgendaItem
-from daibiao.entries.live_attendance import TAP_HANDLERS
+from daibiao.office.entries.live_attendance import TAP_HANDLERS
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.agenda import Disposition
 from daibiao.web.desk.form_fields import KeyField, MultilineField, ReasonField
 from daibiao.web.form_input import ListField, PresenceField
 

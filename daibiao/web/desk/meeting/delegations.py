@@ -7,15 +7,15 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.actions import sitting_of
-from daibiao.congress.delegations import load_delegations, replace_delegations
-from daibiao.entries.delegation_text import (
+from daibiao.office.entries.delegation_text import (
     UnclearNames,
     find_unassigned_names,
     format_delegations,
     parse_delegations,
     propose_delegations,
 )
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.congress.delegations import load_delegations, replace_delegations
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
 from daibiao.web.desk.meeting.forms import DelegationsForm

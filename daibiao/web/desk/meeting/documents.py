@@ -12,32 +12,32 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.congress.actions import sitting_of
-from daibiao.congress.kinds.agenda import Topic
-from daibiao.congress.kinds.sessions import Official, without_answer_mark
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.meeting_sheets import (
-    SeatingPlan,
-    split_into_rows,
-    write_cards,
-    write_seating,
-)
-from daibiao.entries.roll import roll_of
-from daibiao.events.models import Event, Presence
+from daibiao.core.registers.rules import ConfirmationNeeded
 from daibiao.lib.refusal import Refused
-from daibiao.registers.rules import ConfirmationNeeded
-from daibiao.session_papers.actions import issue_paper, save_text
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.output import ENDINGS, find_paper, render
-from daibiao.session_papers.reviews import budgets, missing_budget_figures
-from daibiao.session_papers.standing_texts import DEFAULTS, LETTERHEAD_KEYS, NAMES, own_texts
-from daibiao.session_papers.versions import paper_states
-from daibiao.session_papers.written_reports import (
+from daibiao.office.entries.roll import roll_of
+from daibiao.papers.meetings.actions import issue_paper, save_text
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.output import ENDINGS, find_paper, render
+from daibiao.papers.meetings.reviews import budgets, missing_budget_figures
+from daibiao.papers.meetings.standing_texts import DEFAULTS, LETTERHEAD_KEYS, NAMES, own_texts
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.meetings.written_reports import (
     describe_source,
     lacks_suggestions,
     list_reports,
     report_items,
     reported_year,
+)
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.congress.models.agenda import Topic
+from daibiao.records.congress.models.sessions import Official, without_answer_mark
+from daibiao.records.events.models import Event, Presence
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.meeting_sheets import (
+    SeatingPlan,
+    split_into_rows,
+    write_cards,
+    write_seating,
 )
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response as as_pdf

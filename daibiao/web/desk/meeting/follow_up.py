@@ -16,27 +16,27 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.nominations import incompatible_winners
-from daibiao.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
-from daibiao.entries.decisions import bills_without_record, find_unlinked_twin
-from daibiao.entries.meeting_results import decisions
-from daibiao.events.models import Attendance, Event, Presence
-from daibiao.files.queries import content_of, files_of
-from daibiao.matters.kinds.suggestions import Fate
-from daibiao.matters.models import Bill
-from daibiao.matters.session_suggestions import suggestions_of_session
-from daibiao.registers.actions import save
-from daibiao.registers.rules import ConfirmationNeeded, Question
-from daibiao.session_papers.actions import issue_paper, save_minutes
-from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
-from daibiao.session_papers.minutes import (
+from daibiao.core.files.queries import content_of, files_of
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.rules import ConfirmationNeeded, Question
+from daibiao.office.entries.decisions import bills_without_record, find_unlinked_twin
+from daibiao.office.entries.meeting_results import decisions
+from daibiao.papers.meetings.actions import issue_paper, save_minutes
+from daibiao.papers.meetings.facts import MeetingFacts, load_meeting_facts
+from daibiao.papers.meetings.minutes import (
     current_minutes,
     find_absent_scrutineers,
     find_contradictions,
 )
-from daibiao.session_papers.output import papers_of
-from daibiao.session_papers.versions import paper_states
+from daibiao.papers.meetings.output import papers_of
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.nominations import incompatible_winners
+from daibiao.records.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
+from daibiao.records.events.models import Attendance, Event, Presence
+from daibiao.records.matters.models import Bill
+from daibiao.records.matters.models.suggestions import Fate
+from daibiao.records.matters.session_suggestions import suggestions_of_session
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.form_fields import MultilineField, text_input

@@ -7,13 +7,13 @@ from typing import Any
 
 from django import forms
 
-from daibiao.congress.agenda_templates import TEMPLATES
-from daibiao.congress.models import Candidate, SessionSitting, Sitting
-from daibiao.congress.preparation import last_day
-from daibiao.events.models import EventKind
-from daibiao.places.models import Township
-from daibiao.session_papers.standing_texts import NAMES
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.places.models import Township
+from daibiao.papers.meetings.standing_texts import NAMES
+from daibiao.records.congress.agenda_templates import TEMPLATES
+from daibiao.records.congress.models import Candidate, SessionSitting, Sitting
+from daibiao.records.congress.preparation import last_day
+from daibiao.records.events.models import EventKind
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.form_fields import MultilineField
 from daibiao.web.form_input import (
     PresenceField,

@@ -13,20 +13,24 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.congress.delegations import load_delegations
-from daibiao.entries.live_attendance import members_of
-from daibiao.events.actions import delete_invitation, log_phones_revealed, record_invitations
-from daibiao.events.models import Event, Invitation, Told
+from daibiao.core.notifications.actions import notify_users, send_out
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Identity, Person, Role, User
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.masks import mask_number
-from daibiao.messages.actions import notify_users, send_out
-from daibiao.messages.models import Notice
-from daibiao.people.models import Identity, Person, Role, User
-from daibiao.registers.personal_data import PersonalData
-from daibiao.session_papers.actions import issue_paper
-from daibiao.session_papers.advance_papers import format_meeting_time
-from daibiao.session_papers.drafts import BLANK
-from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
-from daibiao.session_papers.versions import paper_states
+from daibiao.office.entries.live_attendance import members_of
+from daibiao.papers.meetings.actions import issue_paper
+from daibiao.papers.meetings.advance_papers import format_meeting_time
+from daibiao.papers.meetings.drafts import BLANK
+from daibiao.papers.meetings.facts import MeetingFacts, load_meeting_facts
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.records.congress.delegations import load_delegations
+from daibiao.records.events.actions import (
+    delete_invitation,
+    log_phones_revealed,
+    record_invitations,
+)
+from daibiao.records.events.models import Event, Invitation, Told
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
 from daibiao.web.desk.meeting.day_forms import ActionField

@@ -8,22 +8,22 @@ from typing import Any
 
 from django import forms
 
-from daibiao.congress.business import leaders_before
-from daibiao.congress.kinds.agenda import Deciding, Topic, VoteWay
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.rules import post_key
-from daibiao.events.models import EventKind
+from daibiao.core.places.models import Township
 from daibiao.lib.names import split_names
-from daibiao.matters.models import Bill, Suggestion
-from daibiao.places.models import Township
-from daibiao.session_papers.facts import MeetingFacts
-from daibiao.session_papers.written_reports import (
+from daibiao.papers.meetings.facts import MeetingFacts
+from daibiao.papers.meetings.written_reports import (
     describe_report,
     find_report,
     list_reports,
     report_items,
 )
-from daibiao.supervision.models import SpecialReport
+from daibiao.records.congress.business import leaders_before
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.agenda import Deciding, Topic, VoteWay
+from daibiao.records.congress.rules import post_key
+from daibiao.records.events.models import EventKind
+from daibiao.records.matters.models import Bill, Suggestion
+from daibiao.records.supervision.models import SpecialReport
 from daibiao.web.desk.form_fields import ReasonField
 from daibiao.web.desk.meeting.forms import MAX_CHOICES
 

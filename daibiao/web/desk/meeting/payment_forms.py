@@ -10,8 +10,8 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from daibiao.money.models import Subsidy
-from daibiao.money.payments import ProposedPayment
+from daibiao.records.money.models import Subsidy
+from daibiao.records.money.payments import ProposedPayment
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.form_fields import KeyField, MultilineField, ReasonField, text_input
 from daibiao.web.form_input import ListField, PresenceField

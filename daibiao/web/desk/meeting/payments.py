@@ -15,20 +15,27 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.congress.actions import sitting_of
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.pdf import write_register
-from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
-from daibiao.dossier.records import find_register_row
-from daibiao.entries.attended_days import is_length_assumed
-from daibiao.entries.event_length import length_of
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.meeting_subsidies import describe_differences, propose_payments, record_bounce
-from daibiao.events.models import Event
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.people.models import Person
+from daibiao.core.places.queries import parameter
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.sealed import ClosedNumber
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.money.actions import (
+from daibiao.office.dossier.records import find_register_row
+from daibiao.office.entries.attended_days import is_length_assumed
+from daibiao.office.entries.event_length import length_of
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.meeting_subsidies import (
+    describe_differences,
+    propose_payments,
+    record_bounce,
+)
+from daibiao.papers.meetings.drafts import format_span
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.events.models import Event
+from daibiao.records.money.actions import (
     apply_rate,
     correct_payment,
     create_payment_list,
@@ -39,9 +46,9 @@ from daibiao.money.actions import (
     save_card,
     take_off_list,
 )
-from daibiao.money.kinds.subsidies import PayLine
-from daibiao.money.models import BankCard, Subsidy
-from daibiao.money.payments import (
+from daibiao.records.money.models import BankCard, Subsidy
+from daibiao.records.money.models.subsidies import PayLine
+from daibiao.records.money.payments import (
     STANDS,
     describe_payments,
     latest_batch,
@@ -52,12 +59,9 @@ from daibiao.money.payments import (
     total,
     total_spent,
 )
-from daibiao.people.models import Person
-from daibiao.places.queries import parameter
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.sealed import ClosedNumber
-from daibiao.registers.standing import Standing
-from daibiao.session_papers.drafts import format_span
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.pdf import write_register
+from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.homes.pdf_responses import pdf_response
 from daibiao.web.desk.meeting.access import MEETINGS

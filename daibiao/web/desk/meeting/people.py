@@ -11,22 +11,22 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.actions import sitting_of
-from daibiao.congress.kinds.agenda import Deciding
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.nominations import check_nominations
-from daibiao.congress.preparation import save_item
-from daibiao.congress.results import results_of
-from daibiao.congress.role_checks import check_roles, check_speakers
-from daibiao.congress.role_proposals import Proposals
-from daibiao.congress.roles import Group, Role, list_roles, nominees, save_roles
-from daibiao.entries.live_attendance import members_of
-from daibiao.entries.meeting_results import updating_meeting_results
-from daibiao.events.models import Event
+from daibiao.core.registers.author import Author
 from daibiao.lib.names import split_names
 from daibiao.lib.strokes import sort_by_strokes
-from daibiao.registers.author import Author
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.office.entries.live_attendance import members_of
+from daibiao.office.entries.meeting_results import updating_meeting_results
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.agenda import Deciding
+from daibiao.records.congress.nominations import check_nominations
+from daibiao.records.congress.preparation import save_item
+from daibiao.records.congress.results import results_of
+from daibiao.records.congress.role_checks import check_roles, check_speakers
+from daibiao.records.congress.role_proposals import Proposals
+from daibiao.records.congress.roles import Group, Role, list_roles, nominees, save_roles
+from daibiao.records.events.models import Event
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.form_fields import MultilineField, ReasonField
 from daibiao.web.desk.meeting.access import get_writable_meeting, render_page
 from daibiao.web.desk.meeting.forms import undecided_projects

@@ -19,11 +19,11 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.pdf import write_register
-from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
-from daibiao.entries.meeting_subsidies import state_length
-from daibiao.entries.period_subsidies import (
+from daibiao.figures.subperiods import Stretch, days_of, is_range_of_months
+from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.periods import Period
+from daibiao.office.entries.meeting_subsidies import state_length
+from daibiao.office.entries.period_subsidies import (
     DeputyDues,
     EventDues,
     PeriodPayList,
@@ -32,14 +32,14 @@ from daibiao.entries.period_subsidies import (
     draw_up_period,
     pay_period,
 )
-from daibiao.events.models import Allowance, Event, Length
-from daibiao.figures.subperiods import Stretch, days_of, is_range_of_months
-from daibiao.lib.date_text import format_day, format_month_day
-from daibiao.lib.periods import Period
-from daibiao.money.actions import set_allowance
-from daibiao.money.paid_lists import find_paid_lists
-from daibiao.money.pay_sheets import PaySheet, log_sheet, outdated_print
-from daibiao.money.payments import OwedLine, stranded_payments
+from daibiao.records.events.models import Allowance, Event, Length
+from daibiao.records.money.actions import set_allowance
+from daibiao.records.money.paid_lists import find_paid_lists
+from daibiao.records.money.pay_sheets import PaySheet, log_sheet, outdated_print
+from daibiao.records.money.payments import OwedLine, stranded_payments
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.pdf import write_register
+from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.form_fields import MIN_YEAR, KeyField
 from daibiao.web.desk.homes.pdf_responses import pdf_response

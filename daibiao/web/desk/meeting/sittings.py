@@ -9,18 +9,18 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.models import SessionSitting
-from daibiao.congress.preparation import delete_session_sitting, save_session_sitting
-from daibiao.congress.roles import presidium_of
-from daibiao.congress.timetable import Timetable
-from daibiao.entries.attendance_counts import event_register_rows
-from daibiao.entries.live_attendance import members_of
-from daibiao.entries.meeting_results import updating_meeting_results
-from daibiao.entries.part_steps import roll_step
-from daibiao.entries.roll import roll_of
-from daibiao.entries.roll_call import save_sitting_roll
-from daibiao.events.models import ON_LEAVE
 from daibiao.lib.refusal import Refused
+from daibiao.office.entries.attendance_counts import event_register_rows
+from daibiao.office.entries.live_attendance import members_of
+from daibiao.office.entries.meeting_results import updating_meeting_results
+from daibiao.office.entries.part_steps import roll_step
+from daibiao.office.entries.roll import roll_of
+from daibiao.office.entries.roll_call import save_sitting_roll
+from daibiao.records.congress.models import SessionSitting
+from daibiao.records.congress.preparation import delete_session_sitting, save_session_sitting
+from daibiao.records.congress.roles import presidium_of
+from daibiao.records.congress.timetable import Timetable
+from daibiao.records.events.models import ON_LEAVE
 from daibiao.web.desk.meeting.access import (
     day_address,
     get_writable_meeting,

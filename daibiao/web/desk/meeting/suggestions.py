@@ -17,25 +17,28 @@ from django.utils import timezone
 from django.utils.text import Truncator
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress.actions import sitting_of
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.places.limits import limits_of
 from daibiao.lib.date_text import format_day
-from daibiao.matters.assignments import Assignment, assign_merged, assign_units
-from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
-from daibiao.matters.kinds.suggestions import REGISTER, Fate, SuggestionTopic
-from daibiao.matters.models import Suggestion
-from daibiao.matters.selectors import STATE_RELATIONS
-from daibiao.matters.session_suggestions import suggestions_of_session, suggestions_without_session
-from daibiao.matters.similarity import find_duplicates
-from daibiao.matters.step_days import day_after_session
-from daibiao.matters.steps.suggestions import (
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.congress.actions import sitting_of
+from daibiao.records.matters.assignments import Assignment, assign_merged, assign_units
+from daibiao.records.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.suggestions import REGISTER, Fate, SuggestionTopic
+from daibiao.records.matters.selectors import STATE_RELATIONS
+from daibiao.records.matters.session_suggestions import (
+    suggestions_of_session,
+    suggestions_without_session,
+)
+from daibiao.records.matters.similarity import find_duplicates
+from daibiao.records.matters.step_days import day_after_session
+from daibiao.records.matters.steps.suggestions import (
     AWAITING_HAND_OVER,
     IN_FIRST_ROUND,
     state_of_suggestion,
 )
-from daibiao.matters.topics import confirm_topics, propose_topic
-from daibiao.people.models import HandlingUnit
-from daibiao.places.limits import limits_of
+from daibiao.records.matters.topics import confirm_topics, propose_topic
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.form_fields import text_input

@@ -13,13 +13,13 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from daibiao.congress.actions import CountedVote, InconsistentCount, VoteCounts, round_of
-from daibiao.congress.kinds.agenda import VoteWay
-from daibiao.congress.models import AgendaItem, Candidate, Vote
-from daibiao.congress.rules import Turn
-from daibiao.congress.vote_text import CHOICES
-from daibiao.entries.live_attendance import present_for
-from daibiao.entries.lookups import TownLookups
+from daibiao.office.entries.live_attendance import present_for
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.congress.actions import CountedVote, InconsistentCount, VoteCounts, round_of
+from daibiao.records.congress.models import AgendaItem, Candidate, Vote
+from daibiao.records.congress.models.agenda import VoteWay
+from daibiao.records.congress.rules import Turn
+from daibiao.records.congress.vote_text import CHOICES
 from daibiao.web.desk.form_fields import KeyField, ReasonField, text_input
 from daibiao.web.form_input import ListField, PresenceField
 

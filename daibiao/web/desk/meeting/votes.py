@@ -12,26 +12,26 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.congress import polls
-from daibiao.congress.actions import (
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.live_attendance import count_present, present_for
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.meeting_results import updating_meeting_results
+from daibiao.office.entries.roll_call import is_closed
+from daibiao.records.congress import polls
+from daibiao.records.congress.actions import (
     WrongMeetingState,
     correct_vote,
     split_rounds,
     withdraw_vote,
 )
-from daibiao.congress.kinds.agenda import Topic
-from daibiao.congress.models import AgendaItem, PhonePoll, Vote
-from daibiao.congress.oaths import forget_oath, oath_differs, sworn_of
-from daibiao.congress.preparation import reschedule_item
-from daibiao.congress.results import result_of
-from daibiao.congress.timetable import Timetable
-from daibiao.congress.vote_text import describe_outcome, describe_vote
-from daibiao.entries.live_attendance import count_present, present_for
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.meeting_results import updating_meeting_results
-from daibiao.entries.roll_call import is_closed
-from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
+from daibiao.records.congress.models import AgendaItem, PhonePoll, Vote
+from daibiao.records.congress.models.agenda import Topic
+from daibiao.records.congress.oaths import forget_oath, oath_differs, sworn_of
+from daibiao.records.congress.preparation import reschedule_item
+from daibiao.records.congress.results import result_of
+from daibiao.records.congress.timetable import Timetable
+from daibiao.records.congress.vote_text import describe_outcome, describe_vote
 from daibiao.web.desk.meeting.access import (
     day_address,
     get_writable_meeting,

@@ -11,18 +11,18 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.record_steps import find_step
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.name_finder import NameFinder, replace_spans
-from daibiao.matters.kinds.secrecy import NO_SUMMARY, hide_speaker
-from daibiao.matters.models import Opinion
-from daibiao.matters.summaries import write_summary
-from daibiao.prose.name_tagger.names import is_tagger_available
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.facts.privacy import ResidentNames
-from daibiao.reports.models import towns_of
-from daibiao.reports.sheet.cleared_news import ClearedNews, UntaggedNews, without_numbers
-from daibiao.slips.additions import parse_additions
+from daibiao.office.entries.record_steps import find_step
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.models import towns_of
+from daibiao.papers.reports.sheet.cleared_news import ClearedNews, UntaggedNews, without_numbers
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.secrecy import NO_SUMMARY, hide_speaker
+from daibiao.records.matters.summaries import write_summary
+from daibiao.records.submissions.additions import parse_additions
+from daibiao.text.prose.name_tagger.names import is_tagger_available
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.opinions.views import REGISTER_SLUG, get_opinion
 from daibiao.web.desk.rejected_forms import write_if_valid

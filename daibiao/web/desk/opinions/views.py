@@ -18,11 +18,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.actions import open_row
+from daibiao.core.audit.acts import undoable
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.places.models import Village
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.workflow import StepUnavailable
 from daibiao.lib.months import months_after
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.feedback import (
+from daibiao.office.entries.actions import open_row
+from daibiao.records.matters.feedback import (
     ANSWERS,
     Feedback,
     StepRefused,
@@ -32,21 +37,15 @@ from daibiao.matters.feedback import (
     record_feedback,
     reopen_opinion,
 )
-from daibiao.matters.kinds import opinions
-from daibiao.matters.kinds.opinion_choices import Result, Route, Told
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.merging import NotMerged, merge, unmerge
-from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.opinion_rounds import rounds_of
-from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_informed
-from daibiao.matters.phone_relays import record_call
-from daibiao.matters.resident_letters import undo_takeover
-from daibiao.people.models import HandlingUnit
-from daibiao.places.models import Village
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.workflow import StepUnavailable
-from daibiao.slips.actions import issue
+from daibiao.records.matters.merging import NotMerged, merge, unmerge
+from daibiao.records.matters.models import Opinion, Rework, opinions
+from daibiao.records.matters.models.opinion_choices import Result, Route, Told
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.opinion_rounds import rounds_of
+from daibiao.records.matters.pending_feedback import find_awaiting_feedback, mark_informed
+from daibiao.records.matters.phone_relays import record_call
+from daibiao.records.matters.resident_letters import undo_takeover
+from daibiao.records.submissions.actions import issue
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.registers.search import find_masked_matches

@@ -14,13 +14,11 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.jobs.lifecycle import Upload
-from daibiao.files.actions import IncomingFile
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES
+from daibiao.core.files.actions import IncomingFile
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.drops import (
+from daibiao.news.drops import (
     MAX_FILES,
     Drop,
     LazyFile,
@@ -29,9 +27,11 @@ from daibiao.pasting.drops import (
     names_an_item,
     take_documents,
 )
-from daibiao.pasting.file_kinds import TEXT_ENDINGS, WORD_ENDINGS
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.totals.reporting_year import year_of_first_papers
+from daibiao.news.file_kinds import TEXT_ENDINGS, WORD_ENDINGS
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.jobs.lifecycle import Upload
+from daibiao.papers.reports.totals.reporting_year import year_of_first_papers
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import YearField
 from daibiao.web.form_input import describe_errors

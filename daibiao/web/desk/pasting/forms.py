@@ -14,20 +14,17 @@ from django.http import QueryDict
 from django.utils import timezone
 from django.utils.html import conditional_escape
 
-from daibiao.catalogue.groups import applies_to
-from daibiao.congress.starting_hour import parse_hour
-from daibiao.entries.lookups import TownLookups, UnknownName
-from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion
-from daibiao.files.models import Attachment
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Person
 from daibiao.lib.names import read_names
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.days import VAGUE, Filing
-from daibiao.pasting.drops import MAX_FILES
-from daibiao.pasting.event_types import DISPUTE, EVENT_TYPES, STORY_TYPES
-from daibiao.pasting.findings import Finding
-from daibiao.pasting.headlines import as_sentence, care_of, tells_of_dispute, topic_of
-from daibiao.pasting.own_news import (
+from daibiao.news.days import VAGUE, Filing
+from daibiao.news.drops import MAX_FILES
+from daibiao.news.event_types import DISPUTE, EVENT_TYPES, STORY_TYPES
+from daibiao.news.findings import Finding
+from daibiao.news.headlines import as_sentence, care_of, tells_of_dispute, topic_of
+from daibiao.news.own_news import (
     MAX_PASSAGE_LENGTH,
     OwnNews,
     as_passage,
@@ -36,14 +33,17 @@ from daibiao.pasting.own_news import (
     may_be_bound,
     tells_of_plans,
 )
-from daibiao.pasting.proposal import MAX_CHARACTERS, propose
-from daibiao.pasting.queries import RecordedEvent, events_near
-from daibiao.people.models import Person
-from daibiao.reports.facts.material import NamesResident
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.stories.hints import possible_residents
-from daibiao.reports.stories.sources import Source
+from daibiao.news.proposal import MAX_CHARACTERS, propose
+from daibiao.news.queries import RecordedEvent, events_near
+from daibiao.office.entries.lookups import TownLookups, UnknownName
+from daibiao.office.entries.sign_up_chains import ChainMatch, ChainQuestion
+from daibiao.papers.reports.facts.material import NamesResident
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.stories.hints import possible_residents
+from daibiao.papers.reports.stories.sources import Source
+from daibiao.records.catalogue.groups import applies_to
+from daibiao.records.congress.starting_hour import parse_hour
 from daibiao.web.desk.form_fields import MultilineField, YearField
 from daibiao.web.desk.pasting.uploads import (
     MAX_TEXTS,

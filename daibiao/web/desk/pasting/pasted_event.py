@@ -15,21 +15,14 @@ from urllib.parse import urlencode
 
 from django.http import HttpRequest, QueryDict
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.actions import load
-from daibiao.entries.edit_conflicts import find_changed_fields
-from daibiao.entries.form_fields import get_form_field
-from daibiao.entries.form_parser import FieldError, parse_form
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.roll import presences
-from daibiao.entries.sign_up_chains import ChainMatch
-from daibiao.events.models import Presence
+from daibiao.core.people.models import Person
+from daibiao.core.registers.standing import Standing
 from daibiao.lib import dates
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import expand_shorthand
-from daibiao.pasting.actions import likely_home
-from daibiao.pasting.event_types import (
+from daibiao.news.actions import likely_home
+from daibiao.news.event_types import (
     EVENT_TYPES,
     OTHER,
     REPORT,
@@ -38,12 +31,19 @@ from daibiao.pasting.event_types import (
     columns_of,
     register_of,
 )
-from daibiao.pasting.own_work import tells_of_own_work
-from daibiao.pasting.prefill import additions_to, defaults_of_kind, texts_for, values_in
-from daibiao.pasting.queries import RecordedEvent, events_beside, recorded_events
-from daibiao.people.models import Person
-from daibiao.reading.values import first_of
-from daibiao.registers.standing import Standing
+from daibiao.news.own_work import tells_of_own_work
+from daibiao.news.prefill import additions_to, defaults_of_kind, texts_for, values_in
+from daibiao.news.queries import RecordedEvent, events_beside, recorded_events
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.edit_conflicts import find_changed_fields
+from daibiao.office.entries.form_fields import get_form_field
+from daibiao.office.entries.form_parser import FieldError, parse_form
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.sign_up_chains import ChainMatch
+from daibiao.office.parsing.values import first_of
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.models import Presence
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.pasting.forms import LABELS, TextForm
 from daibiao.web.desk.pasting.uploads import PastedText

@@ -6,30 +6,30 @@ from dataclasses import replace
 
 from django import forms
 
-from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
-from daibiao.entries.edit_conflicts import find_changed_fields
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.entries.form_parser import FieldError, ParsedForm
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.sign_up_chains import ChainMatch
-from daibiao.events.models import Presence
-from daibiao.files.rules import FileRejected
+from daibiao.core.files.rules import FileRejected
+from daibiao.core.people.models import Person
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.rules import Question
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import DateContext, InvalidDate, validate_day
-from daibiao.pasting.actions import ConfirmedEvent, record_event
-from daibiao.pasting.description import Description
-from daibiao.pasting.event_types import (
+from daibiao.news.actions import ConfirmedEvent, record_event
+from daibiao.news.description import Description
+from daibiao.news.event_types import (
     REPORT,
     SESSION,
     columns_of,
 )
-from daibiao.pasting.prefill import TITLE
-from daibiao.people.models import Person
-from daibiao.reading.values import first_of
-from daibiao.registers.author import Author
-from daibiao.registers.rules import Question
+from daibiao.news.prefill import TITLE
+from daibiao.office.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
+from daibiao.office.entries.edit_conflicts import find_changed_fields
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.office.entries.form_parser import FieldError, ParsedForm
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.sign_up_chains import ChainMatch
+from daibiao.office.parsing.values import first_of
+from daibiao.records.events.models import Presence
 from daibiao.web.desk.pasting.forms import NEW
 from daibiao.web.desk.pasting.pasted_event import PastedEvent
 from daibiao.web.desk.rows.forms import (

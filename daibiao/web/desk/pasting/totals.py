@@ -5,10 +5,10 @@ from __future__ import annotations
 from django import forms
 from django.http import QueryDict
 
-from daibiao.registers.author import Author
-from daibiao.reports.facts.material import state_facts
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.facts.totals_to_confirm import LEFT_BLANK, open_totals
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.facts.totals_to_confirm import LEFT_BLANK, open_totals
 
 MAX_COUNT = 9999
 

@@ -9,22 +9,22 @@ from dataclasses import dataclass, field
 from django.core import signing
 from django.core.files.uploadedfile import UploadedFile
 
-from daibiao.documents.reader import parse_document
-from daibiao.files import store
-from daibiao.files.actions import IncomingFile, store_file
-from daibiao.files.models import Attachment
-from daibiao.files.queries import thumbnail_of
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileKind
+from daibiao.core.files import store
+from daibiao.core.files.actions import IncomingFile, store_file
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import thumbnail_of
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, FileKind
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.file_kinds import (
+from daibiao.news.file_kinds import (
     PICTURE_ENDINGS,
     TEXT_ENDINGS,
     Dropped,
     identify,
     is_picture,
 )
-from daibiao.pasting.news_items import describe_losses, text_of
-from daibiao.pasting.pictures import store_pictures
+from daibiao.news.news_items import describe_losses, text_of
+from daibiao.news.pictures import store_pictures
+from daibiao.text.documents.reader import parse_document
 
 SALT = "daibiao.web.pasting"
 MAX_TEXTS = 30

@@ -9,13 +9,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.drops import MAX_FILES, names_an_item
-from daibiao.pasting.event_types import DISPUTE
-from daibiao.pasting.file_kinds import PICTURE_ENDINGS
-from daibiao.pasting.news_items import mark_pasted
-from daibiao.registers.personal_data import PersonalData
+from daibiao.news.drops import MAX_FILES, names_an_item
+from daibiao.news.event_types import DISPUTE
+from daibiao.news.file_kinds import PICTURE_ENDINGS
+from daibiao.news.news_items import mark_pasted
+from daibiao.office.entries.lookups import TownLookups
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.pasting.folders import take_folder, year_of_news
 from daibiao.web.desk.pasting.forms import PasteForm, TextForm, WaitingTextForm

@@ -13,13 +13,13 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.paper import Paper
-from daibiao.places.models import Township
-from daibiao.plans.kinds.plan_items import PRESIDIUM
-from daibiao.plans.queries import Planned, year_plan
-from daibiao.session_papers import output
-from daibiao.session_papers.drafts import Draft, table
+from daibiao.core.places.models import Township
+from daibiao.papers.meetings import output
+from daibiao.papers.meetings.drafts import Draft, table
+from daibiao.records.plans.models.plan_items import PRESIDIUM
+from daibiao.records.plans.queries import Planned, year_plan
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.paper import Paper
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.plans.views import requested_year
 from daibiao.web.desk.report.exports import file_response

@@ -18,15 +18,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.audit.acts import undoable
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.plan_matching import candidate_registers, match_register
-from daibiao.places.limits import limits_of
-from daibiao.plans.actions import complete, fulfil, plan_year, reopen, save_item
-from daibiao.plans.item_matching import CandidateRow, as_candidate_row, candidate_rows
-from daibiao.plans.kinds.plan_items import PRESIDIUM, REGISTER, PlanItem
-from daibiao.plans.legal_duties import PlanContext, build_statutory_items
-from daibiao.plans.queries import (
+from daibiao.core.audit.acts import undoable
+from daibiao.core.places.limits import limits_of
+from daibiao.core.registers.standing import Standing
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.plan_matching import candidate_registers, match_register
+from daibiao.records.plans.actions import complete, fulfil, plan_year, reopen, save_item
+from daibiao.records.plans.item_matching import CandidateRow, as_candidate_row, candidate_rows
+from daibiao.records.plans.legal_duties import PlanContext, build_statutory_items
+from daibiao.records.plans.models.plan_items import PRESIDIUM, REGISTER, PlanItem
+from daibiao.records.plans.queries import (
     Planned,
     Progress,
     copy_previous_items,
@@ -34,7 +35,6 @@ from daibiao.plans.queries import (
     owners_of,
     year_plan,
 )
-from daibiao.registers.standing import Standing
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.home.views import PROGRESS, QUARTERS

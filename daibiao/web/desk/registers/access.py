@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from django.http import Http404
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.registers.register import Register
+from daibiao.core.registers.register import Register
+from daibiao.records.catalogue import BY_SLUG
 
 
 def get_register(slug: str) -> Register:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from daibiao.entries.form_fields import FormField, InputType, get_form_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow
+from daibiao.core.registers.masking import mask_value
+from daibiao.core.registers.register import Register
 from daibiao.lib.masks import mask_phones
-from daibiao.registers.masking import mask_value
-from daibiao.registers.register import Register
+from daibiao.office.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.registers.block_state import BlockState
 from daibiao.web.desk.registers.typed_rows import state_of

@@ -10,18 +10,18 @@ from django.core import signing
 from django.http import QueryDict
 from django.utils.crypto import get_random_string
 
-from daibiao.entries.actions import load
-from daibiao.entries.edit_conflicts import seal_form
-from daibiao.entries.form_fields import FormField, get_form_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.numbered_rows import NumberIndex
-from daibiao.entries.session_links import day_of_named_session
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_day
-from daibiao.matters.models import Suggestion
-from daibiao.pasting.blocks import LEFT_OUT, MAX_ROWS, find_merged_cells, read_block, remark_field
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.news.blocks import LEFT_OUT, MAX_ROWS, find_merged_cells, read_block, remark_field
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.edit_conflicts import seal_form
+from daibiao.office.entries.form_fields import FormField, get_form_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.numbered_rows import NumberIndex
+from daibiao.office.entries.session_links import day_of_named_session
+from daibiao.records.matters.models import Suggestion
 from daibiao.web.desk.form_fields import KeyField
 from daibiao.web.desk.registers.column_choice import SEPARATOR
 from daibiao.web.desk.registers.listing import in_year

@@ -12,15 +12,15 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.decisions import describe_voiding
-from daibiao.exports.audit_log import log_export
-from daibiao.exports.sheet import SheetPart, ended_period, part_of, sheet_at_period_end
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.voiding import void_all
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Bill, Opinion
-from daibiao.people.queries import author_of
-from daibiao.registers.register import Register
-from daibiao.registers.voiding import void_all
+from daibiao.office.entries.decisions import describe_voiding
+from daibiao.office.exports.audit_log import log_export
+from daibiao.office.exports.sheet import SheetPart, ended_period, part_of, sheet_at_period_end
+from daibiao.records.matters.models import Bill, Opinion
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.forms import (

@@ -10,15 +10,15 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import Model
 
-from daibiao.catalogue import REGISTERS
-from daibiao.exports.cell_formatter import format_iso_dates, yes_or_no
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.joined_fields import FormerMember
+from daibiao.core.registers.masking import mask_value
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day, format_month, format_month_day
 from daibiao.lib.masks import mask_phones
-from daibiao.matters.models import Opinion
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined_fields import FormerMember
-from daibiao.registers.masking import mask_value
+from daibiao.office.exports.cell_formatter import format_iso_dates, yes_or_no
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.matters.models import Opinion
 from daibiao.web.readers import current_reader
 
 _OWN_DAYS = frozenset((register.model, register.day) for register in REGISTERS)

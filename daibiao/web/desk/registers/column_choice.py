@@ -8,8 +8,8 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.registers.columns import Column
-from daibiao.registers.register import Register
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.register import Register
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.forms import ColumnsForm

@@ -13,9 +13,9 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.people.models import Award
-from daibiao.registers.actions import save
+from daibiao.core.people.models import Award
+from daibiao.core.registers.actions import save
+from daibiao.office.entries.lookups import TownLookups
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid

@@ -6,12 +6,12 @@ from datetime import date
 
 from django.db.models import Count, QuerySet
 
-from daibiao.households.kinds.households import REGISTER
-from daibiao.households.models import Pairing
-from daibiao.places.models import Township
-from daibiao.registers.register import Register
-from daibiao.registers.spans import runs_on
-from daibiao.registers.standing import Standing
+from daibiao.core.places.models import Township
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.spans import runs_on
+from daibiao.core.registers.standing import Standing
+from daibiao.records.households.models import Pairing
+from daibiao.records.households.models.households import REGISTER
 
 
 def has_deputy_filter(register: Register) -> bool:

@@ -12,13 +12,13 @@ from typing import Any
 
 from django.db.models import ForeignKey, Model, Q, Value
 
-from daibiao.exports.cell_formatter import yes_or_no
-from daibiao.matters.kinds.opinions import ROUND_FIELDS, Opinion
-from daibiao.matters.kinds.reworks import present_round_matches, present_value
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
+from daibiao.office.exports.cell_formatter import yes_or_no
+from daibiao.records.matters.models.opinions import ROUND_FIELDS, Opinion
+from daibiao.records.matters.models.reworks import present_round_matches, present_value
 from daibiao.web.desk.registers.cells import field_path
 
 LINKED = {Kind.VILLAGE, Kind.HOME, Kind.UNIT}

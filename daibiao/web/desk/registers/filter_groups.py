@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from daibiao.registers.register import Register
+from daibiao.core.registers.register import Register
 from daibiao.web.desk.registers.facets import Facet, Option
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import ListedRows

@@ -8,8 +8,8 @@ from collections.abc import Iterable
 from django import forms
 from django.http import QueryDict
 
-from daibiao.matters.kinds.suggestions import Suggestion, SuggestionTopic
-from daibiao.registers.columns import Column
+from daibiao.core.registers.columns import Column
+from daibiao.records.matters.models.suggestions import Suggestion, SuggestionTopic
 from daibiao.web.desk.form_fields import KeyField, ReasonField
 from daibiao.web.form_input import ListField, PresenceField
 

@@ -13,12 +13,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.households.actions import log_names_shown
-from daibiao.people.visibility import may_see_all
-from daibiao.registers.columns import Column
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.register import Register
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.households.actions import log_names_shown
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.rows.access import OPENED, heads_key, remember_opened

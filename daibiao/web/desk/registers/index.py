@@ -13,10 +13,10 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.catalogue.groups import GROUPS, applies_to, starting_registers
-from daibiao.places.place_edits import switch_register
-from daibiao.registers.standing import Standing
+from daibiao.core.places.place_edits import switch_register
+from daibiao.core.registers.standing import Standing
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.catalogue.groups import GROUPS, applies_to, starting_registers
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.registers.listing import rows_of_town
 from daibiao.web.desk.usage import ELECTIONS, find_recorded, shown_when_empty

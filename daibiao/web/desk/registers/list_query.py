@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from django.db.models import TextField
 from django.http import QueryDict
 
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.register import Register
 from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.deputy_filter import has_deputy_filter
 from daibiao.web.desk.registers.facets import EMPTY_VALUE, build_facets

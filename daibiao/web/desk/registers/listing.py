@@ -31,12 +31,12 @@ from django.db.models.functions import Cast, Coalesce
 from django.db.models.lookups import Exact
 from django.http import HttpRequest
 
-from daibiao.matters.kinds.reworks import present_value
-from daibiao.places.models import Township
-from daibiao.registers.past_view import end_of_past_year, rows_begun_by
-from daibiao.registers.query_helpers import Keys, prefer_index_order
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.core.places.models import Township
+from daibiao.core.registers.past_view import end_of_past_year, rows_begun_by
+from daibiao.core.registers.query_helpers import Keys, prefer_index_order
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
+from daibiao.records.matters.models.reworks import present_value
 from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.deputy_filter import shown_pairings
 from daibiao.web.desk.registers.facets import (

@@ -17,17 +17,17 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.actions import SubmittedForm, use_ticket
-from daibiao.entries.edit_conflicts import seal_form
-from daibiao.entries.form_fields import links_of
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.models import Ticket
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow, wrap_row
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.blocks import MAX_ROWS, remark_field
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.news.blocks import MAX_ROWS, remark_field
+from daibiao.office.entries.actions import SubmittedForm, use_ticket
+from daibiao.office.entries.edit_conflicts import seal_form
+from daibiao.office.entries.form_fields import links_of
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.models import Ticket
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow, wrap_row
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.registers.block_preview import RowResult, preview_context
 from daibiao.web.desk.registers.block_state import (

@@ -9,13 +9,13 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.pasted_roster import (
+from daibiao.lib.refusal import Refused
+from daibiao.office.entries.pasted_roster import (
     PastedRoster,
     parse_roster,
     register_roster,
     with_role_warnings,
 )
-from daibiao.lib.refusal import Refused
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.form_input import ListField, PresenceField, posted_data, status_of
 

@@ -11,20 +11,20 @@ from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.binder.tables import build_printout
-from daibiao.documents import pdf, word_register
-from daibiao.documents.printed_register import PrintedColumn, PrintedRegister, on_one_sheet
-from daibiao.exports.audit_log import log_export
-from daibiao.exports.blank_sheet import build_blank_sheet
-from daibiao.exports.printed_rows import PrintedRows, format_printed_rows
-from daibiao.exports.sheet import SheetPart
-from daibiao.exports.spare_columns import spare_headings
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.register import Register
 from daibiao.lib.sheets.table import write
-from daibiao.money.models import Subsidy
-from daibiao.money.payments import STANDS, total
-from daibiao.people.queries import author_of
-from daibiao.registers.author import Author
-from daibiao.registers.register import Register
+from daibiao.office.exports.audit_log import log_export
+from daibiao.office.exports.blank_sheet import build_blank_sheet
+from daibiao.office.exports.printed_rows import PrintedRows, format_printed_rows
+from daibiao.office.exports.sheet import SheetPart
+from daibiao.office.exports.spare_columns import spare_headings
+from daibiao.papers.binder.tables import build_printout
+from daibiao.records.money.models import Subsidy
+from daibiao.records.money.payments import STANDS, total
+from daibiao.text.documents import pdf, word_register
+from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister, on_one_sheet
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.forms import (

@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.stale_values import find_stale_rows, settle_stale_rows
+from daibiao.office.entries.stale_values import find_stale_rows, settle_stale_rows
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused
 

@@ -8,14 +8,14 @@ from typing import Any
 from django.db.models import prefetch_related_objects
 from django.utils import timezone
 
-from daibiao.matters.models import Suggestion
-from daibiao.matters.selectors import STATE_RELATIONS
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column
-from daibiao.registers.due import SOON
-from daibiao.registers.register import Register
-from daibiao.registers.status import Status
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.due import SOON
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.status import Status
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.selectors import STATE_RELATIONS
+from daibiao.records.matters.status import DeadlineContext, status_of
 
 # Not declared in the register, because no form, import, export or API has them.
 STATE = Column(field="progress", heading="进度", list_text=lambda row: str(row.list_status.state))

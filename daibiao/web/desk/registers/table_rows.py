@@ -13,15 +13,15 @@ from django.db.models import Case, ManyToManyField, Model, QuerySet, When
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
-from daibiao.entries.register_row import link_of
-from daibiao.exports.rounds import in_present_round, load_rounds
-from daibiao.files.queries import file_count_annotation
-from daibiao.places.models import Township
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.past_view import rewind
-from daibiao.registers.query_helpers import Keys
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.core.files.queries import file_count_annotation
+from daibiao.core.places.models import Township
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.past_view import rewind
+from daibiao.core.registers.query_helpers import Keys
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.register_row import link_of
+from daibiao.office.exports.rounds import in_present_round, load_rounds
 from daibiao.web.desk.registers.cells import field_path, format_cell, is_shown
 from daibiao.web.desk.registers.status_columns import (
     STATUS_WIDTHS,

@@ -7,17 +7,17 @@ from collections.abc import Callable, Container
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.entries.actions import InvalidForm, SubmittedForm
-from daibiao.entries.form_parser import FieldError, ParsedForm
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow
-from daibiao.households.actions import log_names_shown
-from daibiao.households.models import Visit
-from daibiao.households.queries import households_of, pairings_on
-from daibiao.people.models import Person
-from daibiao.reading.lookups.spelling import SimilarNames
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.rules import Question
+from daibiao.core.people.models import Person
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.rules import Question
+from daibiao.office.entries.actions import InvalidForm, SubmittedForm
+from daibiao.office.entries.form_parser import FieldError, ParsedForm
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.parsing.lookups.spelling import SimilarNames
+from daibiao.records.households.actions import log_names_shown
+from daibiao.records.households.models import Visit
+from daibiao.records.households.queries import households_of, pairings_on
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.access import is_opened, remember_opened
 

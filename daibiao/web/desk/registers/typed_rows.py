@@ -10,25 +10,25 @@ from typing import Any
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
-from daibiao.entries.edit_conflicts import seal_form
-from daibiao.entries.form_fields import FormField, InputType, get_form_fields
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.opinion_lines import OPINIONS, ROUTE_BY_WORD, word_for_unit
-from daibiao.entries.register_row import wrap_row
-from daibiao.households.models import Visit
-from daibiao.matters.kinds.opinions import ROUND_FIELDS
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.pending_feedback import awaits_rework
-from daibiao.matters.round_cells import with_current_cells
-from daibiao.matters.status import REOPENED
-from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
-from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
-from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
-from daibiao.session_papers.opinion_letters import has_slip
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.edit_conflicts import seal_form
+from daibiao.office.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.opinion_lines import OPINIONS, ROUTE_BY_WORD, word_for_unit
+from daibiao.office.entries.register_row import wrap_row
+from daibiao.papers.meetings.opinion_letters import has_slip
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.opinions import ROUND_FIELDS
+from daibiao.records.matters.pending_feedback import awaits_rework
+from daibiao.records.matters.round_cells import with_current_cells
+from daibiao.records.matters.status import REOPENED
+from daibiao.records.matters.steps.disputes import DisputeState, state_of_dispute
+from daibiao.records.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.records.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.web.desk.registers.cells import format_cell
 from daibiao.web.desk.registers.status_columns import STATE, TIME_LEFT, status_columns
 from daibiao.web.desk.registers.table_rows import load_rows, render_content, standing_in

@@ -13,18 +13,18 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.entries.form_hints import warning_of_row
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.models import Ticket
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_month_day
-from daibiao.matters.kinds.suggestions import CLASSES_WITH_COMMITMENT, Suggestion
-from daibiao.matters.models import Opinion
-from daibiao.matters.pending_feedback import awaits_rework
-from daibiao.registers.standing import Standing
+from daibiao.office.entries.edit_conflicts import digest_fields
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.office.entries.form_hints import warning_of_row
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.models import Ticket
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.suggestions import CLASSES_WITH_COMMITMENT, Suggestion
+from daibiao.records.matters.pending_feedback import awaits_rework
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField
 from daibiao.web.desk.registers.column_choice import columns_named

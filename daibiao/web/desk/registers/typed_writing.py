@@ -9,8 +9,13 @@ from http import HTTPStatus
 
 from django.core.exceptions import ValidationError
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.actions import (
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.rules import Question
+from daibiao.core.registers.undoing import CannotUndo, load_act, with_parts
+from daibiao.lib.masks import mask_phones
+from daibiao.lib.starred_text import UnknownMask, require_no_new_masks, restore_starred
+from daibiao.office.entries.actions import (
     NON_FIELD,
     EditConflict,
     InvalidForm,
@@ -18,22 +23,17 @@ from daibiao.entries.actions import (
     load,
     register_row,
 )
-from daibiao.entries.edit_conflicts import with_others_as_empty
-from daibiao.entries.form_fields import InputType, get_form_field
-from daibiao.entries.form_hints import find_similar_row
-from daibiao.entries.form_parser import FieldError, ParsedForm
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.next_records import correct_row
-from daibiao.entries.opinion_lines import OPINIONS, change_line, register_line
-from daibiao.entries.reception_lines import change_reception
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.undo import may_take_back, take_back
-from daibiao.lib.masks import mask_phones
-from daibiao.lib.starred_text import UnknownMask, require_no_new_masks, restore_starred
-from daibiao.registers.author import Author
-from daibiao.registers.rules import Question
-from daibiao.registers.undoing import CannotUndo, load_act, with_parts
+from daibiao.office.entries.edit_conflicts import with_others_as_empty
+from daibiao.office.entries.form_fields import InputType, get_form_field
+from daibiao.office.entries.form_hints import find_similar_row
+from daibiao.office.entries.form_parser import FieldError, ParsedForm
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.next_records import correct_row
+from daibiao.office.entries.opinion_lines import OPINIONS, change_line, register_line
+from daibiao.office.entries.reception_lines import change_reception
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.undo import may_take_back, take_back
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.registers.typed_heads import (
     HEAD,

@@ -14,17 +14,17 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.rating_meetings import KINDS
-from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
-from daibiao.matters.numbering import find_double_numbers
-from daibiao.matters.session_suggestions import count_lacking_session, sessions_to_hand_over
-from daibiao.matters.topics import confirm_topics, propose_topic
-from daibiao.money.payments import count_unpaid
-from daibiao.places.models import Village
-from daibiao.registers.columns import Column
-from daibiao.registers.past_view import past_day
-from daibiao.registers.register import Register
-from daibiao.reminders.worklists import count_carried_over
+from daibiao.core.places.models import Village
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.past_view import past_day
+from daibiao.core.registers.register import Register
+from daibiao.office.entries.rating_meetings import KINDS
+from daibiao.office.reminders.worklists import count_carried_over
+from daibiao.records.matters.models.suggestions import REGISTER, Suggestion, SuggestionTopic
+from daibiao.records.matters.numbering import find_double_numbers
+from daibiao.records.matters.session_suggestions import count_lacking_session, sessions_to_hand_over
+from daibiao.records.matters.topics import confirm_topics, propose_topic
+from daibiao.records.money.payments import count_unpaid
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.budget_review import offer_budget_review
 from daibiao.web.desk.fund_balance import load_balance

@@ -8,9 +8,9 @@ from django import forms
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
-from daibiao.reports.models import Report
-from daibiao.reports.periods import Span
-from daibiao.reports.queries import spans
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.periods import Span
+from daibiao.papers.reports.queries import spans
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
 from daibiao.web.form_input import PresenceField

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.models import Report
-from daibiao.reports.writing.news_piece import account_of, has_unanswered_masks
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.writing.news_piece import account_of, has_unanswered_masks
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 
 

@@ -13,19 +13,19 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
-from daibiao.people.queries import author_of
-from daibiao.registers.author import NotAllowed
-from daibiao.reports.actions import save_text
-from daibiao.reports.drafts.diff import ComparedText, compared_words
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.serialization import NoDraft, for_page, from_page
-from daibiao.reports.editing.editing_lock import acquire_lock as take_hold
-from daibiao.reports.editing.editing_lock import release_lock
-from daibiao.reports.editing.storage import Conflict
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.revisions.draft_merge import Clash, MergedDraft, merge_drafts
+from daibiao.papers.reports.actions import save_text
+from daibiao.papers.reports.drafts.diff import ComparedText, compared_words
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.serialization import NoDraft, for_page, from_page
+from daibiao.papers.reports.editing.editing_lock import acquire_lock as take_hold
+from daibiao.papers.reports.editing.editing_lock import release_lock
+from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.revisions.draft_merge import Clash, MergedDraft, merge_drafts
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.editor_payload import (

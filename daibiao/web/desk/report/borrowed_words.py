@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.registers.author import Author
-from daibiao.reports.borrowing.source import PaperSource, kind_of_paper, prose_of
-from daibiao.reports.drafts.review import Review
-from daibiao.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.models import Report
-from daibiao.reports.queries import templates_of
-from daibiao.reports.sheet.past_report import digest_of
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.borrowing.source import PaperSource, kind_of_paper, prose_of
+from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import templates_of
+from daibiao.papers.reports.sheet.past_report import digest_of
 
 MOSTLY_BORROWED = 0.5
 

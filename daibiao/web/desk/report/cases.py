@@ -12,14 +12,14 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
-from daibiao.reports.facts.material import NamesResident
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import Report
-from daibiao.reports.stories.achievements import stated_outcome
-from daibiao.reports.stories.sources import is_result_in_doubt
-from daibiao.reports.stories.story import WHOLE
-from daibiao.reports.writing.case_choice import (
+from daibiao.papers.reports.facts.material import NamesResident
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.stories.achievements import stated_outcome
+from daibiao.papers.reports.stories.sources import is_result_in_doubt
+from daibiao.papers.reports.stories.story import WHOLE
+from daibiao.papers.reports.writing.case_choice import (
     Case,
     Likelihood,
     choose_cases,

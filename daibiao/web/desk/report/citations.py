@@ -6,14 +6,14 @@ from typing import Any
 
 from django.urls import reverse
 
-from daibiao.catalogue import BY_SLUG
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.facts.citations import Citation
-from daibiao.reports.facts.details import value_at
-from daibiao.reports.facts.kinds import KINDS
-from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
-from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM_NAME
-from daibiao.reports.models import Report
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import NOTE, STATED, Facts, Record
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM_NAME
+from daibiao.papers.reports.models import Report
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 
 MAX_RECORDS_SHOWN = 30

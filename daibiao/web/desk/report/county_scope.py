@@ -9,13 +9,13 @@ from urllib.parse import urlencode
 from django.core.exceptions import PermissionDenied
 from django.urls import reverse
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import County
 from daibiao.figures.count import Value
 from daibiao.figures.figure import Figure, Kind
-from daibiao.people.models import Role
-from daibiao.places.models import County
-from daibiao.reports.models import Report
-from daibiao.reports.queries import period_of
-from daibiao.reports.totals.counting import values_by_town
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import period_of
+from daibiao.papers.reports.totals.counting import values_by_town
 from daibiao.web.desk.access import Desk
 from daibiao.web.readers import set_towns_shown
 

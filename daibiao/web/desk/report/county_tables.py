@@ -16,19 +16,19 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.model_service.actions import own_request
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.figure import Figure
-from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
-from daibiao.model_service.actions import own_request
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.county_tables.grid import TableCell, offers_for_cell
-from daibiao.reports.filling.county_tables.linking import TableLinking
-from daibiao.reports.filling.county_tables.workbooks import (
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.county_tables.grid import TableCell, offers_for_cell
+from daibiao.papers.reports.filling.county_tables.linking import TableLinking
+from daibiao.papers.reports.filling.county_tables.workbooks import (
     MAX_WORKBOOK_BYTES,
     CellAddress,
     FilledCell,
@@ -44,11 +44,11 @@ from daibiao.reports.filling.county_tables.workbooks import (
     type_number,
     workbook_of,
 )
-from daibiao.reports.filling.row_owners import code_for, figures_countable_for
-from daibiao.reports.models import CountyTable
-from daibiao.reports.search.figure_answers import MAX_OFFERS, count_values
-from daibiao.reports.values import format_number
-from daibiao.reports.writing.stored_items import sentences_that_may_answer
+from daibiao.papers.reports.filling.row_owners import code_for, figures_countable_for
+from daibiao.papers.reports.models import CountyTable
+from daibiao.papers.reports.search.figure_answers import MAX_OFFERS, count_values
+from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.stored_items import sentences_that_may_answer
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.report.access import parse_number
 from daibiao.web.desk.report.form_time import OWN_SPAN, TITLE_SPAN, get_form_time

@@ -17,14 +17,14 @@ from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 
 from daibiao.figures.codes import figure_of
-from daibiao.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
-from daibiao.reports.drafts.review import Review, ShownChip
-from daibiao.reports.facts.kinds import KINDS
-from daibiao.reports.facts.store import valid_citation
-from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
-from daibiao.reports.models import Report
-from daibiao.reports.paper.insets import may_be_caption
-from daibiao.reports.paper.typeset import heading_length
+from daibiao.papers.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
+from daibiao.papers.reports.drafts.review import Review, ShownChip
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import valid_citation
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.insets import may_be_caption
+from daibiao.papers.reports.paper.typeset import heading_length
 from daibiao.web.readers import current_reader
 
 _TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}

@@ -13,39 +13,39 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import NotAllowed
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.codes import figure_of
 from daibiao.lib.refusal import Refused
-from daibiao.people.queries import author_of
-from daibiao.registers.author import NotAllowed
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.actions import follow_records, note_export
-from daibiao.reports.assistant.returned_texts import remember_export
-from daibiao.reports.borrowing.source import PaperSource
-from daibiao.reports.drafts.diff import diff_drafts
-from daibiao.reports.drafts.draft import Draft, Placed
-from daibiao.reports.drafts.margin_notes import NoteKind, stored_notes
-from daibiao.reports.drafts.review import Review, ShownChip
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts, valid_citation
-from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.model_requests import request_of
-from daibiao.reports.models import Edition, Publication, Report, RequestPurpose
-from daibiao.reports.paper.exporting import WRITERS
-from daibiao.reports.paper.masking import hide_in_draft
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.paper.word_files import (
+from daibiao.papers.reports.actions import follow_records, note_export
+from daibiao.papers.reports.assistant.returned_texts import remember_export
+from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.drafts.diff import diff_drafts
+from daibiao.papers.reports.drafts.draft import Draft, Placed
+from daibiao.papers.reports.drafts.margin_notes import NoteKind, stored_notes
+from daibiao.papers.reports.drafts.review import Review, ShownChip
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts, valid_citation
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.model_requests import request_of
+from daibiao.papers.reports.models import Edition, Publication, Report, RequestPurpose
+from daibiao.papers.reports.paper.exporting import WRITERS
+from daibiao.papers.reports.paper.masking import hide_in_draft
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.paper.word_files import (
     layout_notice,
     read_word_file,
     word_file_of,
 )
-from daibiao.reports.queries import dress_of
-from daibiao.reports.sheet.fact_book import FactBook
-from daibiao.reports.signing.caveats import caveats_of, missing_parts, residents_of
-from daibiao.reports.signing.editions import (
+from daibiao.papers.reports.queries import dress_of
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.signing.caveats import caveats_of, missing_parts, residents_of
+from daibiao.papers.reports.signing.editions import (
     changed_figures,
     find_drifts,
     frozen_figures_of,
@@ -54,11 +54,11 @@ from daibiao.reports.signing.editions import (
     sign_off_blockers,
     signed_sentences,
 )
-from daibiao.reports.signing.publishing import publish, unpublish
-from daibiao.reports.signing.repetition import repetitions_of
-from daibiao.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
-from daibiao.reports.signing.typed_numbers import numbers_needing_source
-from daibiao.reports.writing.case_choice import takes_cases
+from daibiao.papers.reports.signing.publishing import publish, unpublish
+from daibiao.papers.reports.signing.repetition import repetitions_of
+from daibiao.papers.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
+from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
+from daibiao.papers.reports.writing.case_choice import takes_cases
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.citations import citation_context, column_sum_context

@@ -10,11 +10,11 @@ from django.utils import timezone
 
 from daibiao.lib.nested_texts import map_texts
 from daibiao.lib.starred_text import restore_starred
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.serialization import for_page
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.revisions.outline import describe_length
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.revisions.outline import describe_length
 from daibiao.web.desk.report.draft_html import chip_label
 from daibiao.web.desk.report.text_forms import TextForm
 from daibiao.web.readers import current_reader

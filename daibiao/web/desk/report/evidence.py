@@ -12,6 +12,9 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.columns import Column
+from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.codes import (
     as_number,
     base_of,
@@ -30,33 +33,30 @@ from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import BreakdownPart, by_part
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
-from daibiao.places.models import County, Township
-from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.registers.columns import Column
-from daibiao.registers.columns import Kind as Holds
-from daibiao.reports.drafts.conversion import NAME_FIGURES
-from daibiao.reports.drafts.draft import Chip, Draft, Placed
-from daibiao.reports.drafts.rounding import says_truly
-from daibiao.reports.drafts.sentences import written_spans
-from daibiao.reports.facts.citations import Citation
-from daibiao.reports.facts.phrase_meanings import remembered_figures
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import valid_citation
-from daibiao.reports.figure_matching.binding.binder import suggest_figures
-from daibiao.reports.figure_matching.gazetteer.county_wording import (
+from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Placed
+from daibiao.papers.reports.drafts.rounding import says_truly
+from daibiao.papers.reports.drafts.sentences import written_spans
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import valid_citation
+from daibiao.papers.reports.figure_matching.binding.binder import suggest_figures
+from daibiao.papers.reports.figure_matching.gazetteer.county_wording import (
     to_county_wording,
     to_town_wording,
 )
-from daibiao.reports.figure_matching.gazetteer.town_names import load_town_names
-from daibiao.reports.figure_matching.matching.result import Binding
-from daibiao.reports.figure_matching.naming import TownSetting, name_figures
-from daibiao.reports.figure_matching.tables.column_sums import COLUMN_SUM
-from daibiao.reports.models import Report, towns_of
-from daibiao.reports.queries import check_report, draft_of_report, listed, period_of
-from daibiao.reports.renewing.phrases import phrase_at
-from daibiao.reports.totals.count_assessment import confirmed_in, stated_totals
-from daibiao.reports.totals.counting import assess_counts, counts_of, totals_of
+from daibiao.papers.reports.figure_matching.gazetteer.town_names import load_town_names
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.naming import TownSetting, name_figures
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM
+from daibiao.papers.reports.models import Report, towns_of
+from daibiao.papers.reports.queries import check_report, draft_of_report, listed, period_of
+from daibiao.papers.reports.renewing.phrases import phrase_at
+from daibiao.papers.reports.totals.count_assessment import confirmed_in, stated_totals
+from daibiao.papers.reports.totals.counting import assess_counts, counts_of, totals_of
+from daibiao.text.prose.lexicon.vocabulary import Names
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.desk.report.access import get_desk_and_report, get_span, parse_number

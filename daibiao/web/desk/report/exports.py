@@ -10,28 +10,27 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.people.queries import author_of
 from daibiao.lib.id_numbers import MASK
 from daibiao.lib.refusal import Refused
-from daibiao.people.queries import author_of
-from daibiao.reports.actions import follow_records, note_export
-from daibiao.reports.assistant.returned_texts import remember_export
-from daibiao.reports.drafts.chip_values import outdated_chips
-from daibiao.reports.drafts.draft import Draft, Placed
-from daibiao.reports.drafts.note_findings import sentence_remark
-from daibiao.reports.drafts.review import open_places, unseen_cases
-from daibiao.reports.drafts.template_places import held_starts, left_spans
-from daibiao.reports.facts.privacy import ResidentNames
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.models import Report
-from daibiao.reports.paper.exporting import WRITERS
-from daibiao.reports.paper.masking import hide_in_draft, mask_draft
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.paper.word_files import filled_file, require_readable
-from daibiao.reports.queries import (
+from daibiao.papers.reports.actions import follow_records, note_export
+from daibiao.papers.reports.assistant.returned_texts import remember_export
+from daibiao.papers.reports.drafts.chip_values import outdated_chips
+from daibiao.papers.reports.drafts.draft import Draft, Placed
+from daibiao.papers.reports.drafts.note_findings import sentence_remark
+from daibiao.papers.reports.drafts.review import open_places, unseen_cases
+from daibiao.papers.reports.drafts.template_places import held_starts, left_spans
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.exporting import WRITERS
+from daibiao.papers.reports.paper.masking import hide_in_draft, mask_draft
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.paper.word_files import filled_file, require_readable
+from daibiao.papers.reports.queries import (
     check_report,
     chip_values_of,
     draft_of_report,
@@ -39,6 +38,7 @@ from daibiao.reports.queries import (
     kept_of,
     names_of,
 )
+from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.public_numbers import hidden_numbers_of
 from daibiao.web.desk.report.access import get_desk_and_report

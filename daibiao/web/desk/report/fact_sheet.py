@@ -16,27 +16,26 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.binder.sheets import describe_day
-from daibiao.catalogue import BY_SLUG as REGISTERS
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.model_service.queries import configured_service
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.models import ModelRequest, State
-from daibiao.model_service.queries import configured_service
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.assistant.fact_sheets import (
+from daibiao.papers.binder.sheets import describe_day
+from daibiao.papers.reports.assistant.fact_sheets import (
     PASTED,
     Sheet,
     clear_news,
     describe_again,
     make_sheet,
 )
-from daibiao.reports.assistant.request_choices import (
+from daibiao.papers.reports.assistant.request_choices import (
     Choices,
     ListedItem,
     list_items,
     list_words,
     save_choices,
 )
-from daibiao.reports.assistant.returned_texts import (
+from daibiao.papers.reports.assistant.returned_texts import (
     Origin,
     adopt_answer,
     apply_changes,
@@ -44,16 +43,23 @@ from daibiao.reports.assistant.returned_texts import (
     has_own_words,
     is_as_drafted,
 )
-from daibiao.reports.drafts.margin_notes import identity_of
-from daibiao.reports.model_requests import request_of, send_request
-from daibiao.reports.models import UNSORTED_NEWS, RecordNote, Report, RequestPurpose, StoryPart
-from daibiao.reports.revisions.comparison import Comparison
-from daibiao.reports.revisions.text_comparison import NotPlaced
-from daibiao.reports.sheet.answer import require_paper
-from daibiao.reports.sheet.chat_remarks import Voice
-from daibiao.reports.sheet.cleared_news import OMISSION
-from daibiao.reports.sheet.incoming import MAX_ANSWER_CHARS, Line, parse_lines
-from daibiao.reports.sheet.selection import Offer
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.model_requests import request_of, send_request
+from daibiao.papers.reports.models import (
+    UNSORTED_NEWS,
+    RecordNote,
+    Report,
+    RequestPurpose,
+    StoryPart,
+)
+from daibiao.papers.reports.revisions.comparison import Comparison
+from daibiao.papers.reports.revisions.text_comparison import NotPlaced
+from daibiao.papers.reports.sheet.answer import require_paper
+from daibiao.papers.reports.sheet.chat_remarks import Voice
+from daibiao.papers.reports.sheet.cleared_news import OMISSION
+from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS, Line, parse_lines
+from daibiao.papers.reports.sheet.selection import Offer
+from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request
 from daibiao.web.desk.picking import highlighted

@@ -8,17 +8,17 @@ from urllib.parse import urlencode
 from django import forms
 from django.http import HttpRequest
 
+from daibiao.core.places.queries import period_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
-from daibiao.places.queries import period_of
-from daibiao.prose.lexicon.times import format_months
-from daibiao.prose.periods import NamedPeriod
-from daibiao.reports.filling.county_tables.heading import time_in_title
-from daibiao.reports.filling.county_tables.workbooks import workbook_of
-from daibiao.reports.models import CountyTable
-from daibiao.reports.periods import Span, custom_span
-from daibiao.reports.queries import spans
+from daibiao.papers.reports.filling.county_tables.heading import time_in_title
+from daibiao.papers.reports.filling.county_tables.workbooks import workbook_of
+from daibiao.papers.reports.models import CountyTable
+from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.queries import spans
+from daibiao.text.prose.lexicon.times import format_months
+from daibiao.text.prose.periods import NamedPeriod
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk
 

@@ -13,31 +13,30 @@ from django import forms
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
-from daibiao.documents.reader import MAX_FILE_BYTES
+from daibiao.core.files.queries import files_of
+from daibiao.core.people.models import Person
+from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
-from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
-from daibiao.people.models import Person
-from daibiao.registers.author import Author
-from daibiao.reports.borrowing.source import kind_of_paper
-from daibiao.reports.creation import Start
-from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling import sample_template
-from daibiao.reports.filling.paper_scope import WHOLE_TOWN, scope_of
-from daibiao.reports.filling.papers_for_each import subjects_in
-from daibiao.reports.forms import BY_SLUG, main_form
-from daibiao.reports.forms.described import OTHER, READY_LINES
-from daibiao.reports.models import Report, Template
-from daibiao.reports.paper.templates import (
+from daibiao.papers.reports.borrowing.source import kind_of_paper
+from daibiao.papers.reports.creation import Start
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling import sample_template
+from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
+from daibiao.papers.reports.filling.papers_for_each import subjects_in
+from daibiao.papers.reports.forms import BY_SLUG, main_form
+from daibiao.papers.reports.forms.described import OTHER, READY_LINES
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.paper.templates import (
     save_town_template,
     say_whose,
     words_to_fill,
 )
-from daibiao.reports.paper.word_files import word_file_of
-from daibiao.reports.periods import Span, custom_span
-from daibiao.reports.queries import (
+from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.queries import (
     draft_of_report,
     is_borrowed,
     period_of,
@@ -45,15 +44,16 @@ from daibiao.reports.queries import (
     spans,
     templates_of,
 )
-from daibiao.reports.renewing.compose import is_template
-from daibiao.reports.uploads.reader import UploadedReport, read_template
-from daibiao.reports.uploads.structure import load_structure
-from daibiao.reports.writing.drafting import (
+from daibiao.papers.reports.renewing.compose import is_template
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.uploads.structure import load_structure
+from daibiao.papers.reports.writing.drafting import (
     EventChoice,
     deputy_named_in,
     events_for,
     opens_new_term,
 )
+from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import parse_number

@@ -13,16 +13,16 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
-from daibiao.reports.actions import add_chart, dress_report
-from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
-from daibiao.reports.editing.picture_edits import Photo, add_photo
-from daibiao.reports.models import Report
-from daibiao.reports.paper.letterhead import Dress
-from daibiao.reports.paper.pictures import picture_files
-from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
+from daibiao.papers.reports.actions import add_chart, dress_report
+from daibiao.papers.reports.drafts.charts import CHARTS, nonzero_bars
+from daibiao.papers.reports.editing.picture_edits import Photo, add_photo
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.letterhead import Dress
+from daibiao.papers.reports.paper.pictures import picture_files
+from daibiao.papers.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (

@@ -10,16 +10,16 @@ from django.contrib import messages
 from django.http import HttpRequest
 from pydantic import ValidationError
 
+from daibiao.core.model_service.actions import own_request, start_request
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.model_service.queries import configured_service
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.actions import own_request, start_request
-from daibiao.model_service.models import ModelRequest, State
-from daibiao.model_service.queries import configured_service
-from daibiao.places.models import Township
-from daibiao.reports.drafts.margin_notes import identity_of
-from daibiao.reports.linking.request import LinkQuestions, LinkRequest
-from daibiao.reports.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.reports.models import RequestPurpose
-from daibiao.reports.sheet.incoming import MAX_ANSWER_CHARS
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.linking.request import LinkQuestions, LinkRequest
+from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.models import RequestPurpose
+from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.edit_forms import hidden_number
 from daibiao.web.form_input import ListField, PresenceField

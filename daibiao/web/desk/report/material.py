@@ -11,22 +11,22 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.groups import CONGRESS_ONLY
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
-from daibiao.reports.actions import take_in_statements
-from daibiao.reports.drafts.recipe import Reader
-from daibiao.reports.editing.authorship import is_by_program
-from daibiao.reports.facts.material import NamesResident, state_facts
-from daibiao.reports.facts.phrases import full_session_name, session_numbers
-from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.sentences.catalogue import offered_subjects
-from daibiao.reports.writing.gaps import unknown_subjects
-from daibiao.reports.writing.text_suggestions import sentences_about
+from daibiao.papers.reports.actions import take_in_statements
+from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.editing.authorship import is_by_program
+from daibiao.papers.reports.facts.material import NamesResident, state_facts
+from daibiao.papers.reports.facts.phrases import full_session_name, session_numbers
+from daibiao.papers.reports.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.sentences.catalogue import offered_subjects
+from daibiao.papers.reports.writing.gaps import unknown_subjects
+from daibiao.papers.reports.writing.text_suggestions import sentences_about
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.groups import CONGRESS_ONLY
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.question_forms import DeputyAnswersForm, YearQuestionsForm

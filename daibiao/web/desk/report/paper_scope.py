@@ -14,16 +14,15 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.term_start import save_term
+from daibiao.core.people.models import Term
+from daibiao.core.people.queries import usual_level
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
-from daibiao.people.models import Term
-from daibiao.people.queries import usual_level
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.prose.claims.outline import reviewed_years
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.paper_scope import (
+from daibiao.office.entries.term_start import save_term
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
     propose_span,
@@ -32,18 +31,19 @@ from daibiao.reports.filling.paper_scope import (
     subjects_of,
     term_to_review,
 )
-from daibiao.reports.filling.rescoping import (
+from daibiao.papers.reports.filling.rescoping import (
     incomplete_totals,
     may_rescope,
     rescope_report,
     short_parts,
     state_years,
 )
-from daibiao.reports.models import Report
-from daibiao.reports.periods import Span, custom_span
-from daibiao.reports.queries import draft_of_report, spans
-from daibiao.reports.totals.term_totals import NOTHING_ELSE
-from daibiao.reports.values import format_number
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.totals.term_totals import NOTHING_ELSE
+from daibiao.papers.reports.values import format_number
+from daibiao.text.prose.claims.outline import reviewed_years
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
 from daibiao.web.desk.report.access import get_writable_report

@@ -12,22 +12,22 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from daibiao.documents import docx
+from daibiao.core.registers.author import Author
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
-from daibiao.reports.actions import follow_records, note_export
-from daibiao.reports.drafts.template_places import load_places
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.papers_for_each import PaperForOne, SettledPaper
-from daibiao.reports.links import load_links
-from daibiao.reports.models import Report
-from daibiao.reports.paper.masking import hide_in_draft
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.paper.word_files import filled_file, layout_notice, require_readable
-from daibiao.reports.queries import draft_of_report, dress_of
+from daibiao.papers.reports.actions import follow_records, note_export
+from daibiao.papers.reports.drafts.template_places import load_places
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.papers_for_each import PaperForOne, SettledPaper
+from daibiao.papers.reports.links import load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.masking import hide_in_draft
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.paper.word_files import filled_file, layout_notice, require_readable
+from daibiao.papers.reports.queries import draft_of_report, dress_of
+from daibiao.text.documents import docx
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.downloads import download_response
 from daibiao.web.readers import current_reader

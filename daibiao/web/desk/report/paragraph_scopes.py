@@ -8,12 +8,16 @@ from functools import cached_property
 
 from daibiao.figures.subjects import Subject
 from daibiao.lib.refusal import Refused
-from daibiao.prose.lexicon.times import format_months
-from daibiao.reports.drafts.draft import ROWS
-from daibiao.reports.filling.paper_scope import subjects_of
-from daibiao.reports.filling.paragraph_scope import PARTS_OF_A_TERM, PARTS_OF_A_YEAR, ParagraphScope
-from daibiao.reports.filling.stored_table import StoredTable
-from daibiao.reports.filling.value_lines import SentenceLine
+from daibiao.papers.reports.drafts.draft import ROWS
+from daibiao.papers.reports.filling.paper_scope import subjects_of
+from daibiao.papers.reports.filling.paragraph_scope import (
+    PARTS_OF_A_TERM,
+    PARTS_OF_A_YEAR,
+    ParagraphScope,
+)
+from daibiao.papers.reports.filling.stored_table import StoredTable
+from daibiao.papers.reports.filling.value_lines import SentenceLine
+from daibiao.text.prose.lexicon.times import format_months
 
 Choices = Sequence[tuple[str, str]]
 

@@ -8,35 +8,34 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.catalogue import BY_SLUG as REGISTERS
-from daibiao.people.visibility import may_see
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.assistant.fact_sheets import form_of
-from daibiao.reports.drafts.draft import MARKS, ROWS, Draft
-from daibiao.reports.drafts.review import Review
-from daibiao.reports.drafts.sentences import plain_text
-from daibiao.reports.editing.authorship import is_by_program
-from daibiao.reports.editing.paragraph_edits import decide
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.breaks import index_of_whole, without_breaks
-from daibiao.reports.forms.composer import follows_outline, subjects_in
-from daibiao.reports.forms.outline import outdated_paragraphs
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.sentences.catalogue import offered_subjects, subjects
-from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
-from daibiao.reports.sentences.planning import CASE_SEPARATOR
-from daibiao.reports.sentences.rendering import Renderer
-from daibiao.reports.stories.questions import questions_for
-from daibiao.reports.stories.story import story_of
-from daibiao.reports.writing.case_choice import takes_cases
-from daibiao.reports.writing.drafting import news_body, opens_new_term
-from daibiao.reports.writing.gaps import (
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.papers.reports.assistant.fact_sheets import form_of
+from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft
+from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.editing.authorship import is_by_program
+from daibiao.papers.reports.editing.paragraph_edits import decide
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.forms.breaks import index_of_whole, without_breaks
+from daibiao.papers.reports.forms.composer import follows_outline, subjects_in
+from daibiao.papers.reports.forms.outline import outdated_paragraphs
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.sentences.catalogue import offered_subjects, subjects
+from daibiao.papers.reports.sentences.paragraphs import slotted_sentences, unused_sentences
+from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR
+from daibiao.papers.reports.sentences.rendering import Renderer
+from daibiao.papers.reports.stories.questions import questions_for
+from daibiao.papers.reports.stories.story import story_of
+from daibiao.papers.reports.writing.case_choice import takes_cases
+from daibiao.papers.reports.writing.drafting import news_body, opens_new_term
+from daibiao.papers.reports.writing.gaps import (
     missing_towns,
     unknown_subjects,
     unreported_events,
@@ -44,7 +43,8 @@ from daibiao.reports.writing.gaps import (
     unwritten_stars,
     usual_subjects,
 )
-from daibiao.reports.writing.text_suggestions import bulletin_sentences, last_years_words
+from daibiao.papers.reports.writing.text_suggestions import bulletin_sentences, last_years_words
+from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (
     DecisionForm,

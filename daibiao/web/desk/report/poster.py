@@ -10,9 +10,9 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.posters import POSTER_SIZES, preview_poster, write_poster
-from daibiao.walls.annual_poster import build_poster
+from daibiao.papers.walls.annual_poster import build_poster
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.posters import POSTER_SIZES, preview_poster, write_poster
 from daibiao.web.desk.access import get_reporting_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response
 from daibiao.web.site import site_url

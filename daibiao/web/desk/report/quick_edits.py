@@ -15,14 +15,14 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.figures.codes import require_figure
 from daibiao.lib.refusal import Refused
-from daibiao.people.queries import author_of
-from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports import actions
-from daibiao.reports.drafts.draft import MARKS
-from daibiao.reports.models import Report
-from daibiao.reports.renewing.last_years import KIND
+from daibiao.papers.reports import actions
+from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.renewing.last_years import KIND
 from daibiao.web.desk.report.access import comes_from_table, get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     AnchorForm,

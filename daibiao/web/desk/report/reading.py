@@ -14,20 +14,20 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
-from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.actions import follow_records
-from daibiao.reports.drafts.draft import ROWS, Draft, Paragraph
-from daibiao.reports.drafts.margin_notes import MarginNote
-from daibiao.reports.drafts.sentences import sentences_of
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.models import ApprovalStep, Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.revisions.order import fingerprints_of
-from daibiao.reports.revisions.outline import describe_length
-from daibiao.reports.signing import approval
+from daibiao.papers.reports.actions import follow_records
+from daibiao.papers.reports.drafts.draft import ROWS, Draft, Paragraph
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.models import ApprovalStep, Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.revisions.order import fingerprints_of
+from daibiao.papers.reports.revisions.outline import describe_length
+from daibiao.papers.reports.signing import approval
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report, parse_number
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number

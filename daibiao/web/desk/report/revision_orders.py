@@ -9,24 +9,24 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.model_service.models import State
+from daibiao.core.model_service.queries import configured_service
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.models import State
-from daibiao.model_service.queries import configured_service
-from daibiao.reports.assistant.revision_orders import (
+from daibiao.papers.reports.assistant.revision_orders import (
     OutdatedOrder,
     last_order,
     place_order,
     request_text_of,
 )
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.margin_notes import identity_of
-from daibiao.reports.model_requests import request_of, send_request
-from daibiao.reports.models import Report, RequestPurpose
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.revisions.order import POLISH
-from daibiao.reports.revisions.outline import body_indexes, describe_length
-from daibiao.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.model_requests import request_of, send_request
+from daibiao.papers.reports.models import Report, RequestPurpose
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.revisions.order import POLISH
+from daibiao.papers.reports.revisions.outline import body_indexes, describe_length
+from daibiao.papers.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request
 from daibiao.web.desk.report.access import get_writable_report, parse_number

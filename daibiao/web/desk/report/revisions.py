@@ -9,36 +9,36 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents.reader import MAX_FILE_BYTES
+from daibiao.core.model_service.actions import own_request, settle_request
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.actions import own_request, settle_request
-from daibiao.model_service.models import ModelRequest, State
-from daibiao.registers.author import Author
-from daibiao.reports.actions import Gone, settle_notes
-from daibiao.reports.assistant.fact_sheets import PASTED
-from daibiao.reports.assistant.returned_texts import (
+from daibiao.papers.reports.actions import Gone, settle_notes
+from daibiao.papers.reports.assistant.fact_sheets import PASTED
+from daibiao.papers.reports.assistant.returned_texts import (
     Origin,
     apply_changes,
     check_revisions,
     compare_file,
     compare_pasted,
 )
-from daibiao.reports.assistant.revision_orders import last_order
-from daibiao.reports.assistant.second_readings import request_for_links
-from daibiao.reports.check_results import CheckedSentence, VerdictCounts
-from daibiao.reports.drafts.diff import compared_words
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.margin_notes import MarginNote
-from daibiao.reports.editing.storage import add_notes
-from daibiao.reports.model_requests import start_reading
-from daibiao.reports.models import Report, RequestPurpose
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.revisions.chip_restore import Revision, apply_revisions, relink
-from daibiao.reports.revisions.comparison import Comparison
-from daibiao.reports.revisions.order import RevisionOrder
-from daibiao.reports.revisions.outline import describe_length, parts_of
-from daibiao.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
-from daibiao.reports.signing.caveats import missing_parts
+from daibiao.papers.reports.assistant.revision_orders import last_order
+from daibiao.papers.reports.assistant.second_readings import request_for_links
+from daibiao.papers.reports.check_results import CheckedSentence, VerdictCounts
+from daibiao.papers.reports.drafts.diff import compared_words
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
+from daibiao.papers.reports.editing.storage import add_notes
+from daibiao.papers.reports.model_requests import start_reading
+from daibiao.papers.reports.models import Report, RequestPurpose
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.revisions.chip_restore import Revision, apply_revisions, relink
+from daibiao.papers.reports.revisions.comparison import Comparison
+from daibiao.papers.reports.revisions.order import RevisionOrder
+from daibiao.papers.reports.revisions.outline import describe_length, parts_of
+from daibiao.papers.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
+from daibiao.papers.reports.signing.caveats import missing_parts
+from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.edit_forms import IncomingForm, RevisionForm

@@ -9,12 +9,12 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
-from daibiao.reports.assistant.second_readings import request_for_links, take_answer
-from daibiao.reports.drafts.review import open_places
-from daibiao.reports.linking.request import LinkQuestions
-from daibiao.reports.model_requests import request_of, start_reading
-from daibiao.reports.models import Report, RequestPurpose
-from daibiao.reports.queries import draft_of_report
+from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.linking.request import LinkQuestions
+from daibiao.papers.reports.model_requests import request_of, start_reading
+from daibiao.papers.reports.models import Report, RequestPurpose
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import comes_from_table, get_writable_report
 from daibiao.web.desk.report.link_forms import LinkingForm, linking_context, report_outcome

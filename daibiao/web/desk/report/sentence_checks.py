@@ -10,20 +10,20 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.prose.clauses import CLAUSE, character_pairs
-from daibiao.prose.segmentation import SENTENCE
-from daibiao.reports.check_results import Cause, CheckedSentence, Fact, Level
-from daibiao.reports.drafts.draft import ROWS, Chip
-from daibiao.reports.drafts.findings import Remark
-from daibiao.reports.drafts.note_findings import NOT_COMPARED, TO_READ, sentence_remark
-from daibiao.reports.drafts.review import Review, ShownChip, UnseenCase
-from daibiao.reports.drafts.sentences import DraftSentence, sentences_of
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import Report
-from daibiao.reports.sentences.paragraphs import slotted_sentences
-from daibiao.reports.sentences.planning import CASE_SEPARATOR
+from daibiao.papers.reports.check_results import Cause, CheckedSentence, Fact, Level
+from daibiao.papers.reports.drafts.draft import ROWS, Chip
+from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED, TO_READ, sentence_remark
+from daibiao.papers.reports.drafts.review import Review, ShownChip, UnseenCase
+from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.sentences.paragraphs import slotted_sentences
+from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.text.prose.clauses import CLAUSE, character_pairs
+from daibiao.text.prose.segmentation import SENTENCE
 from daibiao.web.desk.picking import Words, highlighted
 
 MAX_UNFOLDED_CHARS = 200

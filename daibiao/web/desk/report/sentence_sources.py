@@ -12,14 +12,14 @@ from django.shortcuts import render
 from django.utils.html import escape
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
-from daibiao.reports.checking.paper_reader import PaperReader, ValueSpan
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.note_findings import sentence_remark
-from daibiao.reports.drafts.sentences import sentences_of
-from daibiao.reports.editing.sentence_facts import (
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.note_findings import sentence_remark
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.editing.sentence_facts import (
     choose_link,
     correct_value,
     find_place,
@@ -27,16 +27,16 @@ from daibiao.reports.editing.sentence_facts import (
     likely_facts,
     set_fact,
 )
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.paragraph_scope import load_scopes
-from daibiao.reports.filling.ranked_counts import CountRanker
-from daibiao.reports.filling.value_answers import OPERAND
-from daibiao.reports.filling.value_choices import choices_for
-from daibiao.reports.filling.value_table import NO_FACT
-from daibiao.reports.links import Link, Linker, Operand, load_links
-from daibiao.reports.models import Report
-from daibiao.reports.queries import check_report
-from daibiao.reports.sheet.fact_book import SETTING, FactBook
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.paragraph_scope import load_scopes
+from daibiao.papers.reports.filling.ranked_counts import CountRanker
+from daibiao.papers.reports.filling.value_answers import OPERAND
+from daibiao.papers.reports.filling.value_choices import choices_for
+from daibiao.papers.reports.filling.value_table import NO_FACT
+from daibiao.papers.reports.links import Link, Linker, Operand, load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import check_report
+from daibiao.papers.reports.sheet.fact_book import SETTING, FactBook
 from daibiao.web.desk.report.access import comes_from_table, get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.desk.report.query_form import QueryForm, asked_query

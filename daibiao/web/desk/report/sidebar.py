@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from daibiao.lib.excerpts import excerpt
-from daibiao.proofreading.rule import Finding
-from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.reports.check_results import Cause, CheckedSentence, Level
-from daibiao.reports.drafts.draft import MARKS
-from daibiao.reports.drafts.findings import Remark
-from daibiao.reports.drafts.note_findings import TO_READ
-from daibiao.reports.drafts.review import OpenPlace, Review
-from daibiao.reports.forms.sections import is_prose
-from daibiao.reports.models import KeptFinding
-from daibiao.reports.renewing.last_years import MARK
+from daibiao.papers.reports.check_results import Cause, CheckedSentence, Level
+from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.note_findings import TO_READ
+from daibiao.papers.reports.drafts.review import OpenPlace, Review
+from daibiao.papers.reports.forms.sections import is_prose
+from daibiao.papers.reports.models import KeptFinding
+from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.text.proofreading.rule import Finding
+from daibiao.text.proofreading.typos.bigrams import reduced_notice
 
 LAST_YEAR_GROUP = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")
 LEVELS = (

@@ -17,17 +17,22 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.registers.author import Author
-from daibiao.reports import actions
-from daibiao.reports.drafts.draft import MARGIN, Draft
-from daibiao.reports.filling.rescoping import rescope_paragraph
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.filling.value_answers import OPERAND, TableAnswers, accept_table, take_answers
-from daibiao.reports.filling.value_lines import SentenceLine, SentenceStretch, lines_of
-from daibiao.reports.filling.value_table import ValueRow, ValueState
-from daibiao.reports.model_requests import request_of
-from daibiao.reports.models import Report, RequestPurpose
+from daibiao.papers.reports import actions
+from daibiao.papers.reports.drafts.draft import MARGIN, Draft
+from daibiao.papers.reports.filling.rescoping import rescope_paragraph
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_answers import (
+    OPERAND,
+    TableAnswers,
+    accept_table,
+    take_answers,
+)
+from daibiao.papers.reports.filling.value_lines import SentenceLine, SentenceStretch, lines_of
+from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.model_requests import request_of
+from daibiao.papers.reports.models import Report, RequestPurpose
 from daibiao.web.desk.report.access import get_writable_report, parse_number
 from daibiao.web.desk.report.borrowed_words import answer_borrowed, borrowed_context
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number

@@ -15,23 +15,23 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.reading import snapshot
-from daibiao.documents.reader import MAX_FILE_BYTES
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.model_service.models import State
 from daibiao.lib.refusal import Refused
-from daibiao.model_service.models import State
-from daibiao.prose.claims.outline import reviewed_years
-from daibiao.reports.assistant.second_readings import take_answer
-from daibiao.reports.check_results import VerdictCounts
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.editing.storage import store_links
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.paper_scope import scope_of
-from daibiao.reports.filling.verification import VerifiedPaper, verify_upload
-from daibiao.reports.links import Linker
-from daibiao.reports.paper.word_files import store_checked_upload
-from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.papers.reports.assistant.second_readings import take_answer
+from daibiao.papers.reports.check_results import VerdictCounts
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.editing.storage import store_links
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.paper_scope import scope_of
+from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_upload
+from daibiao.papers.reports.links import Linker
+from daibiao.papers.reports.paper.word_files import store_checked_upload
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.text.documents.reader import MAX_FILE_BYTES
+from daibiao.text.prose.claims.outline import reviewed_years
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.report.exports import file_response
 from daibiao.web.desk.report.link_forms import LinkingForm, linking_context, report_outcome

@@ -15,35 +15,35 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import NotAllowed
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.refusal import Refused
-from daibiao.people.queries import author_of
-from daibiao.registers.author import NotAllowed
-from daibiao.reports.actions import follow_records
-from daibiao.reports.assistant.fact_sheets import Sheet, form_of, make_sheet
-from daibiao.reports.assistant.returned_texts import is_as_drafted
-from daibiao.reports.creation import start_report
-from daibiao.reports.drafts.draft import Draft, chip
-from daibiao.reports.drafts.language_model import cached_model_results, queue_model_check
-from daibiao.reports.drafts.margin_notes import stored_notes
-from daibiao.reports.drafts.review import review, unreviewed
-from daibiao.reports.drafts.sentences import written_spans
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.editing.editing_lock import holder_of
-from daibiao.reports.editing.storage import MAX_NAME_CHARS
-from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
-from daibiao.reports.facts.recent import recent_facts
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.county_tables.workbooks import MAX_WORKBOOK_BYTES, create_table
-from daibiao.reports.filling.value_choices import find_totals
-from daibiao.reports.forms import BY_SLUG, FORMS, main_form
-from daibiao.reports.forms.described import OTHER
-from daibiao.reports.forms.form import parts_in
-from daibiao.reports.models import CountyTable, Edition, Report
-from daibiao.reports.paper.word_files import word_file_of
-from daibiao.reports.queries import (
+from daibiao.papers.reports.actions import follow_records
+from daibiao.papers.reports.assistant.fact_sheets import Sheet, form_of, make_sheet
+from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
+from daibiao.papers.reports.creation import start_report
+from daibiao.papers.reports.drafts.draft import Draft, chip
+from daibiao.papers.reports.drafts.language_model import cached_model_results, queue_model_check
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.review import review, unreviewed
+from daibiao.papers.reports.drafts.sentences import written_spans
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.editing.editing_lock import holder_of
+from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
+from daibiao.papers.reports.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.county_tables.workbooks import MAX_WORKBOOK_BYTES, create_table
+from daibiao.papers.reports.filling.value_choices import find_totals
+from daibiao.papers.reports.forms import BY_SLUG, FORMS, main_form
+from daibiao.papers.reports.forms.described import OTHER
+from daibiao.papers.reports.forms.form import parts_in
+from daibiao.papers.reports.models import CountyTable, Edition, Report
+from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.queries import (
     deleted_of,
     draft_of_report,
     kept_of,
@@ -53,14 +53,14 @@ from daibiao.reports.queries import (
     templates_of,
     wanted_of,
 )
-from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.sheet.past_report import choice_of
-from daibiao.reports.signing.approval import describe_approval, may_approve
-from daibiao.reports.signing.editions import find_drifts
-from daibiao.reports.totals.counting import totals_of
-from daibiao.reports.values import format_number, format_value
-from daibiao.reports.writing.case_choice import likely_cases, takes_cases
-from daibiao.reports.writing.text_suggestions import sentences_for
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.sheet.past_report import choice_of
+from daibiao.papers.reports.signing.approval import describe_approval, may_approve
+from daibiao.papers.reports.signing.editions import find_drifts
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.papers.reports.values import format_number, format_value
+from daibiao.papers.reports.writing.case_choice import likely_cases, takes_cases
+from daibiao.papers.reports.writing.text_suggestions import sentences_for
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.budget_review import offer_budget_review
 from daibiao.web.desk.report.access import get_desk_and_report

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from django.http import Http404
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow
-from daibiao.events.models import Event
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.events.models import Event
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.access import get_row
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.congress.queries import ABSENCE_LAW, ABSENCES_THAT_END
-from daibiao.entries.attendance_counts import find_count_differences
-from daibiao.entries.roll import Roll, RollPerson, RollTally, tally
-from daibiao.entries.sign_up_chains import ChainQuestion
-from daibiao.events.models import EventKind, Presence, Way
+from daibiao.office.entries.attendance_counts import find_count_differences
+from daibiao.office.entries.roll import Roll, RollPerson, RollTally, tally
+from daibiao.office.entries.sign_up_chains import ChainQuestion
+from daibiao.records.congress.queries import ABSENCE_LAW, ABSENCES_THAT_END
+from daibiao.records.events.models import EventKind, Presence, Way
 from daibiao.web.desk.roll_call.submission import HERE, RollSubmission, hash_pasted_list
 
 WAY_BADGES = {Way.SCANNED: "扫码", Way.PASTED: "接龙", Way.PAPER: "签名"}

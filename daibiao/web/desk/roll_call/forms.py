@@ -8,8 +8,8 @@ from django import forms
 from django.core.files.uploadedfile import UploadedFile
 from django.http import QueryDict
 
-from daibiao.entries.roll import Roll
-from daibiao.events.models import Way
+from daibiao.office.entries.roll import Roll
+from daibiao.records.events.models import Way
 from daibiao.web.desk.form_fields import KeyField, ReasonField
 from daibiao.web.form_input import ListField, PresenceField
 

@@ -13,14 +13,14 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.event_standing import is_planned
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.sign_up_chains import ChainMatch
-from daibiao.entries.sign_ups import record_chain, record_replies, settle_line
-from daibiao.events.models import Event, Presence
+from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.pasting.notices import without_notice
-from daibiao.registers.author import Author
+from daibiao.news.notices import without_notice
+from daibiao.office.entries.event_standing import is_planned
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.sign_up_chains import ChainMatch
+from daibiao.office.entries.sign_ups import record_chain, record_replies, settle_line
+from daibiao.records.events.models import Event, Presence
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField, MultilineField
 from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid

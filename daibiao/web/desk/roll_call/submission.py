@@ -9,15 +9,15 @@ from typing import Any
 
 from django.utils import timezone
 
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.roll import Roll
-from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chain
-from daibiao.events.actions import Mark
-from daibiao.events.models import Attendance, Presence, Way
-from daibiao.events.overruled_leaves import find_overruled_leaves
+from daibiao.core.people.models import Person
 from daibiao.lib.date_text import format_day
-from daibiao.people.models import Person
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.roll import Roll
+from daibiao.office.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chain
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Attendance, Presence, Way
+from daibiao.records.events.overruled_leaves import find_overruled_leaves
 from daibiao.web.desk.roll_call.forms import ABSENCE_LABELS, ANSWER_PREFIX, ANYONE_PREFIX, RollForm
 
 HERE = str(Presence.PRESENT)

@@ -12,28 +12,28 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.entries.attendance_counts import describe_count_differences
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.meeting_subsidies import describe_differences
-from daibiao.entries.part_steps import roll_step
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.roll import Roll, RollTally, presences, roll_of
-from daibiao.entries.roll_call import RollConflict, SubmittedRoll, is_closed, save_roll
-from daibiao.entries.sign_up_chains import remember_nicknames
-from daibiao.entries.sign_ups import replies_to
-from daibiao.events.models import Presence
-from daibiao.files.actions import IncomingFile, attach_sign_in_sheet
-from daibiao.files.deskew import deskew_picture
-from daibiao.files.queries import files_of
-from daibiao.files.rules import FileRejected
+from daibiao.core.files.actions import IncomingFile, attach_sign_in_sheet
+from daibiao.core.files.deskew import deskew_picture
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.rules import FileRejected
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.corrections import MissingReason
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.sheets import ocr
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.sheets.sign_in import read_signed_names
-from daibiao.money.payments import list_payments
-from daibiao.people.queries import author_of
-from daibiao.registers.corrections import MissingReason
-from daibiao.registers.standing import Standing
+from daibiao.office.entries.attendance_counts import describe_count_differences
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.meeting_subsidies import describe_differences
+from daibiao.office.entries.part_steps import roll_step
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.roll import Roll, RollTally, presences, roll_of
+from daibiao.office.entries.roll_call import RollConflict, SubmittedRoll, is_closed, save_roll
+from daibiao.office.entries.sign_up_chains import remember_nicknames
+from daibiao.office.entries.sign_ups import replies_to
+from daibiao.records.events.models import Presence
+from daibiao.records.money.payments import list_payments
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
 from daibiao.web.desk.roll_call.context import page_context, sidebar_context

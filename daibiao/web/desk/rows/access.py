@@ -9,15 +9,15 @@ from django.core.exceptions import ObjectDoesNotExist
 from django.http import Http404, HttpRequest
 from django.utils import timezone
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.actions import load
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow
-from daibiao.households.models import Visit
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
 from daibiao.lib.date_text import format_month, format_month_day
-from daibiao.matters.models import Dispute
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.register import Register
+from daibiao.office.entries.actions import load
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Dispute
 from daibiao.web.desk.access import Desk
 
 UNMASK_DURATION = timedelta(minutes=10)

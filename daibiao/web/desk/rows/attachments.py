@@ -14,11 +14,11 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.register_row import RegisterRow
-from daibiao.files.actions import IncomingFile, attach, describe, detach
-from daibiao.files.models import Attachment
-from daibiao.files.rules import MAX_ATTACHMENT_BYTES, MAX_FILES_PER_ROW, FileRejected
-from daibiao.matters.escalation import files_for
+from daibiao.core.files.actions import IncomingFile, attach, describe, detach
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, MAX_FILES_PER_ROW, FileRejected
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.matters.escalation import files_for
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import TOO_LONG, ReasonField
 from daibiao.web.desk.rejected_forms import write_if_valid

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from django.utils import timezone
 
-from daibiao.entries.form_fields import FormField, InputType, get_form_fields, links_of
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
+from daibiao.core.people.queries import usual_level
+from daibiao.core.places.models import HomeState
 from daibiao.lib.date_text import format_day
-from daibiao.matters.kinds.opinion_choices import Channel
-from daibiao.people.queries import usual_level
-from daibiao.places.models import HomeState
+from daibiao.office.entries.form_fields import FormField, InputType, get_form_fields, links_of
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
+from daibiao.records.matters.models.opinion_choices import Channel
 
 # which choices go on unchanged when many rows are entered one after the other
 REPEATED_FIELDS = frozenset({"channel", "presence", "form", "event__place"})

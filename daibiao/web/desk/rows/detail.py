@@ -13,40 +13,40 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.activities.kinds.activities import ActivityKind
-from daibiao.dossier.queries import open_objections
-from daibiao.entries.actions import open_row
-from daibiao.entries.dating import list_dated_changes
-from daibiao.entries.decisions import next_register_of
-from daibiao.entries.event_moves import MOVABLE
-from daibiao.entries.event_standing import is_planned
-from daibiao.entries.form_fields import ATTENDEES_COLUMN
-from daibiao.entries.form_hints import warning_of_row
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.history import history_of
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.namesakes import find_first_seat
-from daibiao.entries.prefill import follow_up_registers
-from daibiao.entries.queries import describe_row, standing_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.sealed_numbers import numbers_of, unsealed_texts
-from daibiao.events.models import Attendance, Event, EventKind, Presence
-from daibiao.events.queries import CALLED
-from daibiao.exchange.queries import find_source_lines
-from daibiao.homes.models import Reception
+from daibiao.core.people.models import MandateChange
+from daibiao.core.people.models.mandates import EndReason
+from daibiao.core.people.queries import author_of
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.laws import cited
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.similarity import TABLES as COMPARED
-from daibiao.pasting.notices import write_notice
-from daibiao.people.kinds.mandates import EndReason
-from daibiao.people.models import MandateChange
-from daibiao.people.queries import author_of
-from daibiao.people.visibility import may_see_all
-from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
-from daibiao.session_papers.mandate_announcement import is_announced
-from daibiao.session_papers.opinion_letters import opinion_letters
-from daibiao.slips.additions import additions_for
+from daibiao.news.notices import write_notice
+from daibiao.office.dossier.queries import open_objections
+from daibiao.office.entries.actions import open_row
+from daibiao.office.entries.dating import list_dated_changes
+from daibiao.office.entries.decisions import next_register_of
+from daibiao.office.entries.event_moves import MOVABLE
+from daibiao.office.entries.event_standing import is_planned
+from daibiao.office.entries.form_fields import ATTENDEES_COLUMN
+from daibiao.office.entries.form_hints import warning_of_row
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.history import history_of
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.namesakes import find_first_seat
+from daibiao.office.entries.prefill import follow_up_registers
+from daibiao.office.entries.queries import describe_row, standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.sealed_numbers import numbers_of, unsealed_texts
+from daibiao.office.importing.queries import find_source_lines
+from daibiao.papers.meetings.mandate_announcement import is_announced
+from daibiao.papers.meetings.opinion_letters import opinion_letters
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.events.models import Attendance, Event, EventKind, Presence
+from daibiao.records.events.queries import CALLED
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.similarity import TABLES as COMPARED
+from daibiao.records.submissions.additions import additions_for
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import (
     get_row,

@@ -13,15 +13,15 @@ from django.http import FileResponse, Http404, HttpRequest
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.documents.docx import write
-from daibiao.documents.paper import Block, Kind, Line, Paper, Run, body, line
-from daibiao.entries.actions import open_row
-from daibiao.files.rules import MEDIA, FileKind
-from daibiao.matters.dispute_deadlines import CONFIRM_DAYS, confirmation_deadline
-from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.models import Dispute
-from daibiao.registers.number_reading import unsealed_copy
-from daibiao.registers.personal_data import PersonalData
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.registers.number_reading import unsealed_copy
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.office.entries.actions import open_row
+from daibiao.records.matters.dispute_deadlines import CONFIRM_DAYS, confirmation_deadline
+from daibiao.records.matters.models import Dispute
+from daibiao.records.matters.models.disputes import Outcome
+from daibiao.text.documents.docx import write
+from daibiao.text.documents.paper import Block, Kind, Line, Paper, Run, body, line
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.formatting import format_chinese_day

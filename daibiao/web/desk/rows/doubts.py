@@ -10,13 +10,13 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.register_row import RegisterRow
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.prose.name_tagger.names import TaggerUnavailable, is_tagger_available
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.facts.material import note_of
-from daibiao.reports.sheet.doubts import Answers, Doubts, text_mark
-from daibiao.reports.writing.news_piece import FORM, follow_account
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.papers.reports.sheet.doubts import Answers, Doubts, text_mark
+from daibiao.papers.reports.writing.news_piece import FORM, follow_account
+from daibiao.text.prose.name_tagger.names import TaggerUnavailable, is_tagger_available
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.desk.rows.report_note import paper_about

@@ -16,43 +16,47 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.actions import (
+from daibiao.core.people.models import MandateChange
+from daibiao.core.people.queries import author_of
+from daibiao.core.registers.actions import values_of
+from daibiao.core.registers.derived_columns import is_filled
+from daibiao.core.registers.due import shorten
+from daibiao.core.registers.masking import mask_value
+from daibiao.core.registers.number_reading import has_mask
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.date_text import format_day
+from daibiao.lib.typed_dates import collect_completed_dates
+from daibiao.news.disputes import dispute_texts
+from daibiao.office.entries.actions import (
     EditConflict,
     InvalidForm,
     SubmittedForm,
     restore_row,
     void_row,
 )
-from daibiao.entries.changed_plans import describe_who_was_told, is_rescheduled
-from daibiao.entries.dating import list_dated_changes
-from daibiao.entries.decisions import describe_voiding
-from daibiao.entries.event_standing import is_planned
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.entries.form_hints import build_similarity_query, find_similar_row, warning_of_form
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.next_records import correct_row, enter_row, link_next_record
-from daibiao.entries.prefill import build_prefill
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.sealed_numbers import copy_numbers
-from daibiao.events.models import Event
-from daibiao.households.models import Household
-from daibiao.lib.date_text import format_day
-from daibiao.lib.typed_dates import collect_completed_dates
-from daibiao.matters.models import Bill, Opinion, Suggestion
-from daibiao.matters.similarity import find_similar as same_as
-from daibiao.pasting.disputes import dispute_texts
-from daibiao.people.models import MandateChange
-from daibiao.people.queries import author_of
-from daibiao.registers.actions import values_of
-from daibiao.registers.derived_columns import is_filled
-from daibiao.registers.due import shorten
-from daibiao.registers.masking import mask_value
-from daibiao.registers.number_reading import has_mask
-from daibiao.registers.standing import Standing
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.office.entries.changed_plans import describe_who_was_told, is_rescheduled
+from daibiao.office.entries.dating import list_dated_changes
+from daibiao.office.entries.decisions import describe_voiding
+from daibiao.office.entries.event_standing import is_planned
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.office.entries.form_hints import (
+    build_similarity_query,
+    find_similar_row,
+    warning_of_form,
+)
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.next_records import correct_row, enter_row, link_next_record
+from daibiao.office.entries.prefill import build_prefill
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.sealed_numbers import copy_numbers
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Bill, Opinion, Suggestion
+from daibiao.records.matters.similarity import find_similar as same_as
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.browser_drafts import discard_draft, draft_key
 from daibiao.web.date_fields import describe_completed
 from daibiao.web.desk.access import Desk, get_desk, must_write

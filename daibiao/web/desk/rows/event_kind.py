@@ -11,12 +11,12 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.event_moves import KINDS, MOVABLE, kind_of, move_event, needs_title
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.row_moves import RegisterRowRef
+from daibiao.core.registers.rules import ConfirmationNeeded, Question
 from daibiao.lib.refusal import Refused
-from daibiao.plans.models import PlanItem
-from daibiao.registers.rules import ConfirmationNeeded, Question
+from daibiao.office.entries.event_moves import KINDS, MOVABLE, kind_of, move_event, needs_title
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.row_moves import RegisterRowRef
+from daibiao.records.plans.models import PlanItem
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row, title_of
 from daibiao.web.form_input import posted_data, status_of

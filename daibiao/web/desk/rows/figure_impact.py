@@ -5,24 +5,24 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
-from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
-from daibiao.entries.actions import SubmittedForm
-from daibiao.entries.attendance_counts import event_register_rows
-from daibiao.entries.event_standing import is_planned
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.save_preview import RowAppearance, find_appearances, trial_save
-from daibiao.events.models import Event
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.incomplete_rows import find_missing_headings
 from daibiao.figures.contributions import RowContribution, contributions_of
 from daibiao.figures.count import Counts, Value, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.reading.values import first_of
-from daibiao.registers.author import Author
-from daibiao.registers.incomplete_rows import find_missing_headings
+from daibiao.office.entries.actions import SubmittedForm
+from daibiao.office.entries.attendance_counts import event_register_rows
+from daibiao.office.entries.event_standing import is_planned
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.save_preview import RowAppearance, find_appearances, trial_save
+from daibiao.office.parsing.values import first_of
+from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
+from daibiao.records.events.models import Event
 from daibiao.web.desk.access import Desk
 
 

@@ -9,20 +9,20 @@ from typing import Any
 
 from django.urls import reverse
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.follow_ups import WITHDRAWN
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.months import months_after
 from daibiao.lib.numbered_items import listed, split
-from daibiao.places.limits import limits_of
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
-from daibiao.reports.facts.material import note_of
-from daibiao.session_papers.follow_up_letters import UnitLetters, letters_by_unit
-from daibiao.supervision.models import FollowUp, LivelihoodProject
-from daibiao.supervision.sources import (
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.meetings.follow_up_letters import UnitLetters, letters_by_unit
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.follow_ups import WITHDRAWN
+from daibiao.records.supervision.models import FollowUp, LivelihoodProject
+from daibiao.records.supervision.sources import (
     MOVED_TO,
     SOURCES,
     SourceKind,
@@ -30,7 +30,7 @@ from daibiao.supervision.sources import (
     source_kind,
     stated_day,
 )
-from daibiao.supervision.steps import ASKED, OWED, TO_CHECK, State
+from daibiao.records.supervision.steps import ASKED, OWED, TO_CHECK, State
 
 OFTEN_WITHOUT_ITEMS = ("sessions", "presidium-meetings", "livelihood-projects")
 A_YEAR = timedelta(days=366)

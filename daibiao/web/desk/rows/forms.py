@@ -13,25 +13,31 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.crypto import get_random_string
 
-from daibiao.entries.actions import CHANGE_KIND, NON_FIELD, EditConflict, InvalidForm, SubmittedForm
-from daibiao.entries.dating import has_past, headings_of
-from daibiao.entries.edit_conflicts import find_changed_fields, seal_form
-from daibiao.entries.event_standing import is_day_reached
-from daibiao.entries.form_fields import get_form_field, get_form_fields
-from daibiao.entries.form_parser import FieldError
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.history import HistoryEntry, history_of, history_since
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.queries import format_field_text, newest_entry_of
-from daibiao.entries.record_steps import ALL_WORKFLOWS
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.roll import presences
-from daibiao.entries.sealed_numbers import unsealed_texts
-from daibiao.events.models import ON_LEAVE
-from daibiao.matters.models import Suggestion
-from daibiao.registers.masking import mask_value
-from daibiao.registers.register import Register
-from daibiao.registers.sealed import ENCRYPTED_LABEL
+from daibiao.core.registers.masking import mask_value
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.sealed import ENCRYPTED_LABEL
+from daibiao.office.entries.actions import (
+    CHANGE_KIND,
+    NON_FIELD,
+    EditConflict,
+    InvalidForm,
+    SubmittedForm,
+)
+from daibiao.office.entries.dating import has_past, headings_of
+from daibiao.office.entries.edit_conflicts import find_changed_fields, seal_form
+from daibiao.office.entries.event_standing import is_day_reached
+from daibiao.office.entries.form_fields import get_form_field, get_form_fields
+from daibiao.office.entries.form_parser import FieldError
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.history import HistoryEntry, history_of, history_since
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.queries import format_field_text, newest_entry_of
+from daibiao.office.entries.record_steps import ALL_WORKFLOWS
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.sealed_numbers import unsealed_texts
+from daibiao.records.events.models import ON_LEAVE
+from daibiao.records.matters.models import Suggestion
 from daibiao.web.browser_drafts import draft_key
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk
@@ -137,7 +143,7 @@ def change_form(entry: RegisterRow, data: QueryDict | None) -> ChangeForm | None
 class RowForm(forms.Form):
     """The buttons, versions and column texts of a row's form, or of a link that fills it.
 
-    The columns stay raw texts here: `daibiao.entries` validates them, as for the API and imports.
+    The columns stay raw texts here: `entries` validates them, as for the API and imports.
     """
 
     seen = forms.CharField(required=False, strip=False)

@@ -14,18 +14,18 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.activities.models import Activity
-from daibiao.entries.part_steps import PartStep, step_on
-from daibiao.entries.register_row import RegisterRow
-from daibiao.lib.periods import Period
-from daibiao.lib.typed_dates import Timing
-from daibiao.people.group_memberships import (
+from daibiao.core.people.group_memberships import (
     members_of,
     roles_in_other_groups,
     save_membership_dates,
 )
-from daibiao.people.models import Group, GroupRole
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Group, GroupRole
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.periods import Period
+from daibiao.lib.typed_dates import Timing
+from daibiao.office.entries.part_steps import PartStep, step_on
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.activities.models import Activity
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row

@@ -11,15 +11,15 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.namesakes import (
+from daibiao.core.people.models import Mandate
+from daibiao.core.people.models.mandates import Level
+from daibiao.office.entries.namesakes import (
     GROUP,
     CannotSeparate,
     find_first_seat,
     list_changed_details,
     separate_seat,
 )
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Mandate
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.form_input import posted_data, status_of

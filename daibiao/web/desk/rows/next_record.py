@@ -13,16 +13,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.acts import undoable
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.decisions import PROJECTS, RECORD_NAMES, next_register_of, records_of
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.next_records import link_next_record, make_next_record
-from daibiao.entries.prefill import build_prefill
-from daibiao.entries.register_row import RegisterRow
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
+from daibiao.core.audit.acts import undoable
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.decisions import PROJECTS, RECORD_NAMES, next_register_of, records_of
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.next_records import link_next_record, make_next_record
+from daibiao.office.entries.prefill import build_prefill
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import get_row, lookups_for, title_of

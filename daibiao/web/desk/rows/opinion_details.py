@@ -7,15 +7,15 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest
 
-from daibiao.entries.register_row import RegisterRow
-from daibiao.matters.feedback import STATES_WITH_RESULT
-from daibiao.matters.merging import OPEN_STATES
-from daibiao.matters.models import Opinion, OpinionRequest, Rework
-from daibiao.matters.opinion_rounds import OpinionRound, result_files, rounds_of
-from daibiao.matters.steps.opinions import state_of_opinion
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.standing import Standing
-from daibiao.slips.models import Slip
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.matters.feedback import STATES_WITH_RESULT
+from daibiao.records.matters.merging import OPEN_STATES
+from daibiao.records.matters.models import Opinion, OpinionRequest, Rework
+from daibiao.records.matters.opinion_rounds import OpinionRound, result_files, rounds_of
+from daibiao.records.matters.steps.opinions import state_of_opinion
+from daibiao.records.submissions.models import Slip
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.access import is_unmasked
 

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
-from daibiao.catalogue.plan_matching import match_register
-from daibiao.entries.queries import standing_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.plans.item_matching import RelatedPlanItems, as_candidate_row, find_related_items
-from daibiao.registers.standing import Standing
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.catalogue.plan_matching import match_register
+from daibiao.records.plans.item_matching import (
+    RelatedPlanItems,
+    as_candidate_row,
+    find_related_items,
+)
 
 
 def plan_items_for_row(entry: RegisterRow) -> RelatedPlanItems | None:

@@ -6,16 +6,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from daibiao.entries.form_fields import get_form_field
-from daibiao.entries.queries import standing_of
-from daibiao.entries.record_steps import ALL_WORKFLOWS
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.workflow_steps import TO_A_UNIT
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.registers.standing import Standing
-from daibiao.registers.status import Status
-from daibiao.registers.workflow import Step
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.status import Status
+from daibiao.core.registers.workflow import Step
+from daibiao.office.entries.form_fields import get_form_field
+from daibiao.office.entries.queries import standing_of
+from daibiao.office.entries.record_steps import ALL_WORKFLOWS
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.workflow_steps import TO_A_UNIT
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.status import DeadlineContext, status_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.home.due_items import DueLine, build_due_line
 

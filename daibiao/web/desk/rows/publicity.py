@@ -16,18 +16,18 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.consents.actions import grant_consent, mark_reviewed, withdraw_consent
-from daibiao.consents.models import Consent, Part
-from daibiao.consents.queries import consents_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.events.models import Event
-from daibiao.files.queries import files_of
-from daibiao.matters.models import Opinion
+from daibiao.core.consents.actions import grant_consent, mark_reviewed, withdraw_consent
+from daibiao.core.consents.models import Consent, Part
+from daibiao.core.consents.queries import consents_of
+from daibiao.core.files.queries import files_of
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Home
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.office.entries.register_row import RegisterRow
 from daibiao.ops.erasure import erase_speakers
 from daibiao.ops.text_erasure import ReviewNeeded
-from daibiao.people.models import Person
-from daibiao.places.models import Home
-from daibiao.registers.personal_data import PersonalData
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import ONLY_READ, Desk, get_desk
 from daibiao.web.desk.erasure_form import ErasureForm

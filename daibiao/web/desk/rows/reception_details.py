@@ -13,13 +13,13 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.duty_credit import credit_deputies, find_uncredited
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.part_steps import roll_step
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.roll_call import RollConflict
-from daibiao.homes.models import Reception
-from daibiao.people.models import Person
+from daibiao.core.people.models import Person
+from daibiao.office.entries.duty_credit import credit_deputies, find_uncredited
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.part_steps import roll_step
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.roll_call import RollConflict
+from daibiao.records.homes.models import Reception
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.form_input import ListField

@@ -6,26 +6,24 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from daibiao.activities.kinds import activities, trainings
-from daibiao.activities.models import Campaign
-from daibiao.congress.kinds.agenda import Deciding
-from daibiao.congress.models import AgendaItem
-from daibiao.congress.results import result_of
-from daibiao.entries.decisions import (
+from daibiao.core.places.models import Home
+from daibiao.core.registers.standing import Standing
+from daibiao.figures.codes import filtered_code
+from daibiao.office.entries.decisions import (
     PROJECTS,
     SUGGESTIONS,
     next_register_of,
     records_of,
     sources_of,
 )
-from daibiao.entries.register_row import RegisterRow
-from daibiao.events.columns import CAMPAIGN
-from daibiao.figures.codes import filtered_code
-from daibiao.matters.models import Bill, Opinion, Suggestion
-from daibiao.places.models import Home
-from daibiao.registers.standing import Standing
-from daibiao.supervision.kinds import inspections
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.activities.models import Campaign, activities, trainings
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.agenda import Deciding
+from daibiao.records.congress.results import result_of
+from daibiao.records.events.columns import CAMPAIGN
+from daibiao.records.matters.models import Bill, Opinion, Suggestion
+from daibiao.records.supervision.models import LivelihoodProject, inspections
 
 MAX_EVENTS = 20
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.sign_ups import OpenLine, replies_to
-from daibiao.events.models import Event
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.sign_ups import OpenLine, replies_to
+from daibiao.records.events.models import Event
 
 
 def replies_context(event: Event, known: TownLookups) -> dict[str, Any]:

@@ -13,35 +13,40 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.register_row import RegisterRow
-from daibiao.events.models import Event
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.pasting.own_news import as_topic, count_news
-from daibiao.people.visibility import may_see
-from daibiao.registers.author import Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.reports.actions import take_in_statements
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.facts.details import value_at
-from daibiao.reports.facts.material import note_of, refuse_private_words, save_note, save_story
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import RESTRICTED_STORIES, Facts
-from daibiao.reports.forms import FORMS
-from daibiao.reports.models import RecordNote, Report, StoryPart
-from daibiao.reports.sheet.cleared_news import release_news
-from daibiao.reports.sheet.doubts import Doubts
-from daibiao.reports.stories.questions import questions_for
-from daibiao.reports.stories.sources import Source, as_statement, sources_of
-from daibiao.reports.stories.story import COLUMNS, story_of
-from daibiao.reports.writing.news_piece import (
+from daibiao.news.own_news import as_topic, count_news
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.reports.actions import take_in_statements
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.material import (
+    note_of,
+    refuse_private_words,
+    save_note,
+    save_story,
+)
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import RESTRICTED_STORIES, Facts
+from daibiao.papers.reports.forms import FORMS
+from daibiao.papers.reports.models import RecordNote, Report, StoryPart
+from daibiao.papers.reports.sheet.cleared_news import release_news
+from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.reports.stories.questions import questions_for
+from daibiao.papers.reports.stories.sources import Source, as_statement, sources_of
+from daibiao.papers.reports.stories.story import COLUMNS, story_of
+from daibiao.papers.reports.writing.news_piece import (
     FORM,
     cleared_account,
     follow_account,
     take_in_account,
 )
-from daibiao.reports.writing.text_suggestions import sentences_about
+from daibiao.papers.reports.writing.text_suggestions import sentences_about
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.picking import PickableText, pickable
 from daibiao.web.desk.rows.access import get_row

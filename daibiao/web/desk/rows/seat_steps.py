@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from django.urls import reverse
 
-from daibiao.people.kinds.mandates import EndReason
-from daibiao.people.models import Mandate, MandateChange, Person
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Mandate, MandateChange, Person
+from daibiao.core.people.models.mandates import EndReason
+from daibiao.core.registers.standing import Standing
 
 
 def seat_steps(deputy: Person, mandates: Sequence[Mandate]) -> list[tuple[str, str]]:

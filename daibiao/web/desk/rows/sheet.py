@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
-from daibiao.documents.record_sheet import RecordSheet
-from daibiao.entries.dating import list_dated_changes
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.queries import describe_row
-from daibiao.entries.register_row import RegisterRow
-from daibiao.homes.membership import members_of
-from daibiao.homes.queries import last_checks
+from daibiao.core.places.models import Home
 from daibiao.lib.date_text import format_day
-from daibiao.places.models import Home
+from daibiao.office.entries.dating import list_dated_changes
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.queries import describe_row
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.homes.membership import members_of
+from daibiao.records.homes.queries import last_checks
+from daibiao.text.documents.record_sheet import RecordSheet
 
 SHEET_TITLES = {
     "homes": "代表之家登记表",

@@ -6,16 +6,16 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.matters.merging import OPEN_STATES
-from daibiao.matters.models import Opinion
-from daibiao.matters.similarity import (
+from daibiao.records.matters.merging import OPEN_STATES
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.similarity import (
     MIN_DUPLICATE_SCORE,
     TABLES,
     find_duplicates,
     find_similar,
     query_for,
 )
-from daibiao.matters.steps.opinions import state_of_opinion
+from daibiao.records.matters.steps.opinions import state_of_opinion
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_register, get_row, title_of
 

@@ -14,20 +14,20 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.binder.output import write_sheet
-from daibiao.documents import docx
-from daibiao.entries.part_steps import PartStep, step_on
-from daibiao.entries.register_row import RegisterRow
-from daibiao.events.models import Event, EventKind
-from daibiao.events.queries import CALLED
-from daibiao.matters.models import Commitment, Contact, Handling, Opinion, Suggestion
-from daibiao.matters.selectors import RoundRecord, load_handlings, load_rounds
-from daibiao.people.models import Award
-from daibiao.registers.actions import delete, save
-from daibiao.session_papers.commendation import build_commendation
-from daibiao.session_papers.follow_up_letters import URGE
-from daibiao.session_papers.mandate_announcement import build_mandate_announcement, is_announced
-from daibiao.session_papers.opinion_letters import build_slip, opinion_letters, write_reminder
+from daibiao.core.people.models import Award
+from daibiao.core.registers.actions import delete, save
+from daibiao.office.entries.part_steps import PartStep, step_on
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.binder.output import write_sheet
+from daibiao.papers.meetings.commendation import build_commendation
+from daibiao.papers.meetings.follow_up_letters import URGE
+from daibiao.papers.meetings.mandate_announcement import build_mandate_announcement, is_announced
+from daibiao.papers.meetings.opinion_letters import build_slip, opinion_letters, write_reminder
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.events.queries import CALLED
+from daibiao.records.matters.models import Commitment, Contact, Handling, Opinion, Suggestion
+from daibiao.records.matters.selectors import RoundRecord, load_handlings, load_rounds
+from daibiao.text.documents import docx
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rows.access import get_row

@@ -8,9 +8,10 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.history import history_of
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.undo import (
+from daibiao.core.registers.undoing import Act, CannotUndo
+from daibiao.office.entries.history import history_of
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.undo import (
     describe_act,
     describe_write,
     find_last_act,
@@ -21,7 +22,6 @@ from daibiao.entries.undo import (
     step_of,
     take_back,
 )
-from daibiao.registers.undoing import Act, CannotUndo
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import get_row, title_of
 from daibiao.web.form_input import cleaned_or_refused

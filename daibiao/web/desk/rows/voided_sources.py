@@ -8,15 +8,15 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from daibiao.catalogue import EVENT_REGISTERS
-from daibiao.catalogue.follow_ups import valid_follow_ups
-from daibiao.registers.author import Author
-from daibiao.registers.register import Register
-from daibiao.supervision.handling import move_items, take_step
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.notifications import notify_former_unit
-from daibiao.supervision.sources import entry_of
-from daibiao.supervision.steps import OPEN, Verb
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.register import Register
+from daibiao.records.catalogue import EVENT_REGISTERS
+from daibiao.records.catalogue.follow_ups import valid_follow_ups
+from daibiao.records.supervision.handling import move_items, take_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.notifications import notify_former_unit
+from daibiao.records.supervision.sources import entry_of
+from daibiao.records.supervision.steps import OPEN, Verb
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.follow_up_card import sources_near
 

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.entries.form_fields import FormField, InputType, get_form_fields
-from daibiao.entries.form_parser import FieldError
-from daibiao.entries.lookups import TownLookups
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.rules import Question
 from daibiao.lib.names import read_names
-from daibiao.registers.columns import Kind
-from daibiao.registers.rules import Question
+from daibiao.office.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.office.entries.form_parser import FieldError
+from daibiao.office.entries.lookups import TownLookups
 from daibiao.web.handling.fields import UNIT_HELP
 
 MAX_RADIO_CHOICES = 8  # more become a drop-down

@@ -16,30 +16,30 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
-from daibiao.entries.decisions import NEXT_BY_ROUTE, records_of
-from daibiao.entries.edit_conflicts import seal_form
-from daibiao.entries.form_fields import InputType, get_form_field
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.form_texts import build_form_texts
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.record_steps import ALL_WORKFLOWS, find_step
-from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.workflow_steps import apply_step, required_fields_of
+from daibiao.core.audit.acts import undoable
+from daibiao.core.places.limits import limits_of
+from daibiao.core.registers.author import ONLY_THE_PRESIDIUM, Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.workflow import Step, StepUnavailable
 from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.deadlines import propose_deadline
-from daibiao.matters.kinds.handlings import Request
-from daibiao.matters.kinds.opinion_choices import Route
-from daibiao.matters.models import Opinion
-from daibiao.matters.selectors import open_opinion_requests, open_requests
-from daibiao.matters.step_days import day_to_offer
-from daibiao.places.limits import limits_of
-from daibiao.reading.values import first_of
-from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
-from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.workflow import Step, StepUnavailable
+from daibiao.office.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
+from daibiao.office.entries.decisions import NEXT_BY_ROUTE, records_of
+from daibiao.office.entries.edit_conflicts import seal_form
+from daibiao.office.entries.form_fields import InputType, get_form_field
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.form_texts import build_form_texts
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.record_steps import ALL_WORKFLOWS, find_step
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.workflow_steps import apply_step, required_fields_of
+from daibiao.office.parsing.values import first_of
+from daibiao.records.matters.deadlines import propose_deadline
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.handlings import Request
+from daibiao.records.matters.models.opinion_choices import Route
+from daibiao.records.matters.selectors import open_opinion_requests, open_requests
+from daibiao.records.matters.step_days import day_to_offer
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import TOO_LONG

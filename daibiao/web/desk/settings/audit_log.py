@@ -14,13 +14,13 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue import REGISTERS
-from daibiao.entries.history import VERBS as ROW_VERBS
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.account_permissions import AccountManager, accounts_of
+from daibiao.core.people.models import FailedLogin, Login
+from daibiao.office.entries.history import VERBS as ROW_VERBS
 from daibiao.ops import address_change, id_key, shared_demo
 from daibiao.ops.backup import manual, second_copy
-from daibiao.people.account_permissions import AccountManager, accounts_of
-from daibiao.people.models import FailedLogin, Login
+from daibiao.records.catalogue import REGISTERS
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, may_manage_backups
 from daibiao.web.desk.accounts.access import require_account_manager

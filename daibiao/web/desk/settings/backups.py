@@ -17,13 +17,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.id_keys import get_key_ring
 from daibiao.lib.refusal import Refused
 from daibiao.ops import health
 from daibiao.ops.backup import manual, second_copy
 from daibiao.ops.backup.opening import stream_self_contained
 from daibiao.ops.error_messages import describe_error
-from daibiao.registers.author import Author
-from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.backup_source import BackupSourceForm, render_restored
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.settings.forms import ConfirmationForm

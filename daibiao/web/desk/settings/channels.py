@@ -12,10 +12,10 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.messages.actions import save_channel, send_again, send_test_message
-from daibiao.messages.kinds.channels import Call
-from daibiao.messages.models import Channel, Delivery, Means, State
-from daibiao.messages.queries import deliveries, sent_in_month
+from daibiao.core.notifications.actions import save_channel, send_again, send_test_message
+from daibiao.core.notifications.models import Channel, Delivery, Means, State
+from daibiao.core.notifications.models.channels import Call
+from daibiao.core.notifications.queries import deliveries, sent_in_month
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm

@@ -10,8 +10,8 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import transaction
 from django.http import HttpRequest
 
+from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
-from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.settings.history import must_be_unchanged
 
 

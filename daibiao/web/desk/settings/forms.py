@@ -7,9 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 
-from daibiao.lib.typed_dates import Timing
-from daibiao.people.models import HandlingUnit, Term
-from daibiao.places.models import (
+from daibiao.core.people.models import HandlingUnit, Term
+from daibiao.core.places.models import (
     District,
     ReportYear,
     Township,
@@ -17,7 +16,8 @@ from daibiao.places.models import (
     Village,
     VillageGroup,
 )
-from daibiao.places.village_names import parse_village_names
+from daibiao.core.places.village_names import parse_village_names
+from daibiao.lib.typed_dates import Timing
 from daibiao.web.date_fields import DayField, fix_year
 
 if TYPE_CHECKING:

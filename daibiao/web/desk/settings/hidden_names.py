@@ -13,20 +13,20 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.catalogue.reader import OTHER_OFFICE, OUTSIDER, Reader
-from daibiao.entries.hidden_names import (
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.places.models import MaskAnswer, Township
+from daibiao.lib.refusal import Refused
+from daibiao.office.entries.hidden_names import (
     ONLY_THE_CLERK,
     list_hidden_names,
     remember_answers,
     rule_on_name,
 )
-from daibiao.lib.refusal import Refused
-from daibiao.people.visibility import may_see_all
-from daibiao.places.models import MaskAnswer, Township
-from daibiao.prose.name_senses import Sense
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.sheet.cleared_news import MAX_WORD_LENGTH
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.sheet.cleared_news import MAX_WORD_LENGTH
+from daibiao.records.catalogue.reader import OTHER_OFFICE, OUTSIDER, Reader
+from daibiao.text.prose.name_senses import Sense
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.form_input import PresenceField, cleaned_or_refused, describe_errors
 

@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db import models
 
-from daibiao.audit.queries import history_of, newest_about
+from daibiao.core.audit.queries import history_of, newest_about
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 

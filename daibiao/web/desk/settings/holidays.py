@@ -15,10 +15,8 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.lib.date_text import format_day, format_month_day
-from daibiao.lib.holiday_notice import Notice, read_notice
-from daibiao.people.queries import author_of
-from daibiao.places.holiday_table import (
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.holiday_table import (
     READS_ONLY,
     apply_holiday_notice,
     delete_holiday,
@@ -27,9 +25,11 @@ from daibiao.places.holiday_table import (
     require_holiday_editor,
     set_holiday,
 )
-from daibiao.places.models import Holiday
-from daibiao.places.queries import calendar
-from daibiao.registers.author import Author, NotAllowed
+from daibiao.core.places.models import Holiday
+from daibiao.core.places.queries import calendar
+from daibiao.core.registers.author import Author, NotAllowed
+from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm

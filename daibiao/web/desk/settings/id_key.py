@@ -13,15 +13,15 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents import docx, pdf
-from daibiao.documents.html import fragment
-from daibiao.documents.paper import Paper
-from daibiao.files.rules import MEDIA, FileKind
+from daibiao.core.files.rules import MEDIA, FileKind
+from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import manual
 from daibiao.ops.id_key import add_recovery_code, key_state, reset_key
 from daibiao.ops.recovery_sheet import recovery_sheet
-from daibiao.places.models import Township
+from daibiao.text.documents import docx, pdf
+from daibiao.text.documents.html import fragment
+from daibiao.text.documents.paper import Paper
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.settings.backups import require_backup_manager
 from daibiao.web.desk.settings.forms import ConfirmationForm

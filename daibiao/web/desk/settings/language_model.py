@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.atomic_write import TEMP_SUFFIX
 from daibiao.lib.refusal import Refused
 from daibiao.ops import fetching, language_model
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE
 from daibiao.web.desk.access import get_desk, may_manage_backups
 from daibiao.web.form_input import (
     PresenceField,

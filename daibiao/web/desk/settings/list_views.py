@@ -11,12 +11,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import ReportYear, Township, TownshipKind, Village
+from daibiao.core.places.place_edits import change_township, has_county_alone, rename_county
+from daibiao.core.places.queries import districts_now
+from daibiao.core.registers.author import Author
 from daibiao.lib.seat_count import seats_of
-from daibiao.people.queries import author_of
-from daibiao.places.models import ReportYear, Township, TownshipKind, Village
-from daibiao.places.place_edits import change_township, has_county_alone, rename_county
-from daibiao.places.queries import districts_now
-from daibiao.registers.author import Author
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import NewVillagesForm, TownForm

@@ -15,11 +15,16 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.model_service.actions import (
+    delete_service,
+    save_service,
+    try_service,
+    try_whole_sheet,
+)
+from daibiao.core.model_service.failures import ModelFailed
+from daibiao.core.model_service.models import ModelService, is_address
+from daibiao.core.model_service.queries import configured_service, last_failure, stored_service
 from daibiao.lib.chat_replies import clean_reply
-from daibiao.model_service.actions import delete_service, save_service, try_service, try_whole_sheet
-from daibiao.model_service.failures import ModelFailed
-from daibiao.model_service.models import ModelService, is_address
-from daibiao.model_service.queries import configured_service, last_failure, stored_service
 from daibiao.web.desk.access import get_desk, may_manage_backups
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm

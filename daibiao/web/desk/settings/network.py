@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.lib.qr import svg
 from daibiao.ops import address_change, network, shared_demo
 from daibiao.ops.network import NetworkSetting, Reach
-from daibiao.walls.queries import stale_boards
+from daibiao.papers.walls.queries import stale_boards
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.form_input import (
     PresenceField,

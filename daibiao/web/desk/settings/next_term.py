@@ -12,12 +12,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.people.models import Group, Mandate, Term
+from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.people.queries import group_roles_on
+from daibiao.core.people.term_change import NextTerm, change_term, last_term, mandates_before
 from daibiao.lib.typed_dates import Timing
-from daibiao.people.kinds.groups import GroupPart
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Group, Mandate, Term
-from daibiao.people.queries import group_roles_on
-from daibiao.people.term_change import NextTerm, change_term, last_term, mandates_before
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.settings.form_saving import add_form_errors

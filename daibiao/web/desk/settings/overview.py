@@ -14,14 +14,14 @@ from django.urls import NoReverseMatch, reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.audit.models import Entry
-from daibiao.homes.queries import standards_for
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.account_permissions import can_manage_accounts
+from daibiao.core.people.models import Role
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.places.queries import calendar, parameters
+from daibiao.core.registers.id_keys import get_key_ring
 from daibiao.ops.backup import rotation
-from daibiao.people.account_permissions import can_manage_accounts
-from daibiao.people.models import Role
-from daibiao.people.visibility import may_see_all
-from daibiao.places.queries import calendar, parameters
-from daibiao.registers.id_keys import get_key_ring
+from daibiao.records.homes.queries import standards_for
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.settings.sections import SECTIONS
 

@@ -13,16 +13,16 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.core.people.queries import author_of
+from daibiao.core.places.models import County, LocalValue, Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
+from daibiao.core.places.parameters import BY_CODE, Parameter
+from daibiao.core.places.queries import parameter as setting_of
+from daibiao.core.places.queries import parameters, values_of_place
+from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
-from daibiao.people.queries import author_of
-from daibiao.places.models import County, LocalValue, Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
-from daibiao.places.parameters import BY_CODE, Parameter
-from daibiao.places.queries import parameter as setting_of
-from daibiao.places.queries import parameters, values_of_place
-from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.form_saving import add_form_errors

@@ -10,12 +10,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.proofreading.manual import GROUPS
-from daibiao.proofreading.rule import Level
-from daibiao.proofreading.rules import RULES
-from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.reports.checking.house_style import save_settings, settings_of
-from daibiao.reports.models import ProofreadingSettings
+from daibiao.papers.reports.checking.house_style import save_settings, settings_of
+from daibiao.papers.reports.models import ProofreadingSettings
+from daibiao.text.proofreading.manual import GROUPS
+from daibiao.text.proofreading.rule import Level
+from daibiao.text.proofreading.rules import RULES
+from daibiao.text.proofreading.typos.bigrams import reduced_notice
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of

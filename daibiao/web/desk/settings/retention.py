@@ -11,12 +11,12 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.people.visibility import may_see_all
+from daibiao.core.registers.models import PublicNumber
 from daibiao.lib.refusal import Refused
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.retention import CATEGORIES, Category, erase, expired_rows, retention_periods
 from daibiao.ops.text_erasure import ReviewNeeded
-from daibiao.people.visibility import may_see_all
-from daibiao.registers.models import PublicNumber
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.erasure_outcome import render_review, report_erasure, review_of
 from daibiao.web.form_input import (

@@ -10,14 +10,14 @@ from typing import Any
 from django import forms
 from django.db.models import Model, QuerySet
 
-from daibiao.entries.term_start import save_term
+from daibiao.core.people import actions as people
+from daibiao.core.people.models import HandlingUnit, Term
+from daibiao.core.places import place_edits
+from daibiao.core.places.models import District, ReportYear, Township, Village, VillageGroup
+from daibiao.core.places.queries import districts_now, next_report_year
+from daibiao.core.registers.author import Author
 from daibiao.lib.date_text import format_day
-from daibiao.people import actions as people
-from daibiao.people.models import HandlingUnit, Term
-from daibiao.places import place_edits
-from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
-from daibiao.places.queries import districts_now, next_report_year
-from daibiao.registers.author import Author
+from daibiao.office.entries.term_start import save_term
 from daibiao.web.desk.settings.forms import (
     DistrictForm,
     GroupForm,

@@ -10,13 +10,13 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import County
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import manual
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.town_merge.merge import merge_backup, preview_merge
 from daibiao.ops.town_merge.plan import MergePlan, describe_plan
-from daibiao.people.models import Role
-from daibiao.places.models import County
 from daibiao.web.backup_uploads import store_backup
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.form_input import (

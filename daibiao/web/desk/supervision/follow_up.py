@@ -12,15 +12,15 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.audit.acts import undoable
-from daibiao.entries.part_steps import PartStep, step_on
-from daibiao.messages.recipients import accounts_of
-from daibiao.registers.author import Author
-from daibiao.registers.status import Holder, Party
-from daibiao.supervision.actions import follow_ups, hand_over, list_follow_ups, move_finding
-from daibiao.supervision.models import FollowUp, FollowUpStep, SpecialReport
-from daibiao.supervision.sources import Entry
-from daibiao.supervision.steps import State, Verb
+from daibiao.core.audit.acts import undoable
+from daibiao.core.notifications.recipients import accounts_of
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.status import Holder, Party
+from daibiao.office.entries.part_steps import PartStep, step_on
+from daibiao.records.supervision.actions import follow_ups, hand_over, list_follow_ups, move_finding
+from daibiao.records.supervision.models import FollowUp, FollowUpStep, SpecialReport
+from daibiao.records.supervision.sources import Entry
+from daibiao.records.supervision.steps import State, Verb
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import get_row, lookups_for, title_of

@@ -12,12 +12,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.part_steps import follow_up_step
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.workflow import Actor, StepUnavailable
-from daibiao.supervision.handling import remove, reword, withdraw_step
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.steps import STEPS, WORKFLOW, State
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.workflow import Actor, StepUnavailable
+from daibiao.office.entries.part_steps import follow_up_step
+from daibiao.records.supervision.handling import remove, reword, withdraw_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.steps import STEPS, WORKFLOW, State
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.supervision.forms import (

@@ -11,12 +11,12 @@ from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
 
-from daibiao.entries.lookups import TownLookups
 from daibiao.lib.numbered_items import listed
 from daibiao.lib.typed_dates import Timing
-from daibiao.supervision.kinds.findings import Finding, FindingState
-from daibiao.supervision.kinds.follow_ups import MAX_TEXT_LENGTH
-from daibiao.supervision.models import FollowUp, Stop
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.supervision.models import FollowUp, Stop
+from daibiao.records.supervision.models.findings import Finding, FindingState
+from daibiao.records.supervision.models.follow_ups import MAX_TEXT_LENGTH
 from daibiao.web.date_fields import DayField, read_day
 from daibiao.web.desk.form_fields import MultilineField, text_input
 from daibiao.web.form_input import PresenceField

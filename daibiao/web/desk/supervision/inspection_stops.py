@@ -12,12 +12,12 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.documents import pdf
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.supervision.actions import count_sheets, set_route
-from daibiao.supervision.kinds.stops import FULL
-from daibiao.supervision.models import Inspection
+from daibiao.records.supervision.actions import count_sheets, set_route
+from daibiao.records.supervision.models import Inspection
+from daibiao.records.supervision.models.stops import FULL
+from daibiao.text.documents import pdf
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.paper import Block, Kind, Paper, line
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.homes.pdf_responses import pdf_response as as_pdf
 from daibiao.web.desk.rejected_forms import write_if_valid

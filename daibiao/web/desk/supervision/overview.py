@@ -12,16 +12,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.binder.evidence import Scope
-from daibiao.binder.follow_ups import build_ledger
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.follow_ups import with_sources
-from daibiao.catalogue.groups import GROUPS, applies_to
-from daibiao.documents import pdf
-from daibiao.people.models import HandlingUnit
-from daibiao.supervision.models import FollowUp, LivelihoodProject
-from daibiao.supervision.replay import history_of
-from daibiao.supervision.steps import OPEN, State, Verb
+from daibiao.core.people.models import HandlingUnit
+from daibiao.papers.binder.evidence import Scope
+from daibiao.papers.binder.follow_ups import build_ledger
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.follow_ups import with_sources
+from daibiao.records.catalogue.groups import GROUPS, applies_to
+from daibiao.records.supervision.models import FollowUp, LivelihoodProject
+from daibiao.records.supervision.replay import history_of
+from daibiao.records.supervision.steps import OPEN, State, Verb
+from daibiao.text.documents import pdf
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.views import new_row_url
 from daibiao.web.paging import requested_page

@@ -9,8 +9,10 @@ from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
 
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.rating_meetings import (
+from daibiao.lib.names import split_names
+from daibiao.lib.typed_dates import Timing
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.rating_meetings import (
     DEPUTIES,
     PLACE,
     PROJECTS,
@@ -22,10 +24,8 @@ from daibiao.entries.rating_meetings import (
     subject_name,
     unrated_projects,
 )
-from daibiao.entries.register_row import RegisterRow
-from daibiao.lib.names import split_names
-from daibiao.lib.typed_dates import Timing
-from daibiao.supervision.kinds.livelihood_projects import ProjectRating
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.records.supervision.models.livelihood_projects import ProjectRating
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.form_fields import TOO_LONG, text_input
 from daibiao.web.form_input import PresenceField

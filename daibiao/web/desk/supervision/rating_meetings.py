@@ -12,10 +12,9 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.documents.errors import PdfUnavailable
-from daibiao.documents.paper import Paper, line
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.rating_meetings import (
+from daibiao.lib.date_text import format_day
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.rating_meetings import (
     DEPUTIES,
     KINDS,
     PLACE,
@@ -26,21 +25,22 @@ from daibiao.entries.rating_meetings import (
     save_meeting,
     subject_name,
 )
-from daibiao.entries.register_row import RegisterRow
-from daibiao.lib.date_text import format_day
-from daibiao.reports.drafts.review import open_places
-from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.forms import BY_SLUG as REPORT_FORMS
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.writing.drafting import draft_paper
-from daibiao.session_papers import output
-from daibiao.session_papers.catalogue import Content
-from daibiao.session_papers.rating_papers import (
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.meetings import output
+from daibiao.papers.meetings.catalogue import Content
+from daibiao.papers.meetings.rating_papers import (
     Sheet,
     build_ballot,
     build_feedback_letters,
     build_tally_sheet,
 )
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.forms import BY_SLUG as REPORT_FORMS
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.paper import Paper, line
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.report.exports import file_response

@@ -7,13 +7,13 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.activities.models import Activity
-from daibiao.events.models import Event, EventKind
-from daibiao.people.actions import close_account
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
-from daibiao.plans.models import CalendarLink
-from daibiao.registers.row_creation import record
+from daibiao.core.people.actions import close_account
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.activities.models import Activity
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.plans.models import CalendarLink
 from tests.support.builders import OPERATOR, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db

@@ -8,22 +8,22 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from daibiao.activities.models import Activity
-from daibiao.congress.models import Session
-from daibiao.entries.roll import presences
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import Attendance, Event, EventKind, Presence
-from daibiao.homes.models import Reception
-from daibiao.homes.queries import coming_days, receptions_of
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.messages.models import Notice
-from daibiao.people.models import Group, Mandate, Person, Role
-from daibiao.places.models import Home, Township
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.supervision.models import Inspection
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Group, Mandate, Person, Role
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.records.activities.models import Activity
+from daibiao.records.congress.models import Session
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Attendance, Event, EventKind, Presence
+from daibiao.records.homes.models import Reception
+from daibiao.records.homes.queries import coming_days, receptions_of
+from daibiao.records.homes.reception_days import arrange_rota
+from daibiao.records.supervision.models import Inspection
 from tests.support.builders import (
     OPERATOR,
     a_deputy,

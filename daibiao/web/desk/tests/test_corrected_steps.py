@@ -7,13 +7,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.people.models import Group, GroupRole
-from daibiao.places.models import Home, Township
-from daibiao.registers.actions import save
-from daibiao.registers.former_values import former_values_of, value_of_day
-from daibiao.registers.row_creation import record
-from daibiao.supervision.actions import report_project
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.people.models import Group, GroupRole
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.former_values import former_values_of, value_of_day
+from daibiao.core.registers.row_creation import record
+from daibiao.records.supervision.actions import report_project
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_township
 from tests.support.forms import confirm_questions, open_form
 

@@ -11,29 +11,29 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.exports.sheet import sheet_of
+from daibiao.core.people.models import Group, GroupRole, Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import Home, ReportYear, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.series import by_part
-from daibiao.homes.actions import demand_equipment
-from daibiao.homes.models import Equipment
-from daibiao.households.kinds.households import REGISTER as HOUSEHOLDS
-from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing
 from daibiao.lib.periods import Period
-from daibiao.money.models import FundEntry, Subsidy
-from daibiao.people.models import Group, GroupRole, Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import Home, ReportYear, Township
-from daibiao.plans.models import PlanItem
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.reports.models import Edition
-from daibiao.reports.signing.editions import dump_figures, freeze_figure
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.tests.drafting import drafted
-from daibiao.supervision.models import Appraisal, Finding, FollowUp, LivelihoodProject
-from daibiao.walls.queries import boards_of
+from daibiao.office.exports.sheet import sheet_of
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.papers.walls.queries import boards_of
+from daibiao.records.homes.actions import demand_equipment
+from daibiao.records.homes.models import Equipment
+from daibiao.records.households.models import AssistancePlan, Household, IncomeSurvey, Pairing
+from daibiao.records.households.models.households import REGISTER as HOUSEHOLDS
+from daibiao.records.money.models import FundEntry, Subsidy
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import Appraisal, Finding, FollowUp, LivelihoodProject
 from daibiao.web.desk.households.forms import IncomeForm
 from tests.support.builders import (
     OPERATOR,

@@ -9,14 +9,14 @@ from html import unescape
 import pytest
 from django.urls import reverse
 
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
-from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Opinion, Rework
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.row_creation import record
-from daibiao.reports.search.figure_answers import answer_questions
+from daibiao.papers.reports.search.figure_answers import answer_questions
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.feedback import reopen_opinion
+from daibiao.records.matters.models import Opinion, Rework
 from tests.support.builders import OPERATOR, a_unit
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read

@@ -4,10 +4,10 @@ import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from daibiao.exchange.models import ImportBatch
-from daibiao.people.actions import begin_term
-from daibiao.people.models import Role, Term
-from daibiao.places.models import Township, Village
+from daibiao.core.people.actions import begin_term
+from daibiao.core.people.models import Role, Term
+from daibiao.core.places.models import Township, Village
+from daibiao.office.importing.models import ImportBatch
 from daibiao.web.desk.onboarding import STEPS, get_progress
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account, some_opinions
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from django.test import Client
 
-from daibiao.activities.models import Training
-from daibiao.audit.models import Entry
-from daibiao.entries.pasted_roster import parse_roster
-from daibiao.people.models import GroupRole, Mandate, Role
-from daibiao.places.models import Township
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import GroupRole, Mandate, Role
+from daibiao.core.places.models import Township
+from daibiao.office.entries.pasted_roster import parse_roster
+from daibiao.records.activities.models import Training
 from tests.support.builders import a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db

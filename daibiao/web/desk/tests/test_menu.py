@@ -8,10 +8,10 @@ import html5lib
 import pytest
 from django.test import Client
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.groups import GROUPS
-from daibiao.people.models import Role
-from daibiao.places.models import Township
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.groups import GROUPS
 from daibiao.web.desk.menu import MENU
 from tests.support.builders import a_home, a_township, a_training, an_account
 

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.model_service.models import ModelRequest, State
-from daibiao.people.models import User
-from daibiao.places.models import Township
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.people.models import User
+from daibiao.core.places.models import Township
 from tests.support.html import complaints
 
 pytestmark = pytest.mark.django_db

@@ -10,28 +10,28 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.activities.models import Activity
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.form_fields import InputType, get_form_fields
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.lookups import TownLookups
-from daibiao.events.models import Event
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.queries import DEMO_COUNTY, period_of
+from daibiao.core.registers.row_creation import record
+from daibiao.county.models import Circular
 from daibiao.figures.count import count
 from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
+from daibiao.office.entries.form_fields import InputType, get_form_fields
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.lookups import TownLookups
 from daibiao.ops.nightly import duties
-from daibiao.people.models import Role
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import DEMO_COUNTY, period_of
-from daibiao.plans.models import PlanItem
-from daibiao.registers.row_creation import record
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.drafting import drafted
-from daibiao.rollup.models import Circular
-from daibiao.supervision.models import SpecialReport
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.records.activities.models import Activity
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import SpecialReport
 from tests.support import builders
 from tests.support.builders import OPERATOR, an_account, some_opinions
 from tests.support.html import unindented

@@ -9,24 +9,24 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.dossier.queries import dossier_of, mandates_of
-from daibiao.exports.sheet import sheet_of
+from daibiao.core.people.models import Group
+from daibiao.core.places.models import Township
+from daibiao.core.registers.former_values import FormerWord, value_of_day
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.figures.series import by_part
-from daibiao.homes.actions import retire_home
-from daibiao.homes.membership import members_of
-from daibiao.households.models import Household
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
+from daibiao.office.dossier.queries import dossier_of, mandates_of
+from daibiao.office.exports.sheet import sheet_of
 from daibiao.ops.archive import iter_documents
 from daibiao.ops.town_merge.rewrite_rows import ROW_ADAPTERS, TownMove
-from daibiao.people.models import Group
-from daibiao.places.models import Township
-from daibiao.registers.former_values import FormerWord, value_of_day
-from daibiao.registers.row_creation import record
-from daibiao.reports.models import StatedFact
+from daibiao.papers.reports.models import StatedFact
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.homes.actions import retire_home
+from daibiao.records.homes.membership import members_of
+from daibiao.records.households.models import Household
 from tests.support.builders import (
     OPERATOR,
     a_deputy,

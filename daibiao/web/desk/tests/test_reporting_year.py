@@ -9,16 +9,16 @@ import openpyxl
 import pytest
 from django.test import Client
 
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.row_creation import record
 from daibiao.demo.reports import build_county_workbook
-from daibiao.events.models import Event
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Home, Township
-from daibiao.registers.row_creation import record
-from daibiao.reports.filling.county_tables.workbooks import create_table
-from daibiao.reports.models import Report
-from daibiao.reports.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.filling.county_tables.workbooks import create_table
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Opinion
 from daibiao.web.desk.homes.views import idle_threshold
 from tests.support.builders import OPERATOR, a_session, a_township, an_account, some_opinions
 

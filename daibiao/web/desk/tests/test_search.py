@@ -8,14 +8,14 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.events.models import Event
-from daibiao.files.actions import IncomingFile, attach, describe
-from daibiao.files.tests.samples import A_PDF, a_photo
-from daibiao.matters.models import Bill
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
+from daibiao.core.files.actions import IncomingFile, attach, describe
+from daibiao.core.files.tests.samples import A_PDF, a_photo
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Bill
 from tests.support.builders import (
     a_county,
     a_deputy,

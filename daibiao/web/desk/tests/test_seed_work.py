@@ -13,20 +13,26 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.activities.models import Activity
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Event
+from daibiao.core.people.models import Award, Group, GroupRole, Mandate, MandateChange, Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record, record_all
 from daibiao.figures.count import count
-from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, PlanMeasure
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.secrecy import NO_SUMMARY
-from daibiao.matters.models import Bill, Dispute, Opinion, Suggestion
-from daibiao.money.actions import create_payment_list
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Award, Group, GroupRole, Mandate, MandateChange, Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record, record_all
-from daibiao.supervision.models import FollowUp, LivelihoodProject
+from daibiao.records.activities.models import Activity
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import (
+    AssistancePlan,
+    Household,
+    IncomeSurvey,
+    Pairing,
+    PlanMeasure,
+)
+from daibiao.records.matters.models import Bill, Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
+from daibiao.records.money.actions import create_payment_list
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import FollowUp, LivelihoodProject
 from tests.support.builders import (
     OPERATOR,
     a_county,

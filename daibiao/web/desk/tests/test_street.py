@@ -16,36 +16,36 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import Settings
 
-from daibiao.binder.queries import items_in_force
+from daibiao.core.people.models import Role
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.people.queries import members_on
+from daibiao.core.places.actions import TownshipPlan, create_township
+from daibiao.core.places.limits import limits_of
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.county.county_table import build_county_table
+from daibiao.county.overdue import find_backlogs
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.homes.membership import members_of
 from daibiao.lib.office_wording import Phrase
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_choices import Route
-from daibiao.matters.models import Suggestion
-from daibiao.pasting.description import describe
-from daibiao.pasting.source import split_source
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Role
-from daibiao.people.queries import members_on
-from daibiao.places.actions import TownshipPlan, create_township
-from daibiao.places.limits import limits_of
-from daibiao.places.models import Home, Township
-from daibiao.plans.legal_duties import PlanContext, build_statutory_items
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.reminders.queries import dues_on
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.drafts.review import review
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.forms import BY_SLUG, FORMS, main_form
-from daibiao.reports.queries import wanted_for_draft
-from daibiao.reports.search.figure_answers import answer_questions
-from daibiao.reports.sentences.catalogue import subjects
-from daibiao.reports.writing.drafting import draft_paper
-from daibiao.rollup.county_table import build_county_table
-from daibiao.rollup.overdue import find_backlogs
-from daibiao.walls.queries import boards_of
+from daibiao.news.description import describe
+from daibiao.news.source import split_source
+from daibiao.office.reminders.queries import dues_on
+from daibiao.papers.binder.queries import items_in_force
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.forms import BY_SLUG, FORMS, main_form
+from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.search.figure_answers import answer_questions
+from daibiao.papers.reports.sentences.catalogue import subjects
+from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.papers.walls.queries import boards_of
+from daibiao.records.homes.membership import members_of
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.opinion_choices import Route
+from daibiao.records.plans.legal_duties import PlanContext, build_statutory_items
 from daibiao.web.handling.letters import LETTERS
 from tests.support.builders import (
     OPERATOR,

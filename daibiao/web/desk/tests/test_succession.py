@@ -12,40 +12,40 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.test import Client
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.congress.actions import WrongMeetingState
-from daibiao.congress.models import PresidiumMeeting, Tenure
-from daibiao.dossier.overview import build_overview
-from daibiao.elections.actions import save_election
-from daibiao.elections.models import Election
-from daibiao.entries.delegation_text import propose_delegations
-from daibiao.entries.live_attendance import members_of
-from daibiao.entries.lookups import TownLookups
-from daibiao.entries.succession.plan import plan_succession
-from daibiao.entries.term_start import save_term
-from daibiao.events.models import Event
-from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.exports.sheet import sheet_of
+from daibiao.core.notifications.actions import notify_users
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import GroupRole, Mandate, Person, Role, Term
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.status import Party
+from daibiao.county.elections import elections_in
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.figures.series import by_month
-from daibiao.homes.queries import coming_days
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.homes.rota_proposals import propose_rota
-from daibiao.households.models import Pairing
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.opinion_rounds import rounds_of
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.messages.actions import notify_users
-from daibiao.messages.models import Notice
-from daibiao.people.models import GroupRole, Mandate, Person, Role, Term
-from daibiao.places.models import Home, Township
-from daibiao.registers.row_creation import record
-from daibiao.registers.status import Party
-from daibiao.reminders.queries import dues_on
-from daibiao.rollup.elections import elections_in
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.office.dossier.overview import build_overview
+from daibiao.office.entries.delegation_text import propose_delegations
+from daibiao.office.entries.live_attendance import members_of
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.succession.plan import plan_succession
+from daibiao.office.entries.term_start import save_term
+from daibiao.office.exports.sheet import sheet_of
+from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.office.reminders.queries import dues_on
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.congress.actions import WrongMeetingState
+from daibiao.records.congress.models import PresidiumMeeting, Tenure
+from daibiao.records.elections.actions import save_election
+from daibiao.records.elections.models import Election
+from daibiao.records.events.models import Event
+from daibiao.records.homes.queries import coming_days
+from daibiao.records.homes.reception_days import arrange_rota
+from daibiao.records.homes.rota_proposals import propose_rota
+from daibiao.records.households.models import Pairing
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.opinion_rounds import rounds_of
+from daibiao.records.matters.status import DeadlineContext, status_of
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.clock import clock_on
 from tests.support.builders import OPERATOR, an_account
 from tests.support.first_session import hold_session, prepare_session

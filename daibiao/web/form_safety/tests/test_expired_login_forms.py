@@ -14,7 +14,7 @@ from django.test import Client
 from django.urls import include, path
 from pytest_django import Settings
 
-from daibiao.people.models import Role, User
+from daibiao.core.people.models import Role, User
 from daibiao.web import saved_input
 from daibiao.web.desk.access import get_desk
 from daibiao.web.saved_input import pop_saved_input

@@ -15,10 +15,10 @@ from django.test import Client
 from django.test.signals import template_rendered
 from pytest_django import Settings
 
-from daibiao.congress.models import Sitting
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
-from daibiao.reports.models import Report
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import Report
+from daibiao.records.congress.models import Sitting
 from daibiao.web.form_safety import tickets
 from daibiao.web.form_safety.repeats import ALREADY_SENT
 from daibiao.web.form_safety.restoring import INPUT_RESTORED

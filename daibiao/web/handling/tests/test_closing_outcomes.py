@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from django.utils import timezone
 
-from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Opinion
-from daibiao.matters.outcomes import StatedOutcome, outcome_of
-from daibiao.registers.row_creation import record
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.feedback import reopen_opinion
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.outcomes import StatedOutcome, outcome_of
 from tests.support.builders import OPERATOR
 from tests.support.desk import imported
 from tests.support.five_roles import Roles, read, submit

@@ -6,12 +6,12 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.matters.models import Opinion
-from daibiao.messages.models import Notice
-from daibiao.people.models import Person
-from daibiao.places.models import Home
-from daibiao.slips.actions import RequestInfo, Submission, store_submission
-from daibiao.slips.models import Slip
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Home
+from daibiao.records.matters.models import Opinion
+from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
+from daibiao.records.submissions.models import Slip
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read, submit
 from tests.support.forms import form_having, open_form

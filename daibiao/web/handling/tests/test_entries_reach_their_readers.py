@@ -21,11 +21,11 @@ from django.utils import timezone
 from lxml import html
 from PIL import Image
 
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.models import Attachment
-from daibiao.matters.models import Handling, Rework, Round
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.registers.workflow import Actor
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.models import Attachment
+from daibiao.core.registers.workflow import Actor
+from daibiao.records.matters.models import Handling, Rework, Round
+from daibiao.records.matters.steps import WORKFLOWS
 from tests.support.builders import OPERATOR, a_unit
 from tests.support.five_roles import Roles, read, submit
 from tests.support.forms import PageForm, forms_in, open_form
@@ -178,7 +178,7 @@ def test_the_migration_gives_a_stored_photograph_the_round_of_its_reply() -> Non
         stored = attach(row=paper, township=roles.town.pk, file=photo, by=OPERATOR)
         added_at = timezone.now() - timedelta(days=days)
         Attachment.objects.filter(pk=stored.pk).update(shows_result=True, added_at=added_at)
-    import_module("daibiao.matters.migrations.0037_rounds_of_reply_photos").number_photos(
+    import_module("daibiao.records.matters.migrations.0037_rounds_of_reply_photos").number_photos(
         apps, None
     )
     assert [*Attachment.objects.values_list("round", flat=True)] == [1, 2]

@@ -13,15 +13,15 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.html import strip_tags
 
-from daibiao.congress.models import Tenure
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import HandlingUnit, Identity, Role, User
+from daibiao.core.registers.status import Party, Status
 from daibiao.demo.photos import PICTURES
-from daibiao.files.models import Attachment
-from daibiao.matters.kinds.reworks import present_round_matches
-from daibiao.matters.models import Opinion, OpinionRequest, Rework, Suggestion
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.people.models import HandlingUnit, Identity, Role, User
-from daibiao.registers.status import Party, Status
-from daibiao.slips.models import Slip
+from daibiao.records.congress.models import Tenure
+from daibiao.records.matters.models import Opinion, OpinionRequest, Rework, Suggestion
+from daibiao.records.matters.models.reworks import present_round_matches
+from daibiao.records.matters.status import DeadlineContext, status_of
+from daibiao.records.submissions.models import Slip
 from daibiao.web.handling.status_wording import word_status
 from tests.support.builders import an_end
 from tests.support.five_roles import Roles, post, read, submit
@@ -130,7 +130,9 @@ def test_stored_rounds_get_their_handlers_and_photographs_from_the_log(roles: Ro
     pk = rejected_twice(roles).opinion_id
     submit(roles.chair, f"/opinions/{pk}/anew/?reassign", handler="county")
     Rework.objects.update(former_route="", former_unit=None)
-    import_module("daibiao.matters.migrations.0020_fill_in_rounds").fill_in_rounds(apps, None)
+    import_module("daibiao.records.matters.migrations.0020_fill_in_rounds").fill_in_rounds(
+        apps, None
+    )
     former = Rework.objects.values_list("former_route", "former_unit")
     assert list(former) == [("township", roles.handler.pk)] * 2
     assert Attachment.objects.get().round == 1

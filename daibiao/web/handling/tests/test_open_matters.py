@@ -14,30 +14,30 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils.html import strip_tags
 
-from daibiao.congress.models import DeputyReport, IssuedPaper
-from daibiao.consents.actions import grant_consent
-from daibiao.consents.models import Consent
+from daibiao.core.consents.actions import grant_consent
+from daibiao.core.consents.models import Consent
+from daibiao.core.files.models import Attachment
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import Term
+from daibiao.core.places.models import Door, Township
+from daibiao.core.registers.row_creation import record
 from daibiao.demo.photos import PICTURES
-from daibiao.documents.reader import read as read_document
-from daibiao.dossier.models import Acknowledgement, Announcement, Handout
-from daibiao.events.models import Event
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
-from daibiao.files.models import Attachment
-from daibiao.households.models import Household, Visit
-from daibiao.jottings.models import Jotting
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Commitment, Contact, Dispute, Opinion
-from daibiao.matters.status import DeadlineContext
-from daibiao.messages.models import Notice
-from daibiao.people.models import Term
-from daibiao.places.models import Door, Township
-from daibiao.registers.row_creation import record
-from daibiao.reminders.notifications import send_digest
-from daibiao.reminders.worklists import open_in_town
-from daibiao.session_papers.actions import issue_paper
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.supervision.models import LivelihoodProject, SpecialReport
+from daibiao.office.dossier.models import Acknowledgement, Announcement, Handout
+from daibiao.office.reminders.notifications import send_digest
+from daibiao.office.reminders.worklists import open_in_town
+from daibiao.papers.meetings.actions import issue_paper
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.records.congress.models import DeputyReport, IssuedPaper
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import Household, Visit
+from daibiao.records.matters.models import Commitment, Contact, Dispute, Opinion
+from daibiao.records.matters.status import DeadlineContext
+from daibiao.records.supervision.models import LivelihoodProject, SpecialReport
+from daibiao.text.documents.reader import read as read_document
 from tests.support.builders import OPERATOR, a_home, a_session, a_village, an_end, some_opinions
 from tests.support.five_roles import Roles, read, submit
 from tests.support.html import unindented

@@ -19,19 +19,19 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from daibiao.catalogue import BY_SLUG
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.status import Party, Status
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinions import ROUND_FIELDS
-from daibiao.matters.models import Dispute
-from daibiao.matters.notifications import LINKS, link_for
-from daibiao.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
-from daibiao.matters.steps import WORKFLOWS
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.registers.status import Party, Status
-from daibiao.reminders.worklists import open_in_town
+from daibiao.office.reminders.worklists import open_in_town
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Dispute
+from daibiao.records.matters.models.opinions import ROUND_FIELDS
+from daibiao.records.matters.notifications import LINKS, link_for
+from daibiao.records.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
+from daibiao.records.matters.steps import WORKFLOWS
 from tests.support.builders import OPERATOR, a_unit
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles, read, submit

@@ -12,18 +12,23 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.workflow_steps import required_fields_of
-from daibiao.exchange.resolve.verdicts import RowState
-from daibiao.exports.printed_rows import format_printed_rows
-from daibiao.exports.sheet import SheetPart, export
-from daibiao.matters.feedback import Feedback, finish_rework, reassign_rework, record_feedback
-from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.opinion_rounds import assignment_days
-from daibiao.matters.steps import step_of
+from daibiao.core.people.models import Role
+from daibiao.office.entries.workflow_steps import required_fields_of
+from daibiao.office.exports.printed_rows import format_printed_rows
+from daibiao.office.exports.sheet import SheetPart, export
+from daibiao.office.importing.resolve.verdicts import RowState
 from daibiao.ops.archive import iter_documents
-from daibiao.people.models import Role
-from daibiao.slips.actions import issue
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.feedback import (
+    Feedback,
+    finish_rework,
+    reassign_rework,
+    record_feedback,
+)
+from daibiao.records.matters.models import Opinion, Rework
+from daibiao.records.matters.opinion_rounds import assignment_days
+from daibiao.records.matters.steps import step_of
+from daibiao.records.submissions.actions import issue
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 from tests.support.desk import imported, problems
 

@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.opinion_rounds import rounds_of
-from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.opinion_rounds import rounds_of
+from daibiao.records.matters.status import DeadlineContext, status_of
 from daibiao.web.public.receipt import build_progress
 from tests.support.builders import OPERATOR
 

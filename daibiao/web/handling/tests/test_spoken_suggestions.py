@@ -6,10 +6,10 @@ import pytest
 from django.test import Client
 from lxml import html
 
-from daibiao.matters.composing import compose_suggestion
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.records.matters.composing import compose_suggestion
+from daibiao.records.matters.models import Suggestion
 from daibiao.web.handling.spoken_suggestion import NO_TITLE
 from tests.support.builders import a_deputy, a_township, an_account
 from tests.support.forms import form_having, open_form

@@ -8,15 +8,15 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.dossier.models import Objection
-from daibiao.entries.upcoming_events import leaves_to_approve, upcoming_for
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Attendance, Event, EventKind, Presence
-from daibiao.homes.models import Reception
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Person, Role, User
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Person, Role, User
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
+from daibiao.office.dossier.models import Objection
+from daibiao.office.entries.upcoming_events import leaves_to_approve, upcoming_for
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Attendance, Event, EventKind, Presence
+from daibiao.records.homes.models import Reception
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_home, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db

@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.matters.assignments import assign_units
-from daibiao.matters.drafts import save_draft
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.replies import Reply, record_reply
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.records.matters.assignments import assign_units
+from daibiao.records.matters.drafts import save_draft
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.replies import Reply, record_reply
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.step_inputs import assignment_to
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.dossier.models import Handout
+from daibiao.office.dossier.models import Handout
 from tests.support.builders import a_township
 from tests.support.five_roles import Roles
 

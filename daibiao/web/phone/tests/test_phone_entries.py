@@ -16,18 +16,18 @@ from django.utils import timezone
 from PIL import Image
 from pytest_django import Settings
 
-from daibiao.activities.models import Activity
-from daibiao.activities.queries import due
-from daibiao.entries.upcoming_events import upcoming_for
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Mandate, Person, Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.count import count
-from daibiao.files.models import Attachment
-from daibiao.households.models import Household, Pairing, Visit
-from daibiao.jottings.models import Jotting
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Mandate, Person, Role, User
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.office.entries.upcoming_events import upcoming_for
+from daibiao.records.activities.models import Activity
+from daibiao.records.activities.queries import due
+from daibiao.records.deputy_notes.models import Jotting
+from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.matters.models import Opinion
 from daibiao.web.phone.offline import FILES, PAGES
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 

@@ -10,11 +10,11 @@ from django.db import connection
 from django.test import Client, RequestFactory
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.congress.actions import WrongMeetingState
-from daibiao.congress.models import Candidate, PhonePoll, PollTotal, PollVoter, Vote
-from daibiao.congress.preparation import delete_item, save_item
-from daibiao.congress.results import result_of
-from daibiao.people.models import Identity, Role, User
+from daibiao.core.people.models import Identity, Role, User
+from daibiao.records.congress.actions import WrongMeetingState
+from daibiao.records.congress.models import Candidate, PhonePoll, PollTotal, PollVoter, Vote
+from daibiao.records.congress.preparation import delete_item, save_item
+from daibiao.records.congress.results import result_of
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING, MeetingDay
 from daibiao.web.saved_input import capture_input
 from tests.support.builders import OPERATOR, a_township, an_account

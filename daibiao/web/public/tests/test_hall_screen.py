@@ -8,13 +8,13 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.activities.models import Activity
-from daibiao.events.models import Event, EventKind
-from daibiao.matters.models import Opinion
-from daibiao.places.actions import create_wall_code
-from daibiao.places.models import Home, Township, Village
-from daibiao.registers.actions import save_new
-from daibiao.registers.row_creation import record
+from daibiao.core.places.actions import create_wall_code
+from daibiao.core.places.models import Home, Township, Village
+from daibiao.core.registers.actions import save_new
+from daibiao.core.registers.row_creation import record
+from daibiao.records.activities.models import Activity
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township
 
 pytestmark = pytest.mark.django_db

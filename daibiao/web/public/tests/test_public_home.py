@@ -8,13 +8,13 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.consents.queries import shown_in
-from daibiao.matters.kinds.opinion_choices import Result, Route, Topic
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Door, Township
-from daibiao.registers.row_creation import record
-from daibiao.reports.models import Publication
+from daibiao.core.consents.queries import shown_in
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Door, Township
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.models import Publication
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.opinion_choices import Result, Route, Topic
 from daibiao.web.public.views import summarize_opinions
 from tests.support.builders import OPERATOR, a_home, a_township, a_village, an_account
 from tests.support.url_examples import an_edition

@@ -12,19 +12,19 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
+from daibiao.core.files.tests.samples import A_PDF, A_VOICE, a_photo
+from daibiao.core.places.models import Door, HomeState, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.standing import Standing
 from daibiao.figures.count import count
-from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
 from daibiao.lib.id_numbers import has_id_number
 from daibiao.lib.periods import Period
-from daibiao.matters.feedback import finish_rework, reopen_opinion
-from daibiao.matters.kinds.opinion_choices import Result, Route
-from daibiao.matters.models import Letter, Opinion, Rework
-from daibiao.places.models import Door, HomeState, Township
-from daibiao.registers.actions import save
-from daibiao.registers.standing import Standing
-from daibiao.slips import queries
-from daibiao.slips.models import Slip
-from daibiao.slips.rules import LIMIT_WITHOUT_PROOF, new_code
+from daibiao.records.matters.feedback import finish_rework, reopen_opinion
+from daibiao.records.matters.models import Letter, Opinion, Rework
+from daibiao.records.matters.models.opinion_choices import Result, Route
+from daibiao.records.submissions import queries
+from daibiao.records.submissions.models import Slip
+from daibiao.records.submissions.rules import LIMIT_WITHOUT_PROOF, new_code
 from tests.support.builders import OPERATOR, a_home, a_township, a_unit
 from tests.support.url_examples import a_suggestion
 

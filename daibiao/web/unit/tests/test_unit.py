@@ -7,13 +7,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.documents.reader import read
-from daibiao.matters.assignments import Assignment, assign_units
-from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.assignments import Assignment, assign_units
+from daibiao.records.matters.feedback import reopen_opinion
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]

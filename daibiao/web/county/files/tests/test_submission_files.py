@@ -8,10 +8,10 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.rollup.models import HandedUp, TakenIn
-from daibiao.rollup.tests.files import a_handed_up, trusted
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.county.models import HandedUp, TakenIn
+from daibiao.county.tests.files import a_handed_up, trusted
 from tests.support.builders import a_county, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db

@@ -8,10 +8,10 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.people.models import Role, User
-from daibiao.places.models import Township
-from daibiao.rollup.models import Circular
-from daibiao.rollup.tests.test_sheet_blocks import as_workbook
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Township
+from daibiao.county.models import Circular
+from daibiao.county.tests.test_sheet_blocks import as_workbook
 from tests.support.builders import a_county, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-06")]

@@ -7,10 +7,10 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.rollup.circulars import send_circular
-from daibiao.rollup.models import Circular, Receipt
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.county.circulars import send_circular
+from daibiao.county.models import Circular, Receipt
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -6,15 +6,15 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.files.pictures import normalize_picture
-from daibiao.files.queries import files_of
-from daibiao.files.tests.samples import a_photo
-from daibiao.homes.models import HomeStandard
-from daibiao.people.models import Role
-from daibiao.places.models import LocalValue, Township
-from daibiao.reports.models import Report, Template
-from daibiao.reports.paper.templates import save_county_template
-from daibiao.reports.uploads.reader import UploadedReport
+from daibiao.core.files.pictures import normalize_picture
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import LocalValue, Township
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.paper.templates import save_county_template
+from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.records.homes.models import HomeStandard
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 

@@ -13,8 +13,8 @@ from django.utils import timezone
 from django_otp.oath import totp
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
-from daibiao.people.actions import grant
-from daibiao.people.models import Identity, Role, User
+from daibiao.core.people.actions import grant
+from daibiao.core.people.models import Identity, Role, User
 from tests.support.builders import OPERATOR, PASSWORD, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -11,18 +11,18 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.activities.models import Training
-from daibiao.binder.models import Checklist, PlatformMark
-from daibiao.events.models import Attendance, Event, Presence
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.queries import content_of
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.queries import content_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.ops.binding import bind, binding_status
 from daibiao.ops.packing import delete_archives_of
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
-from daibiao.reports.models import RecordNote
+from daibiao.papers.binder.models import Checklist, PlatformMark
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.activities.models import Training
+from daibiao.records.events.models import Attendance, Event, Presence
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 from tests.support.file_texts import text_of
 

@@ -12,13 +12,13 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.events.models import Event
-from daibiao.places.models import MaskAnswer, Township
-from daibiao.prose.name_tagger import names
-from daibiao.reports.models import RecordNote, Report
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.sheet.doubts import Doubts
-from daibiao.reports.writing.news_piece import has_unanswered_masks
+from daibiao.core.places.models import MaskAnswer, Township
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.news_piece import has_unanswered_masks
+from daibiao.records.events.models import Event
+from daibiao.text.prose.name_tagger import names
 from daibiao.web.desk.binder.tests.test_binder import data_folder
 from daibiao.web.desk.pasting.tests.test_pasting import paste, town
 from tests.support.direct_writes import clear_caches

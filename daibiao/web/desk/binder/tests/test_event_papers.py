@@ -10,27 +10,27 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.documents.docx import write
-from daibiao.files.actions import IncomingFile, attach, describe
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.actions import IncomingFile, attach, describe
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.registers.actions import save
 from daibiao.lib.periods import Period
-from daibiao.people.models import Role
-from daibiao.registers.actions import save
-from daibiao.reports.actions import refresh
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.drafts.draft import BODY, Paragraph
-from daibiao.reports.drafts.sentences import fingerprint
-from daibiao.reports.drafts.serialization import as_stored
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import Report
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.sentences.paragraphs import new_recipe
-from daibiao.reports.sentences.rendering import Renderer
-from daibiao.reports.tests.drafting import a_suggestion, an_inspection
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.actions import refresh
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.drafts.draft import BODY, Paragraph
+from daibiao.papers.reports.drafts.sentences import fingerprint
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.sentences.paragraphs import new_recipe
+from daibiao.papers.reports.sentences.rendering import Renderer
+from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection
+from daibiao.records.supervision.models import Inspection
+from daibiao.text.documents.docx import write
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-12-30"), pytest.mark.slow]

@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.binder.checklist import Item
-from daibiao.binder.evidence import Scope, gather_evidence
-from daibiao.binder.output import write_volume
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.binder.checklist import Item
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.output import write_volume
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 from tests.support.file_texts import text_of
 

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.dossier.models import Announcement
-from daibiao.messages.models import Channel, Delivery, Means, State
-from daibiao.messages.tasks import send_waiting
-from daibiao.messages.tests.channels import MORNING, NIGHT, a_channel, noon, service, town
-from daibiao.messages.tests.servers import KEY, Robots
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
+from daibiao.core.notifications.models import Channel, Delivery, Means, State
+from daibiao.core.notifications.tasks import send_waiting
+from daibiao.core.notifications.tests.channels import MORNING, NIGHT, a_channel, noon, service, town
+from daibiao.core.notifications.tests.servers import KEY, Robots
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.office.dossier.models import Announcement
 from tests.support.builders import a_deputy, an_account
 
 __all__ = ["noon", "service", "town"]  # fixtures

@@ -8,14 +8,14 @@ import openpyxl
 import pytest
 from django.test import Client
 
-from daibiao.dossier.models import Objection
-from daibiao.events.models import Attendance, Presence
-from daibiao.people.models import Person, Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.plans.models import PlanItem
-from daibiao.registers.row_creation import record_all
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.row_creation import record_all
+from daibiao.office.dossier.models import Objection
+from daibiao.records.events.models import Attendance, Presence
+from daibiao.records.plans.models import PlanItem
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db

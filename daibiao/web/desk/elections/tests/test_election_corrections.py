@@ -9,17 +9,17 @@ import docx
 import pytest
 from django.test import Client
 
-from daibiao.congress.models import ElectionResult
-from daibiao.election_papers.forms_voting import build_count_sheets
-from daibiao.election_papers.template import PaperContext
-from daibiao.elections.models import Candidate, Election, Poll, Voter
-from daibiao.elections.queries import done_day
-from daibiao.elections.records import ElectionRecords
-from daibiao.elections.results import describe_result
-from daibiao.elections.tests.election_steps import confirm_all_elected, hold_votes
-from daibiao.elections.voter_list import add_voters, remove_voter
-from daibiao.events.models import Event
-from daibiao.people.models import Person, Role
+from daibiao.core.people.models import Person, Role
+from daibiao.papers.elections.forms_voting import build_count_sheets
+from daibiao.papers.elections.template import PaperContext
+from daibiao.records.congress.models import ElectionResult
+from daibiao.records.elections.models import Candidate, Election, Poll, Voter
+from daibiao.records.elections.queries import done_day
+from daibiao.records.elections.records import ElectionRecords
+from daibiao.records.elections.results import describe_result
+from daibiao.records.elections.tests.election_steps import confirm_all_elected, hold_votes
+from daibiao.records.elections.voter_list import add_voters, remove_voter
+from daibiao.records.events.models import Event
 from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.election import DAY, a_first_round, an_election, counted, declared
 

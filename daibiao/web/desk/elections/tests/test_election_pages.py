@@ -14,16 +14,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.election_papers.candidate_import import build_candidate_template
-from daibiao.elections.models import Candidate, Election, Tally
-from daibiao.exchange.models import ImportJob, JobState
-from daibiao.exchange.write.job_files import new_name, store_upload
-from daibiao.files.models import Attachment
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import District
+from daibiao.core.registers.actions import save
 from daibiao.lib.sheets.table import SheetRow, write
-from daibiao.people.models import Role
-from daibiao.places.models import District
-from daibiao.registers.actions import save
+from daibiao.office.importing.models import ImportJob, JobState
+from daibiao.office.importing.write.job_files import new_name, store_upload
+from daibiao.papers.elections.candidate_import import build_candidate_template
+from daibiao.records.elections.models import Candidate, Election, Tally
 from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.election import a_first_round, an_election
 

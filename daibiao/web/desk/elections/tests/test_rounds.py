@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from daibiao.congress.models import AgendaItem, Candidate, Voices, Vote
-from daibiao.congress.results import result_of
+from daibiao.records.congress.models import AgendaItem, Candidate, Voices, Vote
+from daibiao.records.congress.results import result_of
 
 pytestmark = pytest.mark.slow
 

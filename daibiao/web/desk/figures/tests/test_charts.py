@@ -7,12 +7,12 @@ from datetime import date
 
 import pytest
 
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.figures.states import STATES
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
+from daibiao.records.matters.models import Opinion
 from daibiao.web.desk.figures.charts import BY_SLUG, TOPICS, ChartResult, Shape, compute_charts
 from tests.support.builders import a_township
 

@@ -11,16 +11,16 @@ import time_machine
 from django.core.cache import cache
 from django.test import Client
 
-from daibiao.events.models import Event, EventKind
+from daibiao.core.people.models import Role
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.registers.actions import delete
+from daibiao.core.registers.due import describe_days_left
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import FIGURES
 from daibiao.lib.sheets import read_bytes
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.actions import delete
-from daibiao.registers.due import describe_days_left
-from daibiao.registers.row_creation import record
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.web.desk.figures.charts import TOPICS
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account, some_opinions
 

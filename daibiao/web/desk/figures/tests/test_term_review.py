@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
+from daibiao.core.registers.actions import save
 from daibiao.lib.periods import Period
-from daibiao.plans.actions import plan_year
-from daibiao.plans.models import PlanItem
-from daibiao.registers.actions import save
-from daibiao.supervision.models import Finding
+from daibiao.records.plans.actions import plan_year
+from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import Finding
 from daibiao.web.desk.figures.term_review import count_term
 from tests.support.builders import OPERATOR, a_township
 

@@ -13,14 +13,14 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.audit.models import Entry
-from daibiao.documents.reader import read
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.queries import content_of
-from daibiao.files.tests.samples import a_photo
+from daibiao.core.audit.models import Entry
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.queries import content_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Mandate, Role, Term
+from daibiao.core.places.models import Township
 from daibiao.ops.packing import archive_status, pack
-from daibiao.people.models import Mandate, Role, Term
-from daibiao.places.models import Township
+from daibiao.text.documents.reader import read
 from tests.support.builders import (
     OPERATOR,
     a_county,

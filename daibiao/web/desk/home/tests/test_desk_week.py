@@ -9,12 +9,12 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.events.models import Event
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.due import Due
-from daibiao.registers.standing import Standing
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.due import Due
+from daibiao.core.registers.standing import Standing
+from daibiao.records.events.models import Event
 from daibiao.web.desk.home.week import plan_week
 from tests.support.builders import OPERATOR, a_session, a_township, an_account
 

@@ -11,14 +11,14 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.people.queries import WRITERS
-from daibiao.places.actions import set_report_year
-from daibiao.places.holiday_table import fill_known_holidays
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.row_creation import record, record_all
-from daibiao.reminders.models import Urging
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.people.queries import WRITERS
+from daibiao.core.places.actions import set_report_year
+from daibiao.core.places.holiday_table import fill_known_holidays
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.office.reminders.models import Urging
+from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account, some_opinions
 from tests.support.forms import form_having, open_form
 

@@ -13,11 +13,11 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.homes.actions import demand_equipment
-from daibiao.homes.models import BoardPrint, HomeCheck, Reception, StandardItem
-from daibiao.homes.queries import coming_days
-from daibiao.people.models import Role
-from daibiao.places.models import Door, Home, HomeLevel, HomeState
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Door, Home, HomeLevel, HomeState
+from daibiao.records.homes.actions import demand_equipment
+from daibiao.records.homes.models import BoardPrint, HomeCheck, Reception, StandardItem
+from daibiao.records.homes.queries import coming_days
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -5,9 +5,12 @@ from __future__ import annotations
 import pytest
 from django.test import Client
 
-from daibiao.audit.queries import history_of
-from daibiao.documents.reader import read
-from daibiao.households.models import (
+from daibiao.core.audit.queries import history_of
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Village
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.records.households.models import (
     AssistancePlan,
     Household,
     IncomeSurvey,
@@ -15,10 +18,7 @@ from daibiao.households.models import (
     PlanMeasure,
     Visit,
 )
-from daibiao.people.models import Role
-from daibiao.places.models import Village
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.forms import open_form
 

@@ -9,8 +9,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.exchange.models import ImportJob
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
+from daibiao.office.importing.models import ImportJob
 from tests.support.builders import a_township, an_account
 from tests.support.import_pages import unconfirmed_grids
 

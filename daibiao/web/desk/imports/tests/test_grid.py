@@ -15,21 +15,21 @@ from django.urls import reverse
 from lxml import html
 from pytest_django import Settings
 
-from daibiao.activities.models import Bulletin
-from daibiao.exchange.models import ImportJob
-from daibiao.exchange.queries import left_in
-from daibiao.exchange.write.rows.dated_columns import WAS_WRONG
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers import search
+from daibiao.core.registers.former_values import FormerWord
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
-from daibiao.matters.models import Opinion, Suggestion
+from daibiao.news.models import NewsItem
+from daibiao.office.importing.models import ImportJob
+from daibiao.office.importing.queries import left_in
+from daibiao.office.importing.write.rows.dated_columns import WAS_WRONG
 from daibiao.ops.checks.imports import check_double_seats
-from daibiao.pasting.models import NewsItem
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.registers import search
-from daibiao.registers.former_values import FormerWord
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.records.activities.models import Bulletin
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import an_account
 from tests.support.forms import PageForm, open_form
 from tests.support.import_pages import confirm_readings, unconfirmed_grids

@@ -12,10 +12,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.exchange.jobs import lifecycle
-from daibiao.exchange.models import ImportJob, JobState
-from daibiao.matters.kinds.opinions import Opinion
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
+from daibiao.office.importing.jobs import lifecycle
+from daibiao.office.importing.models import ImportJob, JobState
+from daibiao.records.matters.models.opinions import Opinion
 from tests.support import desk
 from tests.support.builders import a_township, an_account
 from tests.support.import_pages import confirm_readings

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.models import JobQuestion
+from daibiao.office.importing.models import JobQuestion
+from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.imports.question_text import format_question
 
 FEW = "“接待人次”写的是“未统计”，不是数字"

@@ -18,13 +18,13 @@ from django.urls import reverse
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.exchange import tasks
-from daibiao.exchange.models import ImportBatch, ImportJob, ImportSource, JobRow, JobState
-from daibiao.exchange.queries import left_in
-from daibiao.exchange.tests.overwritten_records import an_overwritten_opinion
-from daibiao.matters.kinds.opinions import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import ReportYear, Township
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.office.importing import tasks
+from daibiao.office.importing.models import ImportBatch, ImportJob, ImportSource, JobRow, JobState
+from daibiao.office.importing.queries import left_in
+from daibiao.office.importing.tests.overwritten_records import an_overwritten_opinion
+from daibiao.records.matters.models.opinions import Opinion
 from tests.support import desk
 from tests.support.builders import a_report, a_township, an_account
 from tests.support.forms import form_having, open_form

@@ -11,8 +11,10 @@ from django.db import transaction
 from django.test import Client
 from pytest_django import DjangoCaptureOnCommitCallbacks, Settings
 
-from daibiao.audit.models import Entry
-from daibiao.exchange.models import (
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.office.importing.models import (
     BookBytes,
     ImportedRow,
     ImportJob,
@@ -20,14 +22,12 @@ from daibiao.exchange.models import (
     JobRow,
     JobState,
 )
-from daibiao.exchange.write import job_files
-from daibiao.exchange.write.retained_workbooks import load_retained
-from daibiao.households.models import Household
-from daibiao.matters.models import Opinion
-from daibiao.money.actions import save_card
+from daibiao.office.importing.write import job_files
+from daibiao.office.importing.write.retained_workbooks import load_retained
 from daibiao.ops.erasure import erase_cards, erase_households, erase_speakers
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Opinion
+from daibiao.records.money.actions import save_card
 from tests.support.builders import OPERATOR, a_deputy, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,12 +7,12 @@ from datetime import datetime, timedelta
 import time_machine
 from django.test import Client
 
-from daibiao.congress.models import AgendaItem, Candidate
-from daibiao.entries.roll import presences
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import Presence, Way
-from daibiao.people.models import Person, Role
+from daibiao.core.people.models import Person, Role
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.records.congress.models import AgendaItem, Candidate
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Presence, Way
 from tests.support.builders import OPERATOR, a_session, a_township, an_account
 
 MORNING = datetime.fromisoformat("2026-01-20T08:30:00+08:00")

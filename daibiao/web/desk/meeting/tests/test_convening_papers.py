@@ -9,17 +9,17 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.html import strip_tags
 
-from daibiao.congress.models import IssuedPaper, PresidiumMeeting
-from daibiao.entries.delegation_text import propose_delegations
-from daibiao.entries.lookups import TownLookups
-from daibiao.events.models import Event, EventKind
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Group, GroupRole, Term
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.session_papers.actions import issue_paper
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.versions import paper_states
+from daibiao.core.people.models import Group, GroupRole, Term
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.delegation_text import propose_delegations
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.papers.meetings.actions import issue_paper
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.records.congress.models import IssuedPaper, PresidiumMeeting
+from daibiao.records.events.models import Event, EventKind
 from tests.support.builders import (
     OPERATOR,
     a_deputy,

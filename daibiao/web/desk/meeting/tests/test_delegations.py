@@ -10,14 +10,14 @@ import time_machine
 from django.contrib.messages import ERROR, get_messages
 from django.test import Client
 
-from daibiao.congress.delegations import load_delegations
-from daibiao.congress.models import PresidiumMeeting, PresidiumTopic
-from daibiao.entries.meeting_results import write_meeting_results
-from daibiao.events.models import Event, EventKind, Invitation
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import FollowUp
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.meeting_results import write_meeting_results
+from daibiao.records.congress.delegations import load_delegations
+from daibiao.records.congress.models import PresidiumMeeting, PresidiumTopic
+from daibiao.records.events.models import Event, EventKind, Invitation
+from daibiao.records.supervision.models import FollowUp
 from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, an_account
 from tests.support.file_texts import text_of
 

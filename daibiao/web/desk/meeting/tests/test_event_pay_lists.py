@@ -9,16 +9,16 @@ from decimal import Decimal
 import pytest
 from django.test import Client
 
-from daibiao.entries.meeting_subsidies import days_attended
-from daibiao.entries.roll import presences
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import Event, Presence
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.money.models import Subsidy
-from daibiao.places.models import Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.registers.standing import Standing
+from daibiao.core.places.models import Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.meeting_subsidies import days_attended
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Event, Presence
+from daibiao.records.homes.reception_days import arrange_rota
+from daibiao.records.money.models import Subsidy
 from tests.support.builders import (
     OPERATOR,
     a_deputy,

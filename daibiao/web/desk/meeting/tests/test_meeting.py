@@ -12,23 +12,23 @@ import pytest
 import time_machine
 from django.db.models import ForeignKey
 
-from daibiao.congress.models import AgendaItem, Candidate, Session, Sitting, Voices, Vote
-from daibiao.congress.results import result_of
-from daibiao.entries.roll import presences
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import Outing, Presence
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Bill
-from daibiao.money.models import BudgetLine, Subsidy
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.registers.row_creation import record
-from daibiao.session_papers.output import meetings_held
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.office.entries.roll import presences
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.papers.meetings.output import meetings_held
+from daibiao.records.congress.models import AgendaItem, Candidate, Session, Sitting, Voices, Vote
+from daibiao.records.congress.results import result_of
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Outing, Presence
+from daibiao.records.matters.models import Bill
+from daibiao.records.money.models import BudgetLine, Subsidy
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING, MeetingDay, response_bytes
 from tests.support.builders import OPERATOR
 

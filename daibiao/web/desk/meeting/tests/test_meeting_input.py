@@ -12,14 +12,14 @@ import time_machine
 from django.test import Client
 from lxml import html
 
-from daibiao.congress.models import Vote
-from daibiao.entries.roll import presences
-from daibiao.events.models import Event
-from daibiao.money.models import BankCard, Subsidy
-from daibiao.people.models import Role
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import FollowUp, Inspection
+from daibiao.core.people.models import Role
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.roll import presences
+from daibiao.records.congress.models import Vote
+from daibiao.records.events.models import Event
+from daibiao.records.money.models import BankCard, Subsidy
+from daibiao.records.supervision.models import FollowUp, Inspection
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING, MeetingDay
 from daibiao.web.form_input import MALFORMED
 from tests.support.builders import OPERATOR, a_township, an_account

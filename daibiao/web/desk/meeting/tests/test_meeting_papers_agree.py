@@ -9,13 +9,13 @@ from datetime import date, time
 import pytest
 import time_machine
 
-from daibiao.congress.models import IssuedPaper, Tenure
-from daibiao.events.models import Attendance, Event
-from daibiao.matters.models import Bill, Suggestion
-from daibiao.people.models import Mandate, Person
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.output import find_paper
-from daibiao.session_papers.versions import paper_states
+from daibiao.core.people.models import Mandate, Person
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.output import find_paper
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.records.congress.models import IssuedPaper, Tenure
+from daibiao.records.events.models import Attendance, Event
+from daibiao.records.matters.models import Bill, Suggestion
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING
 from daibiao.web.desk.meeting.tests.test_session_people import key
 from daibiao.web.desk.meeting.tests.test_whole_session import FIRST, Clerk

@@ -14,21 +14,21 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.activities.models import Activity, Training
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.meeting_subsidies import propose_payments
-from daibiao.entries.period_subsidies import draw_up_period
-from daibiao.entries.roll_gaps import find_roll_gaps
-from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Attendance, Event
-from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.exports.sheet import export
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.places.models import LocalValue, Township
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
-from daibiao.money.actions import create_payment_list, replace_returned_payment
-from daibiao.money.models import Subsidy
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import LocalValue, Township
+from daibiao.office.entries.meeting_subsidies import propose_payments
+from daibiao.office.entries.period_subsidies import draw_up_period
+from daibiao.office.entries.roll_gaps import find_roll_gaps
+from daibiao.office.exports.sheet import export
+from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.actions import Mark, call_roll
+from daibiao.records.events.models import Attendance, Event
+from daibiao.records.money.actions import create_payment_list, replace_returned_payment
+from daibiao.records.money.models import Subsidy
 from daibiao.web.desk.pasting.tests.test_pasting import paste
 from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, a_training, an_account
 from tests.support.file_texts import text_of

@@ -6,10 +6,10 @@ from datetime import date
 
 import pytest
 
-from daibiao.congress.models import Tenure
-from daibiao.congress.queries import office_holders
-from daibiao.people.models import Mandate, Person
-from daibiao.places.models import Township, Village
+from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.models import Township, Village
+from daibiao.records.congress.models import Tenure
+from daibiao.records.congress.queries import office_holders
 from daibiao.web.desk.meeting.tests.test_whole_session import Clerk
 from tests.support.builders import a_county, a_township
 

@@ -14,7 +14,13 @@ from django.apps import apps
 from django.db import connection
 from django.utils import timezone
 
-from daibiao.congress.models import (
+from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.minutes import build_minutes, find_absent_scrutineers
+from daibiao.papers.meetings.resolution_texts import usual_wording
+from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.reports.models import Edition, Report
+from daibiao.records.congress.models import (
     AgendaItem,
     Candidate,
     FiscalLine,
@@ -23,15 +29,9 @@ from daibiao.congress.models import (
     Tenure,
     Vote,
 )
-from daibiao.congress.queries import office_holders
-from daibiao.events.models import Attendance, Event
-from daibiao.matters.models import Bill, Suggestion
-from daibiao.reports.models import Edition, Report
-from daibiao.session_papers.drafts import BLANK, Draft
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.minutes import build_minutes, find_absent_scrutineers
-from daibiao.session_papers.resolution_texts import usual_wording
-from daibiao.session_papers.versions import paper_states
+from daibiao.records.congress.queries import office_holders
+from daibiao.records.events.models import Attendance, Event
+from daibiao.records.matters.models import Bill, Suggestion
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING
 from daibiao.web.desk.meeting.tests.test_meeting_input import rejected
 from daibiao.web.desk.meeting.tests.test_whole_session import FIRST, Clerk
@@ -401,7 +401,9 @@ def test_a_session_closed_under_an_earlier_release_keeps_its_papers(clerk: Clerk
     Candidate.objects.update(oath_order=None)
     later = Event.objects.create(township=clerk.town, kind="session", title="下次会议")
     planned = later.agenda.create(title="表决决算", topic="budget", decision=ACCOUNTS)
-    migration = import_module("daibiao.congress.migrations.0012_ended_meetings_keep_their_papers")
+    migration = import_module(
+        "daibiao.records.congress.migrations.0012_ended_meetings_keep_their_papers"
+    )
     for step in (migration.keep_ended_meetings, migration.name_kinds):
         step(apps, SimpleNamespace(connection=connection))
     assert Sitting.objects.get().has_former_wording

@@ -10,16 +10,16 @@ import docx
 import pytest
 from django.test import Client
 
-from daibiao.congress.kinds.fiscal import FiscalLine, Side
-from daibiao.congress.models import AgendaItem
-from daibiao.entries.meeting_results import write_meeting_results
-from daibiao.events.models import Event
-from daibiao.matters.assignments import Assignment, reassign
-from daibiao.matters.drafts import save_draft, submit
-from daibiao.matters.models import Bill, Suggestion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.meeting_results import write_meeting_results
+from daibiao.records.congress.models import AgendaItem
+from daibiao.records.congress.models.fiscal import FiscalLine, Side
+from daibiao.records.events.models import Event
+from daibiao.records.matters.assignments import Assignment, reassign
+from daibiao.records.matters.drafts import save_draft, submit
+from daibiao.records.matters.models import Bill, Suggestion
 from daibiao.web.desk.meeting.day import FILES
 from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
 

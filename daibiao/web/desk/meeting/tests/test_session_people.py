@@ -14,13 +14,13 @@ from django.apps import apps
 from django.db import connection
 from django.test import Client
 
-from daibiao.congress.models import IssuedPaper, Sitting, Tenure, Vote
-from daibiao.congress.queries import office_holders
-from daibiao.people.models import Role, Term
-from daibiao.session_papers.drafts import Draft
-from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.output import find_paper
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.core.people.models import Role, Term
+from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.facts import load_meeting_facts
+from daibiao.papers.meetings.output import find_paper
+from daibiao.records.congress.models import IssuedPaper, Sitting, Tenure, Vote
+from daibiao.records.congress.queries import office_holders
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING
 from daibiao.web.desk.meeting.tests.test_whole_session import FIRST, SECOND, Clerk
 from tests.support.builders import an_account
@@ -102,7 +102,7 @@ def test_editing_an_item_keeps_its_names_and_the_usual_text(first: Clerk) -> Non
 def test_what_an_earlier_release_signed_and_issued_stays(first: Clerk) -> None:
     hold_session(first.event)
     Sitting.objects.update(signed_on=SECOND, counters="甲、乙")
-    migration = import_module("daibiao.congress.migrations.0009_people_of_a_session")
+    migration = import_module("daibiao.records.congress.migrations.0009_people_of_a_session")
     migration.keep_signed_minutes(apps, SimpleNamespace(connection=connection))
     minutes = first.paper("minutes")
     assert "监票人、计票人：甲、乙。" in minutes

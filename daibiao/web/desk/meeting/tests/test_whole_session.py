@@ -17,8 +17,10 @@ import time_machine
 from django.apps import apps
 from django.db import connection
 
-from daibiao.congress.kinds.fiscal import budget_of
-from daibiao.congress.models import (
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.lib.sheets import read_bytes
+from daibiao.office.entries.meeting_subsidies import days_attended
+from daibiao.records.congress.models import (
     AgendaItem,
     Candidate,
     FiscalLine,
@@ -27,15 +29,13 @@ from daibiao.congress.models import (
     Tenure,
     Vote,
 )
-from daibiao.congress.queries import office_holders
-from daibiao.congress.timetable import Timetable
-from daibiao.entries.meeting_subsidies import days_attended
-from daibiao.lib.sheets import read_bytes
-from daibiao.matters.models import Bill
-from daibiao.money.actions import create_payment_list
-from daibiao.money.models import Subsidy
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.records.congress.models.fiscal import budget_of
+from daibiao.records.congress.queries import office_holders
+from daibiao.records.congress.timetable import Timetable
+from daibiao.records.matters.models import Bill
+from daibiao.records.money.actions import create_payment_list
+from daibiao.records.money.models import Subsidy
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING, MeetingDay, response_bytes
 from tests.support.builders import OPERATOR
 from tests.support.first_session import hold_session, prepare_session
@@ -513,7 +513,7 @@ def test_the_bank_list_names_missing_and_shared_cards(clerk: Clerk) -> None:
 def test_a_stored_session_becomes_one_sitting(clerk: Clerk) -> None:
     item = clerk.item(title="票决", deciding="projects")
     Candidate.objects.create(item=item, name="管网改造", proposed_by="一期")
-    migration = import_module("daibiao.congress.migrations.0007_one_sitting_each")
+    migration = import_module("daibiao.records.congress.migrations.0007_one_sitting_each")
     migration.add_sittings(apps, SimpleNamespace(connection=connection))
     assert AgendaItem.objects.get().sitting == clerk.event.sittings.get()
     assert Candidate.objects.get().name == "管网改造（一期）"

@@ -7,13 +7,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.models import Opinion, Rework
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.slips.models import Slip
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion, Rework
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.submissions.models import Slip
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db

@@ -7,25 +7,29 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from daibiao.activities.models import Bulletin
-from daibiao.events.models import Event
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import StandingChange, set_standing
-from daibiao.reports.check_results import Level
-from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.filling.verification import verify_text
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.models import RecordNote
-from daibiao.reports.sentences.paragraphs import new_recipe, rewrite_paragraph, write_paragraph
-from daibiao.reports.sheet.cleared_news import Corrections, release_news
-from daibiao.reports.sheet.fact_book import FactBook
-from daibiao.reports.sheet.outgoing import Outgoing
-from daibiao.reports.sheet.selection import offers_for
-from daibiao.reports.tests.drafting import drafted, text_of
+from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.sentences.paragraphs import (
+    new_recipe,
+    rewrite_paragraph,
+    write_paragraph,
+)
+from daibiao.papers.reports.sheet.cleared_news import Corrections, release_news
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.sheet.outgoing import Outgoing
+from daibiao.papers.reports.sheet.selection import offers_for
+from daibiao.papers.reports.tests.drafting import drafted, text_of
+from daibiao.records.activities.models import Bulletin
+from daibiao.records.events.models import Event
 from daibiao.web.desk.pasting.tests.test_news_items import TABLE, drop, open_row, town, upload
 from tests.support.builders import OPERATOR
 from tests.support.forms import open_form

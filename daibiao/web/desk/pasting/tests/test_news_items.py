@@ -15,34 +15,34 @@ from django.test import Client
 from PIL import Image
 from pytest_django import Settings
 
-from daibiao.activities.kinds.bulletins import Bulletin
-from daibiao.binder.assembly import assemble_volume
-from daibiao.binder.checklist import EXAMPLE, parse_checklist
-from daibiao.binder.evidence import Scope, gather_evidence
-from daibiao.binder.news import narrative_of
-from daibiao.entries.register_row import wrap_row
-from daibiao.events.models import Event
-from daibiao.exchange.models import ImportJob
+from daibiao.core.files import store
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.standing import Standing
+from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows
-from daibiao.files import store
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
-from daibiao.files.tests.samples import a_photo
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute
-from daibiao.pasting.models import NewsItem
-from daibiao.pasting.unsorted_news import keep_as_material
-from daibiao.people.models import Person
-from daibiao.places.models import Township, Village
-from daibiao.registers.actions import save
-from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import StandingChange, set_standing
-from daibiao.reports.models import RecordNote, Template
-from daibiao.reports.queries import wanted
-from daibiao.reports.tests.drafting import drafted, text_of
-from daibiao.supervision.models import Inspection
+from daibiao.news.models import NewsItem
+from daibiao.news.unsorted_news import keep_as_material
+from daibiao.office.entries.register_row import wrap_row
+from daibiao.office.importing.models import ImportJob
+from daibiao.papers.binder.assembly import assemble_volume
+from daibiao.papers.binder.checklist import EXAMPLE, parse_checklist
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.news import narrative_of
+from daibiao.papers.reports.models import RecordNote, Template
+from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.tests.drafting import drafted, text_of
+from daibiao.records.activities.models.bulletins import Bulletin
+from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Dispute
+from daibiao.records.supervision.models import Inspection
 from daibiao.web.desk.pasting.tests.test_pasting import paste
 from tests.support.builders import OPERATOR, a_deputy, a_township, some_opinions
 from tests.support.forms import PageForm, form_having, open_form
@@ -468,7 +468,7 @@ def test_rows_that_an_earlier_release_wrote_beside_events_are_counted_from_them(
     kept = Bulletin.objects.create(
         title="镇人大视察灌渠清淤", issued_on=date(2025, 12, 1), printed_in="县人大网", **beside
     )
-    migration = import_module("daibiao.pasting.migrations.0003_count_news_from_events")
+    migration = import_module("daibiao.news.migrations.0003_count_news_from_events")
     migration.count_from_events(apps, None)
     assert ([*Bulletin.objects.all()], figure("bulletins.written", town)) == ([kept], 2)
     assert [(one.news_genre, one.is_from_news) for one in Event.objects.all()] == [

@@ -14,23 +14,23 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.activities.models import Activity, Training
-from daibiao.catalogue import BY_SLUG
-from daibiao.congress.models import DeputyReport, Session
-from daibiao.entries.attendance_counts import event_register_rows
-from daibiao.entries.roll import presences
-from daibiao.events.models import Event
-from daibiao.files.queries import files_of
-from daibiao.files.tests.samples import a_photo
-from daibiao.homes.models import Reception
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Group, GroupRole, Identity, Person, Role, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.sheets import ocr
+from daibiao.office.entries.attendance_counts import event_register_rows
+from daibiao.office.entries.roll import presences
 from daibiao.ops.commands import paste as command
 from daibiao.ops.parser import Parser
-from daibiao.people.models import Group, GroupRole, Identity, Person, Role, User
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
-from daibiao.reports.models import RecordNote
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.models import RecordNote
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.congress.models import DeputyReport, Session
+from daibiao.records.events.models import Event
+from daibiao.records.homes.models import Reception
+from daibiao.records.supervision.models import Inspection
 from tests.support.builders import a_deputy, a_home, a_township
 from tests.support.forms import PageForm, confirm_questions, form_having, open_form
 from tests.support.html import complaints

@@ -11,16 +11,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.activities.models import Activity, Training
-from daibiao.congress.models import DeputyReport
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.events.models import Event
-from daibiao.files.queries import files_of
-from daibiao.files.tests.samples import a_photo
-from daibiao.homes.models import Reception
-from daibiao.pasting.event_types import EVENT_TYPES, STORY_TYPES, register_of
-from daibiao.people.models import Mandate, User
-from daibiao.supervision.models import Inspection
+from daibiao.core.files.queries import files_of
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Mandate, User
+from daibiao.news.event_types import EVENT_TYPES, STORY_TYPES, register_of
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.records.activities.models import Activity, Training
+from daibiao.records.congress.models import DeputyReport
+from daibiao.records.events.models import Event
+from daibiao.records.homes.models import Reception
+from daibiao.records.supervision.models import Inspection
 from daibiao.web.desk.pasting.tests.test_pasting import TRAINING, key_of, paste, roll, town
 from tests.support.forms import PageForm, confirm_questions, form_having, open_form
 from tests.support.html import complaints

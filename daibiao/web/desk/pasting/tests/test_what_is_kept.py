@@ -10,17 +10,17 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.activities import queries as activities
-from daibiao.activities.models import Activity
-from daibiao.events.models import Event
+from daibiao.core.people.models import Group, GroupRole, Person, Role
+from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import of_subject, require_figure
 from daibiao.figures.count import count
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.people.models import Group, GroupRole, Person, Role
-from daibiao.places.models import Township
-from daibiao.supervision import queries as supervision
+from daibiao.records.activities import queries as activities
+from daibiao.records.activities.models import Activity
+from daibiao.records.events.models import Event
+from daibiao.records.supervision import queries as supervision
 from daibiao.web.desk.pasting.tests.test_pasting import paste, roll, town
 from tests.support.builders import a_deputy, an_account
 from tests.support.forms import open_form

@@ -9,14 +9,14 @@ from typing import Any
 
 import pytest
 
-from daibiao.entries.next_records import link_next_record
-from daibiao.events.models import Event
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Home, Village
-from daibiao.registers.row_creation import record
-from daibiao.reminders.queries import dues_on
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Home, Village
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.next_records import link_next_record
+from daibiao.office.reminders.queries import dues_on
+from daibiao.records.events.models import Event
+from daibiao.records.homes.reception_days import arrange_rota
+from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.web.desk.registers.tests.test_typed_rows import ROWS, Table, marks_in, table_of
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_unit, a_village
 from tests.support.corrections.observer import Observer, State, differences, rolled_back

@@ -9,15 +9,15 @@ from zipfile import ZipFile
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.exchange.actions import ImportRequest, preview
-from daibiao.households.models import Visit
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.actions import ImportRequest, preview
+from daibiao.records.catalogue import BY_SLUG, REGISTERS
+from daibiao.records.households.models import Visit
+from daibiao.records.matters.models import Opinion
 from daibiao.web.desk.registers import listing
 from daibiao.web.desk.registers.cells import format_cell
 from daibiao.web.desk.registers.facets import build_facets

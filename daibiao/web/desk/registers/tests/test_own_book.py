@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.matters.models import Dispute, Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Dispute, Opinion
 from tests.support.builders import OPERATOR, an_account
 from tests.support.forms import open_form
 

@@ -11,13 +11,13 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.households.models import Household, Pairing, Visit
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.lib.sheets.text_files import read_copied_cells
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, a_village, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]

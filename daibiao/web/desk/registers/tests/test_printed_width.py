@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.exports.cells import shown_columns
-from daibiao.exports.spare_columns import SPARE_FIELDS
-from daibiao.households.models import Visit
-from daibiao.registers.row_creation import record
+from daibiao.core.registers.row_creation import record
+from daibiao.office.exports.cells import shown_columns
+from daibiao.office.exports.spare_columns import SPARE_FIELDS
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.households.models import Visit
 from tests.support.builders import OPERATOR, a_unit
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles

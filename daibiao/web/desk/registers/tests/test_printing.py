@@ -10,14 +10,14 @@ import pytest
 from django.test import Client
 from openpyxl import load_workbook
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue import REGISTERS
-from daibiao.documents.reader import read
-from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.matters.models import Opinion
+from daibiao.text.documents.reader import read
 from tests.support.builders import a_county, a_deputy, a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db

@@ -12,14 +12,14 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.catalogue import REGISTERS
-from daibiao.entries.form_fields import get_form_fields
-from daibiao.exchange.models import ImportJob, JobRow
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.form_fields import get_form_fields
+from daibiao.office.importing.models import ImportJob, JobRow
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.web.desk.rows.forms import RowForm
 from daibiao.web.form_input import MALFORMED
 from tests.support import desk

@@ -12,15 +12,15 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.catalogue import REGISTERS
-from daibiao.households.models import Household, Pairing, Visit
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.lib.date_ranges import is_year_only
-from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.records.catalogue import REGISTERS
+from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.matters.feedback import reopen_opinion
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from tests.support.builders import (
     OPERATOR,
     a_county,

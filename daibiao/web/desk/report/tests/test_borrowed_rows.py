@@ -13,12 +13,12 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.documents.reader import read
 from daibiao.ops.commands import report as command
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.assistant.returned_texts import adopt_answer
-from daibiao.reports.models import Report, Template
-from daibiao.reports.queries import review_of
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.returned_texts import adopt_answer
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.queries import review_of
+from daibiao.text.documents.reader import read
 from daibiao.web.desk.report.tests.test_value_table import clerk, recorded_town
 from tests.support.builders import OPERATOR
 

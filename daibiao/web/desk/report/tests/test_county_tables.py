@@ -6,13 +6,13 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.demo.reports import build_county_workbook
-from daibiao.files.models import Attachment
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.models import CountyTable
+from daibiao.papers.reports.models import CountyTable
 from tests.support.builders import a_township, an_account, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

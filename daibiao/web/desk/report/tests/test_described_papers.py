@@ -11,23 +11,23 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.activities.models import Bulletin
-from daibiao.events.models import Event
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.refusal import Refused
+from daibiao.news.models import ItemState, NewsItem
 from daibiao.ops import cli
-from daibiao.pasting.models import ItemState, NewsItem
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.standing import Standing
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.forms.described import names_size, working_title
-from daibiao.reports.models import UNSORTED_NEWS, RecordNote, Report
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.stories.key_words import key_words
-from daibiao.reports.tests.cited_town import answered, problems
-from daibiao.reports.tests.drafting import drafted, signed, text_of
-from daibiao.reports.writing.stored_items import sentences_that_may_answer
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.forms.described import names_size, working_title
+from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.stories.key_words import key_words
+from daibiao.papers.reports.tests.cited_town import answered, problems
+from daibiao.papers.reports.tests.drafting import drafted, signed, text_of
+from daibiao.papers.reports.writing.stored_items import sentences_that_may_answer
+from daibiao.records.activities.models import Bulletin
+from daibiao.records.events.models import Event
+from daibiao.records.supervision.models import Inspection
 from tests.support.builders import a_county, a_deputy, a_session, a_township, an_account
 from tests.support.forms import open_form
 

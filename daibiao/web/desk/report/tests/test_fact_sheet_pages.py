@@ -10,17 +10,17 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.audit.models import Entry
-from daibiao.matters.models import Opinion
-from daibiao.model_service.models import ModelRequest, State
+from daibiao.core.audit.models import Entry
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
 from daibiao.ops.worker import WAITING_TASKS
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import FactSheet, Report
-from daibiao.reports.tasks import answer_reading
-from daibiao.reports.tests.cited_town import a_cited_report, checked, with_numbers
-from daibiao.reports.tests.drafting import index_of, retype, text_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import FactSheet, Report
+from daibiao.papers.reports.tasks import answer_reading
+from daibiao.papers.reports.tests.cited_town import a_cited_report, checked, with_numbers
+from daibiao.papers.reports.tests.drafting import index_of, retype, text_of
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 from tests.support.chat_server import MODEL, ChatServer, Reply, error_reply
 

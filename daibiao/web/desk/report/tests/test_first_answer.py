@@ -10,17 +10,17 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.events.models import Event
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.lib.file_name_dates import date_in_name
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.plans.models import PlanItem
-from daibiao.registers.row_creation import record
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.tests.drafting import drafted, retype, text_of
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.tests.drafting import drafted, retype, text_of
+from daibiao.records.events.models import Event
+from daibiao.records.plans.models import PlanItem
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.forms import open_form
 from tests.support.travelling_words import sign_everything

@@ -8,20 +8,27 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.documents.reader import read
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.reports.actions import Gone, follow_records, take_back
-from daibiao.reports.assistant.returned_texts import Origin, apply_changes, compare_file
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.models import Report, Template
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.tests.drafting import text_of
-from daibiao.reports.tests.small_town import TITLE, YEAR, of_deputy, recorded_town, template, town
-from daibiao.reports.tests.word_files import edited_in_word
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.papers.reports.actions import Gone, follow_records, take_back
+from daibiao.papers.reports.assistant.returned_texts import Origin, apply_changes, compare_file
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.small_town import (
+    TITLE,
+    YEAR,
+    of_deputy,
+    recorded_town,
+    template,
+    town,
+)
+from daibiao.papers.reports.tests.word_files import edited_in_word
+from daibiao.records.matters.models import Suggestion
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.word_templates import parts_of
 

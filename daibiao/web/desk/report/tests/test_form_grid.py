@@ -11,14 +11,21 @@ from django.contrib.messages import get_messages
 from django.test import Client
 from lxml import html
 
-from daibiao.documents.reader import read
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.models import Report
-from daibiao.reports.tests.drafting import text_of
-from daibiao.reports.tests.small_town import YEAR, of_deputy, recorded_town, tabbed, template, town
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.small_town import (
+    YEAR,
+    of_deputy,
+    recorded_town,
+    tabbed,
+    template,
+    town,
+)
+from daibiao.text.documents.reader import read
 from daibiao.web.desk.report.form_grid import FormGrid
 from tests.support.builders import OPERATOR, an_account
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from django.test import Client
 
-from daibiao.reports.queries import review_of
-from daibiao.reports.tests.drafting import text_of
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.web.desk.report.tests.test_value_table import Table, clerk, recorded_town
 
 __all__ = ["clerk", "recorded_town"]

@@ -8,18 +8,25 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.models import Report, Template
-from daibiao.reports.paper.word_files import word_file_of
-from daibiao.reports.queries import templates_of
-from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.tests.drafting import text_of
-from daibiao.reports.tests.small_town import TITLE, YEAR, of_deputy, recorded_town, template, town
-from daibiao.reports.tests.word_files import add_table, document_of
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.queries import templates_of
+from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.small_town import (
+    TITLE,
+    YEAR,
+    of_deputy,
+    recorded_town,
+    template,
+    town,
+)
+from daibiao.papers.reports.tests.word_files import add_table, document_of
 from daibiao.web.desk.report.form_grid import LINK_PREFIX
 from tests.support.builders import OPERATOR, an_account
 from tests.support.word_templates import canonical

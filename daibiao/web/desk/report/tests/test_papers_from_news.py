@@ -7,9 +7,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.people.models import Role
-from daibiao.reports.models import Report
-from daibiao.reports.tests.cited_town import answered, checked, problems
+from daibiao.core.people.models import Role
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.tests.cited_town import answered, checked, problems
 from tests.support.builders import a_county, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -8,13 +8,13 @@ from unittest.mock import patch
 import pytest
 from django.test import Client
 
-from daibiao.activities.models import Training
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.models import Township, Village
-from daibiao.proofreading.run import proofread
-from daibiao.reports.models import KeptFinding, Report
-from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township, Village
+from daibiao.papers.reports.models import KeptFinding, Report
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.records.activities.models import Training
+from daibiao.records.matters.models import Opinion
+from daibiao.text.proofreading.run import proofread
 from daibiao.web.tests.reporting import PAST, TIMES
 from tests.support.builders import a_report, a_township, a_training, an_account, some_opinions
 from tests.support.html import unindented
@@ -92,7 +92,7 @@ def test_the_sheet_has_chips_and_marks_and_no_foreign_html(clerk: Client, town: 
 
 
 def test_the_text_is_shown_before_it_is_proofread(clerk: Client, report: Report) -> None:
-    with patch("daibiao.reports.drafts.review.proofread", wraps=proofread) as proofreading:
+    with patch("daibiao.papers.reports.drafts.review.proofread", wraps=proofread) as proofreading:
         page = shown(clerk, at(report))
         assert 'data-code="training.sessions"' in page
         assert f'href="{at(report, "side/")}"' in page  # for a browser without scripts

@@ -8,8 +8,8 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.places.models import Township
-from daibiao.reports.models import ProofreadingSettings, Report
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import ProofreadingSettings, Report
 from tests.support.builders import a_report
 from tests.support.url_examples import a_county_table
 

@@ -9,15 +9,15 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.matters.anonymization import anonymize_speaker
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.row_creation import record
-from daibiao.reports.models import RecordNote, Report
-from daibiao.reports.queries import review_of
-from daibiao.reports.signing.caveats import caveats_of
-from daibiao.reports.tests.drafting import a_suggestion, drafted, retype, steer, text_of
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, retype, steer, text_of
+from daibiao.records.matters.anonymization import anonymize_speaker
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_village
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

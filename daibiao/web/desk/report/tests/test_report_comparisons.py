@@ -7,8 +7,8 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.places.models import ReportYear, Township
-from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.core.places.models import ReportYear, Township
+from daibiao.papers.reports.queries import draft_of_report, review_of
 from tests.support.builders import a_report, a_training
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,12 +7,12 @@ from io import BytesIO
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.documents.reader import read
-from daibiao.places.models import Township
-from daibiao.reports.actions import VersionedSpan, bind_place
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.audit.models import Entry
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.actions import VersionedSpan, bind_place
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.text.documents.reader import read
 from daibiao.web.tests.reporting import PAST
 from tests.support.builders import OPERATOR, a_report
 

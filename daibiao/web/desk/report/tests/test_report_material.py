@@ -9,15 +9,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.activities.models import Training
-from daibiao.documents import docx
-from daibiao.documents.text_to_paper import paper_from_text
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Township
-from daibiao.reports.models import RecordNote, Report, StatedFact
-from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.cited_town import answered
-from daibiao.reports.tests.drafting import (
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import RecordNote, Report, StatedFact
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.cited_town import answered
+from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,
     drafted,
@@ -25,7 +21,11 @@ from daibiao.reports.tests.drafting import (
     steer,
     text_of,
 )
-from daibiao.supervision.models import Inspection
+from daibiao.records.activities.models import Training
+from daibiao.records.matters.models import Opinion
+from daibiao.records.supervision.models import Inspection
+from daibiao.text.documents import docx
+from daibiao.text.documents.text_to_paper import paper_from_text
 from tests.support.builders import some_opinions
 from tests.support.forms import PageForm, form_having, open_form
 

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.places.models import Township
-from daibiao.reports.drafts.serialization import for_page
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
 from tests.support.builders import a_report
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -9,11 +9,11 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.models import Report, Template
-from daibiao.reports.paper.pictures import pictures_of
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.tests.past_reports import last_years_report
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import a_county, a_township, an_account, some_opinions

@@ -11,32 +11,32 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.binder.checklist import Item
-from daibiao.binder.news import narrative_of
-from daibiao.binder.output import write_record_sheet
-from daibiao.binder.platform import platform_fields, title_for_file
-from daibiao.binder.tests.test_volume import file_of
-from daibiao.entries.register_row import wrap_row
-from daibiao.matters.models import Opinion
+from daibiao.core.people.models import Role
+from daibiao.core.registers.actions import save
+from daibiao.office.entries.register_row import wrap_row
 from daibiao.ops import cli
-from daibiao.people.models import Role
-from daibiao.registers.actions import save
-from daibiao.reports.assistant.fact_sheets import Sheet
-from daibiao.reports.assistant.revision_orders import place_order
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import RecordNote, Report
-from daibiao.reports.tests.cited_town import (
+from daibiao.papers.binder.checklist import Item
+from daibiao.papers.binder.news import narrative_of
+from daibiao.papers.binder.output import write_record_sheet
+from daibiao.papers.binder.platform import platform_fields, title_for_file
+from daibiao.papers.binder.tests.test_volume import file_of
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.revision_orders import place_order
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     answered,
     facts_of,
     link_request_of,
     problems,
 )
-from daibiao.reports.tests.drafting import a_suggestion, drafted, text_of
-from daibiao.reports.tests.test_fact_sheet import a_news_item, request_of
-from daibiao.reports.writing.case_choice import likely_cases
-from daibiao.supervision.models import Inspection
+from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, text_of
+from daibiao.papers.reports.tests.test_fact_sheet import a_news_item, request_of
+from daibiao.papers.reports.writing.case_choice import likely_cases
+from daibiao.records.matters.models import Opinion
+from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 from tests.support.forms import open_form
 

@@ -8,12 +8,12 @@ from zipfile import ZipFile
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.documents.reader import read
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.text.documents.reader import read
 from tests.support.builders import a_county, a_report, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db

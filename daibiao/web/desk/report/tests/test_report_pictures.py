@@ -13,13 +13,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.documents.reader import parse_document
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.ops.archive import iter_documents
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.author import Author
-from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.text.documents.reader import parse_document
 from daibiao.web.tests.past_reports import a_photo, last_years_report
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import a_township, an_account

@@ -6,13 +6,13 @@ from datetime import date
 
 import pytest
 
-from daibiao.households.models import Household
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Identity, Role
-from daibiao.registers.row_creation import record
-from daibiao.reports.signing.approval import add_remark
-from daibiao.reports.tests.drafting import an_inspection, drafted
-from daibiao.supervision.models import FollowUp
+from daibiao.core.people.models import Identity, Role
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.signing.approval import add_remark
+from daibiao.papers.reports.tests.drafting import an_inspection, drafted
+from daibiao.records.households.models import Household
+from daibiao.records.matters.models import Opinion
+from daibiao.records.supervision.models import FollowUp
 from tests.support.builders import OPERATOR, a_village
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read, submit

@@ -13,20 +13,20 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.model_service import tasks
-from daibiao.model_service.actions import TRIAL_WORD
+from daibiao.core.model_service import tasks
+from daibiao.core.model_service.actions import TRIAL_WORD
+from daibiao.core.places.models import Township
 from daibiao.ops.commands import doctor
-from daibiao.places.models import Township
-from daibiao.reports.actions import add_chart, save_text
-from daibiao.reports.drafts.draft import Draft, Paragraph, read_line
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts, Record
-from daibiao.reports.models import Report, Template
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.revisions.order import POLISH
-from daibiao.reports.tests.cited_town import a_cited_report
-from daibiao.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
-from daibiao.reports.tests.word_files import edited_in_word
+from daibiao.papers.reports.actions import add_chart, save_text
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts, Record
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.revisions.order import POLISH
+from daibiao.papers.reports.tests.cited_town import a_cited_report
+from daibiao.papers.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
+from daibiao.papers.reports.tests.word_files import edited_in_word
 from tests.support.builders import OPERATOR, some_opinions
 from tests.support.chat_server import ChatServer, Reply, error_reply
 

@@ -12,26 +12,23 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.events.models import Event, EventKind
-from daibiao.exchange.kinds.unwritten import LeftBook
-from daibiao.exchange.models import ImportBatch
-from daibiao.homes.kinds.receptions import Reception
-from daibiao.matters.models import Letter, Suggestion
-from daibiao.places.models import Home, Township
-from daibiao.registers.row_creation import record
-from daibiao.reports.actions import heed_finding, refresh, save_text, settle_notes
-from daibiao.reports.drafts.draft import Chip, Draft, Paragraph, read_line
-from daibiao.reports.drafts.rounding import spoken, with_forms_of
-from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.editing.storage import write_draft
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import Report
-from daibiao.reports.paper.masking import mask_draft
-from daibiao.reports.queries import draft_of_report, earlier_of, review_of
-from daibiao.reports.revisions.placeholders import tag_of
-from daibiao.reports.sentences.rendering import Renderer
-from daibiao.reports.tests.drafting import (
+from daibiao.core.places.models import Home, Township
+from daibiao.core.registers.row_creation import record
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.models.unwritten import LeftBook
+from daibiao.papers.reports.actions import heed_finding, refresh, save_text, settle_notes
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.editing.storage import write_draft
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.masking import mask_draft
+from daibiao.papers.reports.queries import draft_of_report, earlier_of, review_of
+from daibiao.papers.reports.revisions.placeholders import tag_of
+from daibiao.papers.reports.sentences.rendering import Renderer
+from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,
     drafted,
@@ -40,8 +37,11 @@ from daibiao.reports.tests.drafting import (
     text_of,
     ticks,
 )
-from daibiao.reports.tests.word_files import edited_in_word
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.papers.reports.tests.word_files import edited_in_word
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.homes.models.receptions import Reception
+from daibiao.records.matters.models import Letter, Suggestion
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_session, a_township, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

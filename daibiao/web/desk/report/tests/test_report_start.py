@@ -8,14 +8,14 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.documents.docx import write as as_word
-from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.places.models import Township
-from daibiao.reports.creation import Start, start_report
-from daibiao.reports.models import Report, Template
-from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.renewing.last_years import MARK
+from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.text.documents.docx import write as as_word
+from daibiao.text.documents.paper import Block, Kind, Paper, line
 from daibiao.web.tests.reporting import PAST, TIMES
 from tests.support.builders import OPERATOR, a_township
 from tests.support.html import unindented

@@ -11,16 +11,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.binder.evidence import Scope, gather_evidence
-from daibiao.binder.output import write_volume
-from daibiao.binder.queries import items_in_force
-from daibiao.events.models import Event
-from daibiao.people.models import Role
-from daibiao.places.models import MaskAnswer, Township
-from daibiao.prose.name_tagger import names
-from daibiao.reports.drafts.draft import BODY, Draft, Paragraph, chip
-from daibiao.reports.drafts.serialization import as_stored
-from daibiao.reports.models import RecordNote, Report, Template
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import MaskAnswer, Township
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.output import write_volume
+from daibiao.papers.binder.queries import items_in_force
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.models import RecordNote, Report, Template
+from daibiao.records.events.models import Event
+from daibiao.text.prose.name_tagger import names
 from tests.support.builders import a_deputy, a_township, an_account
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form

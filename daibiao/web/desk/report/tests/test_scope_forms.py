@@ -7,15 +7,22 @@ from datetime import date
 import pytest
 from django.test import Client
 
+from daibiao.core.people.models import Term
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.people.models import Term
-from daibiao.places.models import Township
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.filling.paragraph_scope import ParagraphScope
-from daibiao.reports.filling.stored_table import table_of
-from daibiao.reports.tests.drafting import text_of
-from daibiao.reports.tests.small_town import YEAR, of_deputy, recorded_town, tabbed, template, town
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.small_town import (
+    YEAR,
+    of_deputy,
+    recorded_town,
+    tabbed,
+    template,
+    town,
+)
 from daibiao.web.desk.report.paper_scope import ScopeChoices, TermStartForm, scope_context
 from daibiao.web.desk.report.paragraph_scopes import ParagraphScopes
 from daibiao.web.desk.report.tests.test_form_grid import clerk, post

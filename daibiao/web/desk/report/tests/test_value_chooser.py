@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role
-from daibiao.registers.row_creation import record
-from daibiao.reports.filling.value_choices import ChooserContent, SplitPart
-from daibiao.reports.tests.drafting import a_suggestion, an_inspection, text_of
+from daibiao.core.people.models import Role
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.filling.value_choices import ChooserContent, SplitPart
+from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection, text_of
+from daibiao.records.matters.models import Suggestion
 from daibiao.web.desk.report.tests.test_value_table import Table
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 

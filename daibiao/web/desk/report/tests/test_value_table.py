@@ -9,14 +9,14 @@ import pytest
 from django.db import transaction
 from django.test import Client
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.filling.value_table import ValueRow, ValueState
-from daibiao.reports.links import IN_BULK, Linker
-from daibiao.reports.models import Report
-from daibiao.reports.queries import review_of
-from daibiao.reports.tests.cited_town import a_cited_report, link_request_of
-from daibiao.reports.tests.drafting import text_of
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.links import IN_BULK, Linker
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.tests.cited_town import a_cited_report, link_request_of
+from daibiao.papers.reports.tests.drafting import text_of
 from tests.support.builders import a_township, a_training, an_account
 from tests.support.link_answers import answer_to
 

@@ -7,13 +7,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.events.actions import Mark
-from daibiao.events.models import Presence, Way
-from daibiao.homes.models import Reception
-from daibiao.homes.reception_days import arrange_rota
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Home
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Home
+from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.records.events.actions import Mark
+from daibiao.records.events.models import Presence, Way
+from daibiao.records.homes.models import Reception
+from daibiao.records.homes.reception_days import arrange_rota
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -11,11 +11,11 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.activities.models import Training
-from daibiao.events.models import Attendance
-from daibiao.events.queries import code_of
-from daibiao.people.models import Person, Role
-from daibiao.places.models import Township
+from daibiao.core.people.models import Person, Role
+from daibiao.core.places.models import Township
+from daibiao.records.activities.models import Training
+from daibiao.records.events.models import Attendance
+from daibiao.records.events.queries import code_of
 from tests.support.builders import a_deputy, a_township, a_training, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db

@@ -10,9 +10,9 @@ import time_machine
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.activities.models import Training
-from daibiao.events.models import Attendance, SignUp, UnclearReply
-from daibiao.people.models import Nickname, Person, Role
+from daibiao.core.people.models import Nickname, Person, Role
+from daibiao.records.activities.models import Training
+from daibiao.records.events.models import Attendance, SignUp, UnclearReply
 from tests.support.builders import a_deputy, a_township, an_account
 from tests.support.forms import confirm_questions, form_having, open_form
 

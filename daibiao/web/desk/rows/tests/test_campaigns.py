@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 from django.test import Client
 
-from daibiao.activities.models import Campaign
-from daibiao.events.models import Attendance, Event
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.people.models import Role
-from daibiao.places.models import Township
+from daibiao.records.activities.models import Campaign
+from daibiao.records.events.models import Attendance, Event
 from daibiao.web.desk.report.evidence import build_filters
 from tests.support.builders import a_deputy, a_township, a_training, an_account
 

@@ -10,15 +10,15 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.test import Client
 
-from daibiao.activities.models import Training
-from daibiao.congress.models import FiscalLine, Session
-from daibiao.events.models import Attendance, Event
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.places.models import Home, Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import Home, Township
-from daibiao.supervision.models import LivelihoodProject
+from daibiao.records.activities.models import Training
+from daibiao.records.congress.models import FiscalLine, Session
+from daibiao.records.events.models import Attendance, Event
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import (
     a_deputy,
     a_home,

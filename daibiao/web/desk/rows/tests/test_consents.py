@@ -10,15 +10,15 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.files.actions import IncomingFile, attach
-from daibiao.files.tests.samples import a_photo
-from daibiao.households.models import IncomeSurvey
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Mandate, Role
-from daibiao.places.actions import create_wall_code
-from daibiao.places.models import Township, Village
-from daibiao.registers.actions import save
-from daibiao.slips.models import Slip
+from daibiao.core.files.actions import IncomingFile, attach
+from daibiao.core.files.tests.samples import a_photo
+from daibiao.core.people.models import Mandate, Role
+from daibiao.core.places.actions import create_wall_code
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.actions import save
+from daibiao.records.households.models import IncomeSurvey
+from daibiao.records.matters.models import Opinion
+from daibiao.records.submissions.models import Slip
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]

@@ -11,14 +11,14 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.audit.models import Entry
-from daibiao.documents.reader import read
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Dispute
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Dispute
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 from tests.support.forms import open_form
 

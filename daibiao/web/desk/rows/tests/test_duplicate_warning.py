@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from django.test import Client
 
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
+from daibiao.core.people.models import Role
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -8,13 +8,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.models import Mandate, Person, Role
+from daibiao.core.places.models import Township, Village
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.count import Counts, count
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import Township, Village
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 from tests.support.forms import open_form
 from tests.support.html import unindented

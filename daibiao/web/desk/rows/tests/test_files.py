@@ -8,10 +8,10 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.files.models import Attachment
-from daibiao.files.tests.samples import A_PDF, a_photo
-from daibiao.people.models import Role
-from daibiao.places.models import Township
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.tests.samples import A_PDF, a_photo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from tests.support.builders import (
     a_county,
     a_township,

@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.entries.namesakes import find_first_seat, list_changed_details, separate_seat
-from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Group, Mandate, Person, Role
-from daibiao.registers.actions import ERASE, save
-from daibiao.registers.row_creation import record
+from daibiao.core.people.models import Group, Mandate, Person, Role
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.registers.actions import ERASE, save
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.namesakes import find_first_seat, list_changed_details, separate_seat
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account, an_end
 from tests.support.corrections.examples import Clerk
 from tests.support.forms import open_form

@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
-from daibiao.entries.form_parser import parse_form
-from daibiao.entries.lookups import TownLookups
-from daibiao.people.models import HandlingUnit
-from daibiao.registers.row_creation import record
-from daibiao.supervision.models import SpecialReport
+from daibiao.core.people.models import HandlingUnit
+from daibiao.core.registers.row_creation import record
+from daibiao.office.entries.form_parser import parse_form
+from daibiao.office.entries.lookups import TownLookups
+from daibiao.records.supervision.models import SpecialReport
 from tests.support.builders import OPERATOR, a_session, some_opinions
 from tests.support.five_roles import Roles, post, read, submit
 

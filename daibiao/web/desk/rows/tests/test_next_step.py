@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
-from daibiao.matters.models import Opinion
-from daibiao.registers.row_creation import record
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 from tests.support.five_roles import Roles, read, submit
 from tests.support.forms import open_form

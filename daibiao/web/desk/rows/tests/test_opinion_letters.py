@@ -7,10 +7,10 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.matters.models import Opinion
-from daibiao.places.models import Home, HomeLevel, Township
-from daibiao.registers.former_values import value_of_day
-from daibiao.registers.row_creation import record
+from daibiao.core.places.models import Home, HomeLevel, Township
+from daibiao.core.registers.former_values import value_of_day
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_unit, a_village
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form

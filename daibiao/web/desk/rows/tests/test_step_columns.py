@@ -9,20 +9,26 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.write.undo import undo
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.periods import Period
-from daibiao.matters.assignments import Assignment, accept, assign_units
-from daibiao.matters.feedback import reopen_opinion
-from daibiao.matters.models import Bill, Opinion, Rating, Suggestion
-from daibiao.matters.replies import Reply, ReplyRating, open_next_round, rate_reply, record_reply
-from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.write.undo import undo
+from daibiao.records.matters.assignments import Assignment, accept, assign_units
+from daibiao.records.matters.feedback import reopen_opinion
+from daibiao.records.matters.models import Bill, Opinion, Rating, Suggestion
+from daibiao.records.matters.replies import (
+    Reply,
+    ReplyRating,
+    open_next_round,
+    rate_reply,
+    record_reply,
+)
+from daibiao.records.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_unit, an_account
 from tests.support.desk import imported, write_workbook
 from tests.support.forms import confirm_questions, open_form

@@ -8,13 +8,13 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.documents.reader import read
-from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.actions import save_unit
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
+from daibiao.core.audit.models import Entry
+from daibiao.core.people.actions import save_unit
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.reports.filling.renewal import renew_text
+from daibiao.papers.reports.filling.renewal import renew_text
+from daibiao.records.matters.models import Suggestion
 from tests.support.builders import a_township, an_account
 from tests.support.desk import imported, write_workbook
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from django.test import Client
 
-from daibiao.people.models import Role
-from daibiao.places.models import Township
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from tests.support.builders import an_account
 
 

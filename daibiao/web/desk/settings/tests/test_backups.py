@@ -12,11 +12,11 @@ from django.conf import settings as ours
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.matters.models import Opinion
+from daibiao.core.people.models import Person, Role
+from daibiao.core.registers.row_creation import record
 from daibiao.ops.backup import manual
 from daibiao.ops.id_key import select_key
-from daibiao.people.models import Person, Role
-from daibiao.registers.row_creation import record
+from daibiao.records.matters.models import Opinion
 from daibiao.web.account.sessions import STAMP
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 

@@ -11,13 +11,13 @@ from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.ops.model_proofreading import process_batch
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.proofreading.language_model import proofreader
-from daibiao.proofreading.language_model.corrections import Typo
-from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
-from daibiao.reports.queries import review_of
+from daibiao.papers.reports.queries import review_of
+from daibiao.text.proofreading.language_model import proofreader
+from daibiao.text.proofreading.language_model.corrections import Typo
+from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from tests.support.builders import a_report, an_account
 
 pytestmark = pytest.mark.django_db

@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.households.models import Household, Pairing
-from daibiao.matters.models import Opinion
-from daibiao.money.actions import save_card
-from daibiao.money.models import BankCard
-from daibiao.places.models import Township
-from daibiao.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.places.models import Township
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.records.households.models import Household, Pairing
+from daibiao.records.matters.models import Opinion
+from daibiao.records.money.actions import save_card
+from daibiao.records.money.models import BankCard
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_end, some_opinions
 
 pytestmark = pytest.mark.django_db

@@ -11,15 +11,15 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.matters.models import Suggestion
-from daibiao.messages import addresses
-from daibiao.messages.actions import notify_users
-from daibiao.messages.models import Channel, Notice
-from daibiao.messages.tests.servers import KEY, robots
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record, record_all
-from daibiao.reminders.models import Urging
+from daibiao.core.notifications import addresses
+from daibiao.core.notifications.actions import notify_users
+from daibiao.core.notifications.models import Channel, Notice
+from daibiao.core.notifications.tests.servers import KEY, robots
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record, record_all
+from daibiao.office.reminders.models import Urging
+from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from daibiao.audit.models import Entry
-from daibiao.model_service.actions import start_request
-from daibiao.model_service.models import ModelService
-from daibiao.model_service.queries import configured_service
-from daibiao.places.models import Township
+from daibiao.core.audit.models import Entry
+from daibiao.core.model_service.actions import start_request
+from daibiao.core.model_service.models import ModelService
+from daibiao.core.model_service.queries import configured_service
+from daibiao.core.places.models import Township
 from tests.support.builders import OPERATOR, a_township
 from tests.support.chat_server import KEY, ChatServer, error_reply, running_chat_server
 from tests.support.forms import open_form

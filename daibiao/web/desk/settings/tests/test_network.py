@@ -12,14 +12,14 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
 from daibiao.ops import network
 from daibiao.ops.address_change import pending_papers
-from daibiao.places.models import Township
-from daibiao.places.queries import period_of
-from daibiao.walls.actions import print_board
-from daibiao.walls.annual_poster import build_poster
-from daibiao.walls.queries import stale_boards
+from daibiao.papers.walls.actions import print_board
+from daibiao.papers.walls.annual_poster import build_poster
+from daibiao.papers.walls.queries import stale_boards
+from daibiao.text.documents.pdf import NoChineseFont
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_training
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

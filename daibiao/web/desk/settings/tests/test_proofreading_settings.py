@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
+from daibiao.core.people.models import Role
+from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.proofreading.run import proofread
-from daibiao.reports.queries import wanted
+from daibiao.papers.reports.queries import wanted
+from daibiao.text.proofreading.run import proofread
 from daibiao.web.desk.settings.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import a_county, a_township
 from tests.support.html import unindented

@@ -6,12 +6,12 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.homes.kinds.standards import HomeStandard
-from daibiao.people.models import HandlingUnit, Role, Term
-from daibiao.places.holiday_table import fill_known_holidays
-from daibiao.places.models import District, Holiday, LocalValue, ReportYear, Township, Village
-from daibiao.places.parameter_values import ParameterInput, set_parameter
-from daibiao.places.queries import parameter
+from daibiao.core.people.models import HandlingUnit, Role, Term
+from daibiao.core.places.holiday_table import fill_known_holidays
+from daibiao.core.places.models import District, Holiday, LocalValue, ReportYear, Township, Village
+from daibiao.core.places.parameter_values import ParameterInput, set_parameter
+from daibiao.core.places.queries import parameter
+from daibiao.records.homes.models.standards import HomeStandard
 from daibiao.web.desk.settings.sections import SECTIONS
 from daibiao.web.desk.settings.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import OPERATOR, a_county, a_township, an_account

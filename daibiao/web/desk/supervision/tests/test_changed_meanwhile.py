@@ -11,13 +11,13 @@ from django.test import Client
 from django.urls import reverse
 from pypdf import PdfReader
 
-from daibiao.files.models import Attachment
-from daibiao.messages.models import Notice
-from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.models import ReportYear
-from daibiao.supervision.handling import correct_step, take_step
-from daibiao.supervision.models import FollowUp, FollowUpStep
-from daibiao.supervision.steps import State
+from daibiao.core.files.models import Attachment
+from daibiao.core.notifications.models import Notice
+from daibiao.core.people.models import HandlingUnit, Role
+from daibiao.core.places.models import ReportYear
+from daibiao.records.supervision.handling import correct_step, take_step
+from daibiao.records.supervision.models import FollowUp, FollowUpStep
+from daibiao.records.supervision.steps import State
 from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.forms import form_having, open_form
 from tests.support.url_examples import a_follow_up

@@ -11,34 +11,34 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.binder.assembly import assemble_volume
-from daibiao.binder.evidence import Scope as VolumeScope
-from daibiao.catalogue.follow_ups import ledger_of
-from daibiao.congress.models import PresidiumMeeting
+from daibiao.core.files.models import Attachment
+from daibiao.core.people.actions import save_unit
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author, NotAllowed
+from daibiao.core.registers.row_creation import record
 from daibiao.demo.photos import PICTURES
-from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
-from daibiao.files.models import Attachment
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Commitment
-from daibiao.matters.replies import ReplyRating, open_next_round, rate_reply
-from daibiao.people.actions import save_unit
-from daibiao.places.models import Township
-from daibiao.registers.actions import save
-from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.row_creation import record
-from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms import FORMS
-from daibiao.reports.forms.composer import compose_paper
-from daibiao.reports.models import RecordNote
-from daibiao.reports.queries import review_of
-from daibiao.reports.sheet.fact_book import FactBook
-from daibiao.reports.signing.caveats import caveats_of
-from daibiao.reports.tests import drafting
-from daibiao.supervision.actions import close
-from daibiao.supervision.models import (
+from daibiao.papers.binder.assembly import assemble_volume
+from daibiao.papers.binder.evidence import Scope as VolumeScope
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.forms import FORMS
+from daibiao.papers.reports.forms.composer import compose_paper
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.papers.reports.tests import drafting
+from daibiao.records.catalogue.follow_ups import ledger_of
+from daibiao.records.congress.models import PresidiumMeeting
+from daibiao.records.events.models import Event, EventKind
+from daibiao.records.matters.models import Commitment
+from daibiao.records.matters.replies import ReplyRating, open_next_round, rate_reply
+from daibiao.records.supervision.actions import close
+from daibiao.records.supervision.models import (
     Appraisal,
     Finding,
     FollowUp,
@@ -47,7 +47,7 @@ from daibiao.supervision.models import (
     SpecialReport,
     SupervisedProject,
 )
-from daibiao.supervision.steps import State
+from daibiao.records.supervision.steps import State
 from tests.support.builders import OPERATOR, a_unit
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, post, read, submit

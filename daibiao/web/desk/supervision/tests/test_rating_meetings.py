@@ -9,12 +9,12 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.congress.models import DeputyReport
-from daibiao.people.models import Person, User
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
-from daibiao.supervision.models import Appraisal, LivelihoodProject
+from daibiao.core.people.models import Person, User
+from daibiao.core.places.models import Township
+from daibiao.core.registers.row_creation import record
+from daibiao.core.registers.standing import Standing
+from daibiao.records.congress.models import DeputyReport
+from daibiao.records.supervision.models import Appraisal, LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_township
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form

@@ -1,1 +1,0 @@
-"""The models and register declarations of trainings, activities and publications."""

@@ -1,1 +1,0 @@
-"""The models and register declarations of sessions, meetings and votes."""

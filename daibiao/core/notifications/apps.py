@@ -1,0 +1,10 @@
+"""The Django app of notices and their delivery."""
+
+from __future__ import annotations
+
+from django.apps import AppConfig
+
+
+class Config(AppConfig):
+    name = "daibiao.core.notifications"
+    label = "notices"  # django.contrib has the other one

@@ -1,0 +1,10 @@
+"""The Django app of the exchange between towns and their county."""
+
+from __future__ import annotations
+
+from django.apps import AppConfig
+
+
+class Config(AppConfig):
+    name = "daibiao.county"
+    label = "rollup"  # tables, backups and the audit log are stored under it

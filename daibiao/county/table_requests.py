@@ -1,0 +1,120 @@
+"""Send a table to the towns, and receive it filled in."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.registers.author import Author
+from daibiao.county.models import Circular, Enclosure, Receipt, Returned
+from daibiao.county.request_periods import describe_period, period_of_answer
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets import Workbook, read_bytes
+from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+
+MAX_FILE_BYTES = 10_000_000  # bytes of one file
+MAX_FILES = 10
+ITEM_TAB = "填报表"
+ITEM_HEADINGS = ("项目", "数字", "备注")
+
+
+class EnclosureRejected(Refused):
+    """The file cannot be sent on."""
+
+
+@dataclass(frozen=True)
+class UploadedTable:
+    name: str
+    content: bytes
+
+
+def build_request_form(
+    title: str, items: Iterable[str], period: Period | None = None
+) -> UploadedTable:
+    """A table to fill in, of the things that the county asks for."""
+    columns = tuple(SheetColumn(heading=name) for name in ITEM_HEADINGS)
+    rows = [SheetRow(cells=[item, "", ""]) for item in items]
+    table = SheetTable(
+        tab=ITEM_TAB, title=title, lines=period_lines(period), columns=columns, rows=rows
+    )
+    return UploadedTable(f"{title}.xlsx", write(table))
+
+
+def period_lines(period: Period | None) -> tuple[str, ...]:
+    return (f"统计期间：{describe_period(period)}",) if period else ()
+
+
+def validate_enclosures(files: Iterable[UploadedTable], form: UploadedTable | None) -> None:
+    """Check the file sizes and that the form is an .xlsx. Raises NotSent, UnreadableFile."""
+    for file in (*files, *([form] if form else [])):
+        if len(file.content) > MAX_FILE_BYTES:
+            raise EnclosureRejected(
+                f"“{file.name}”超过 {MAX_FILE_BYTES // 1_000_000} MB，请缩小后再发。"
+            )
+    if form is not None:
+        _read_xlsx(form)
+
+
+def save_enclosures(
+    circular: Circular, files: Iterable[UploadedTable], form: UploadedTable | None
+) -> None:
+    """Store a notice's files. Call this inside the transaction that saves the notice."""
+    rows = [Enclosure(circular=circular, name=f.name, content=f.content) for f in files]
+    if form is not None:
+        row = Enclosure(circular=circular, name=form.name, content=form.content, is_form=True)
+        rows.append(row)
+    Enclosure.objects.bulk_create(rows)
+
+
+@transaction.atomic
+def send_back(
+    *, receipt: Receipt, file: UploadedTable, by: Author, period: Period | None = None
+) -> Returned:
+    """Store or replace the town's completed form. Raises NotAllowed, NotSent, UnreadableFile.
+
+    `period` is what the town counted for, where the request has none of its own.
+    """
+    by.must_write(receipt.township_id)
+    return _store_answer(receipt, file, by, period)
+
+
+def _store_answer(
+    receipt: Receipt, file: UploadedTable, by: Author, period: Period | None
+) -> Returned:
+    validate_enclosures([], file)
+    period = receipt.circular.period or period
+    if form := receipt.circular.enclosures.filter(is_form=True).first():
+        asked = read_bytes(bytes(form.content), name=form.name)
+        period = period_of_answer(_read_xlsx(file), asked, period)
+    values = {
+        "first": period.first if period else None,
+        "last": period.last if period else None,
+        "name": file.name,
+        "content": file.content,
+        "returned_by": by.name,
+        "returned_at": timezone.now(),
+        "awaits_review": True,
+        "rejection": "",
+    }
+    returned, _ = Returned.objects.update_or_create(receipt=receipt, defaults=values)
+    entry = Note(
+        verb="send_back",
+        table=Returned._meta.label,
+        row=returned.pk,
+        township=receipt.township_id,
+        change={"name": file.name},
+    )
+    note(actor=by.user, actor_name=by.name, notes=[entry])
+    return returned
+
+
+def _read_xlsx(file: UploadedTable) -> Workbook:
+    workbook = read_bytes(file.content, name=file.name)
+    if workbook.form != "xlsx":
+        raise EnclosureRejected(f"“{file.name}”请用 Excel 或 WPS 另存为 .xlsx 再发。")
+    return workbook

@@ -1,1 +1,0 @@
-"""The models of an election: committee, contests, voters, candidates, polls and recalls."""

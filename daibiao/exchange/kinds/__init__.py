@@ -1,1 +1,0 @@
-"""The models of import jobs, plans, learned mappings and unwritten rows."""

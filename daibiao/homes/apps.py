@@ -1,9 +1,0 @@
-"""The Django app of deputies' homes."""
-
-from __future__ import annotations
-
-from django.apps import AppConfig
-
-
-class Config(AppConfig):
-    name = "daibiao.homes"

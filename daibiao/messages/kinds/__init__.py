@@ -1,1 +1,0 @@
-"""The models of notices and delivery channels."""

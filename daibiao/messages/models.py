@@ -1,8 +1,0 @@
-"""Django looks for models here; each lives in kinds/."""
-
-from __future__ import annotations
-
-from daibiao.messages.kinds.channels import Channel, Means
-from daibiao.messages.kinds.notices import Delivery, Notice, State
-
-__all__ = ["Channel", "Delivery", "Means", "Notice", "State"]

@@ -1,1 +1,0 @@
-"""The models and register declarations of funds, budgets, subsidies and bank cards."""

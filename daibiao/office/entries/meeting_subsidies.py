@@ -1,0 +1,365 @@
+"""What deputies are owed for events: the half days of the rolls, less those that were paid."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import cached_property
+from math import ceil
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from daibiao.core.people.models import Person
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.people.queries import mandates_in_office
+from daibiao.core.places.queries import Setting, parameters_of_each, values_of_place
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.query_helpers import Keys
+from daibiao.core.registers.standing import Standing
+from daibiao.office.entries.attended_days import duration, halves_attended, with_timetables
+from daibiao.office.entries.roll import deputies_marked_at
+from daibiao.records.events.models import Allowance, Event, EventKind
+from daibiao.records.events.presence import halves
+from daibiao.records.money.actions import correct_payment, replace_returned_payment
+from daibiao.records.money.half_days import Claim, Share, share_half_days
+from daibiao.records.money.models import Subsidy
+from daibiao.records.money.models.subsidies import amount_due
+from daibiao.records.money.payments import (
+    CALLED_OFF,
+    HALF,
+    STANDS,
+    WAGE_UNKNOWN,
+    WITH_WAGE,
+    OwedLine,
+    Payee,
+    ProposedPayment,
+    WageHistory,
+    deduction_for,
+    ineligibility_reason,
+    paid_elsewhere_by_event,
+)
+
+RATE = "subsidy.per_day"
+WHOM = "subsidy.whom"
+EVERYBODY = 2  # of the parameter that says who is paid
+PREPARATION = timedelta(days=7)  # a session's first sittings may lie before its first day
+Shares = dict[tuple[int, int], Share]  # by event and person
+
+
+@dataclass(frozen=True)
+class Proposal:
+    """Who is not yet on an event's list: those to pay, the `others`, and those nobody can tell."""
+
+    rate: Setting
+    whom: Setting
+    lines: list[ProposedPayment]
+    others: list[Payee]
+    wage_unknown: list[Person]
+
+
+class PayBook:
+    """The rolls and payments of one town's `events`, read in a fixed number of queries.
+
+    It also reads the paid events around them, since those may cover the same half days.
+    """
+
+    def __init__(self, events: QuerySet[Event]) -> None:
+        self.events = with_timetables(events)
+        self.by_key = {event.pk: event for event in (*self.events, *self._paid_neighbours())}
+        self.attended = halves_attended([*self.by_key.values()])
+        self.payments: dict[int, list[Subsidy]] = {key: [] for key in self.by_key}
+        rows = Subsidy.objects.filter(event__in=Keys([*self.by_key]), standing__in=STANDS)
+        for row in rows.select_related("deputy__village").order_by("deputy", "pk"):
+            row.event = self.by_key[row.event_id or 0]
+            self.payments[row.event.pk].append(row)
+
+    def _paid_neighbours(self) -> list[Event]:
+        days = [day for one in self.events for day in (one.held_on, one.ended_on) if day]
+        if not days:
+            return []
+        first, last = min(days) - PREPARATION, max(days) + PREPARATION
+        town = self.events[0].township_id
+        paid = Subsidy.objects.filter(township=town, standing__in=STANDS).values("event")
+        events = Event.objects.filter(
+            Q(held_on__gte=first) | Q(ended_on__gte=first),
+            Q(pk__in=paid) | Q(allowance=Allowance.PAID),
+            township=town,
+            held_on__lte=last,
+        )
+        own = Keys([event.pk for event in self.events])
+        return with_timetables(events.exclude(standing__in=CALLED_OFF).exclude(pk__in=own))
+
+    def share_out(self, first: Sequence[Event]) -> Shares:
+        """Return the shares of all payments, and of those who came to the events `first`.
+
+        A half day that no payment covers goes to the earliest of these that has it.
+        """
+        own = {event.pk for event in first}
+        claims: dict[int, list[Claim]] = defaultdict(list)
+        for event in (*first, *(one for one in self.by_key.values() if one.pk not in own)):
+            dates = frozenset(day for day, _ in halves(duration(event)))
+            paid = self._payments_by_person(event)
+            is_claimed = event.allowance == Allowance.PAID or (
+                event.pk in own and not event.allowance
+            )
+            for person in (*paid, *(self._unlisted(event) if is_claimed else ())):
+                claim = self._claim(event, person, paid.get(person, ()))
+                claims[person].append(replace(claim, dates=dates))
+        return {
+            (share.claim.event, person): share
+            for person, of_person in claims.items()
+            for share in share_half_days(of_person)
+        }
+
+    def _payments_by_person(self, event: Event) -> dict[int, list[Subsidy]]:
+        found = defaultdict(list)
+        for row in self.payments[event.pk]:
+            if row.deputy_id:
+                found[row.deputy_id].append(row)
+        return found
+
+    def _claim(self, event: Event, person: int, rows: Sequence[Subsidy]) -> Claim:
+        """A payment without days is for all of them, and one without a roll for those it states.
+
+        Whoever had a fixed wage on the event's day has no half days to claim.
+        """
+        roll = self.attended[event.pk]
+        attended = roll.get(person, frozenset()) if roll else frozenset(halves(duration(event)))
+        paid = sum(ceil((row.days or 0) / HALF) for row in rows) if rows else None
+        if any(row.days is None for row in rows):
+            paid = len(attended)
+        elif event.allowance == Allowance.PAID:
+            paid = max(len(attended), paid or 0)
+        elif not roll:
+            attended = frozenset(sorted(attended)[:paid])
+        if self._why_unpaid(event, person) == WITH_WAGE:
+            attended = frozenset()
+        return Claim(event.pk, attended, paid, _is_dated(event))
+
+    def _why_unpaid(self, event: Event, person: int) -> str:
+        """Return why the rule and the roster of the event's day do not pay the person, or ""."""
+        day = _day_of(event)
+        return ineligibility_reason(
+            has_wage=self._wages.had_wage(self._persons[person], day),
+            everybody=self._settings[day][1].value == EVERYBODY,
+        )
+
+    def differences(self, event: Event, shares: Shares) -> list[OwedLine]:
+        """Return what those who were paid for the event are still owed, or must give back.
+
+        It is reckoned at the rate of their payment. Without a roll there is nothing to compare.
+        """
+        if event.allowance or not self.attended[event.pk]:
+            return []
+        lines = (
+            self._difference(event, rows, shares[event.pk, person])
+            for person, rows in self._payments_by_person(event).items()
+            if shares[event.pk, person].owed and all(row.days is not None for row in rows)
+        )
+        return [line for line in lines if line and line.amount]
+
+    def _difference(self, event: Event, rows: Sequence[Subsidy], share: Share) -> OwedLine | None:
+        first, days = rows[0], share.owed * HALF
+        rate = first.rate or (first.days and round((first.amount or 0) / first.days, 2))
+        rate = Decimal(rate or self._settings[_day_of(event)][0].value or 0)
+        deducted = Decimal()
+        if before := sum(row.deducted or 0 for row in rows):
+            elsewhere = self._paid_elsewhere[event.pk].get(first.deputy_id or 0, ())
+            now = deduction_for(elsewhere, share.due * HALF, rate) or before
+            deducted = min(now, share.due * HALF * rate) - before
+        amount = round(amount_due(days, rate, deducted), 2)
+        if first.deputy is None:
+            return None
+        return OwedLine(
+            first.deputy, event, days, amount, deducted or None, rate, is_difference=True
+        )
+
+    def _unlisted(self, event: Event) -> list[int]:
+        """Return those who came and have no payment for it; at a session only its own deputies."""
+        came = self.attended[event.pk].keys() - {row.deputy_id for row in self.payments[event.pk]}
+        is_open = event.kind != EventKind.SESSION
+        return sorted(one for one in came if is_open or (event.pk, one) in self._session_deputies)
+
+    @cached_property
+    def _session_deputies(self) -> set[tuple[int, int]]:
+        events = self.by_key.values()
+        return deputies_marked_at([one for one in events if one.kind == EventKind.SESSION])
+
+    @cached_property
+    def _persons(self) -> dict[int, Person]:
+        came = {person for roll in self.attended.values() for person in roll}
+        paid = {row.deputy_id for rows in self.payments.values() for row in rows if row.deputy_id}
+        persons = Person.objects.filter(pk__in=Keys([*came, *paid])).select_related("village")
+        return {person.pk: person for person in persons}
+
+    @cached_property
+    def _wages(self) -> WageHistory:
+        return WageHistory(self.events[0].township_id)
+
+    @cached_property
+    def _paid_elsewhere(self) -> dict[int, dict[int, list[Subsidy]]]:
+        return paid_elsewhere_by_event(self.events)
+
+    @cached_property
+    def _settings(self) -> dict[date, tuple[Setting, Setting]]:
+        """The rate and the rule on whom to pay, by the day of an event.
+
+        An office enters its rate when it first pays, so the first one holds for earlier days too.
+        """
+        town = self.events[0].township
+        changes = sorted(values_of_place(town).filter(code=RATE).values_list("since", flat=True))
+        days = [*{*map(_day_of, self.by_key.values()), *changes}]
+        found = dict(zip(days, parameters_of_each([(town, day) for day in days]), strict=True))
+
+        def rate_on(day: date) -> Setting:
+            if found[day][RATE].value is None:
+                day = next((change for change in changes if change > day), day)
+            return found[day][RATE]
+
+        return {day: (rate_on(day), found[day][WHOM]) for day in days}
+
+    def propose(self, event: Event, shares: Shares) -> Proposal:
+        """Propose payments by the local rule and rate in force on the day of the event."""
+        rate, whom = self._settings[_day_of(event)]
+        payees = [self._payee(event, person, shares) for person in self._unlisted(event)]
+        elsewhere, per_day = self._paid_elsewhere[event.pk], Decimal(rate.value or 0)
+        paid = [payee for payee in payees if not payee.why_not]
+        return Proposal(
+            rate,
+            whom,
+            [ProposedPayment(one, per_day, elsewhere.get(one.person.pk, ())) for one in paid],
+            [payee for payee in payees if payee.why_not and not payee.is_wage_unknown],
+            [payee.person for payee in payees if payee.is_wage_unknown],
+        )
+
+    def _payee(self, event: Event, key: int, shares: Shares) -> Payee:
+        person = self._persons[key]
+        if event.allowance:
+            return Payee(person, Decimal(), f"这次活动{event.get_allowance_display()}")
+        share = shares[event.pk, key]
+        days, reason = share.due * HALF, self._why_unpaid(event, key)
+        lost = len(share.claim.halves) - share.due
+        overlap = f"{_days(lost)}与{self._titles(share.lost_to)}重叠，不重复发" if lost else ""
+        if reason:
+            return Payee(person, days, reason, is_wage_unknown=reason == WAGE_UNKNOWN)
+        return Payee(person, days, "" if days else overlap, overlap=overlap)
+
+    def _titles(self, events: Collection[int]) -> str:
+        return "、".join(self.by_key[key].dated_title for key in events)
+
+    def days_due(self, event: Event, shares: Shares) -> dict[int, Decimal]:
+        """Return, by person, the days of the roll that no other event's payment covers."""
+        days = {}
+        for person, attended in self.attended[event.pk].items():
+            share = shares.get((event.pk, person))
+            due = share.due if share and share.claim.halves else len(attended)
+            days[person] = HALF * min(due, len(attended))
+        return days
+
+    def describe_differences(self, event: Event, shares: Shares) -> str:
+        """Name those whose payments are for other days than are due: 王建国（点名0天）."""
+        notes = []
+        for person, rows in () if event.allowance else self._payments_by_person(event).items():
+            share, name = shares[event.pk, person], rows[0].deputy
+            attended = len(self.attended[event.pk].get(person, ()))
+            if share.owed and self._why_unpaid(event, person) == WITH_WAGE:
+                notes.append(f"{name}（当时{WITH_WAGE}）")
+            elif share.doubled:
+                twice = f"{_days(share.doubled)}与{self._titles(share.lost_to)}"
+                notes.append(f"{name}（{twice}重复发放）")
+            elif share.owed or not self.attended[event.pk]:
+                overlap = f"，不重叠的{_days(share.due)}" if share.due < attended else ""
+                notes.append(f"{name}（点名{_days(attended)}{overlap}）")
+        return "、".join(notes)
+
+
+def _day_of(event: Event) -> date:
+    return event.held_on or timezone.localdate()
+
+
+def _is_dated(event: Event) -> bool:
+    return event.held_on is not None and not event.month_only
+
+
+def _days(half_days: int) -> str:
+    return f"{(half_days * HALF).normalize():f}天"
+
+
+def _open_book(event: Event) -> tuple[PayBook, Event, Shares]:
+    """Return the book of one event, the event as it is stored now, and its shares."""
+    book = PayBook(Event.objects.filter(pk=event.pk))
+    return book, book.events[0], book.share_out(book.events)
+
+
+def days_attended(event: Event) -> dict[int, Decimal]:
+    """Return, by person, the days of the event's roll that no other event's payment covers."""
+    book, event, shares = _open_book(event)
+    return book.days_due(event, shares)
+
+
+def propose_payments(event: Event) -> Proposal:
+    """Return the proposal for one event; a payee who holds several seats is noted as such."""
+    book, event, shares = _open_book(event)
+    proposal = book.propose(event, shares)
+    seats = mandates_in_office(_day_of(event)).filter(person__township=event.township_id)
+    levels: dict[int, dict[str, None]] = defaultdict(dict)
+    for person, level in seats.order_by("pk").values_list("person", "level"):
+        levels[person][str(Level(level).label)] = None
+    lines = [
+        replace(line, payee=replace(line.payee, levels=tuple(levels[line.payee.person.pk])))
+        for line in proposal.lines
+    ]
+    return replace(proposal, lines=lines)
+
+
+def describe_differences(event: Event, rows: Sequence[Subsidy]) -> str:
+    """Return `PayBook.describe_differences` for one event, whose payments are `rows`."""
+    if not rows:
+        return ""
+    # As in a period's list, a paid half day may be due for another event of those days.
+    days = (_day_of(event), event.ended_on or _day_of(event))
+    others = Q(township=event.township_id, standing=Standing.CONFIRMED, held_on__range=days)
+    book = PayBook(Event.objects.filter(Q(pk=event.pk) | others))
+    return book.describe_differences(book.by_key[event.pk], book.share_out(book.events))
+
+
+@transaction.atomic
+def record_bounce(*, row: Subsidy, why: str, by: Author) -> Subsidy | None:
+    """Record that the bank bounced a payment, and list again as much of it as the roll gives.
+
+    Returns the new line, or None if nothing is owed. Raises NeedsReason, NotAllowed.
+    """
+    excess = 0
+    if row.event and row.deputy_id:
+        _, event, shares = _open_book(row.event)
+        excess = max(-shares[event.pk, row.deputy_id].owed, 0)
+    return replace_returned_payment(row=row, why=why, excess=excess * HALF, by=by)
+
+
+@contextmanager
+def updating_subsidies(event: Event, by: Author) -> Iterator[None]:
+    """Let unpaid subsidies follow a change of the roll, except days that the clerk set by hand."""
+    unpaid = list(Subsidy.objects.filter(event=event, standing=Standing.PLANNED).exclude(rate=None))
+    before = days_attended(event) if unpaid else {}
+    yield
+    after = days_attended(event) if unpaid else {}
+    for row in unpaid:
+        old, new = (days.get(row.deputy_id or 0, Decimal()) for days in (before, after))
+        if row.days == old and old != new:
+            correct_payment(row=row, days=new, reason="随点名更正", by=by)
+
+
+@transaction.atomic
+def state_length(*, event: Event, length: str, by: Author) -> None:
+    """Store how long the event lasted; its unpaid subsidies follow. Raises NotAllowed."""
+    event = Event.objects.select_for_update().get(pk=event.pk)
+    with updating_subsidies(event, by):
+        event.length = length
+        save(row=event, township=event.township_id, by=by.asked_already())

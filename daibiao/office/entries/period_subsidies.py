@@ -1,0 +1,360 @@
+"""One pay list for a period: what each deputy is owed for all its events, and paying that."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from decimal import Decimal
+from hashlib import sha256
+
+from django.db import transaction
+
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.query_helpers import Keys
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.office.entries.attended_days import duration, is_length_assumed
+from daibiao.office.entries.event_length import hours_of, lasts_several_days, length_of, read_length
+from daibiao.office.entries.meeting_subsidies import PayBook, Proposal, Shares
+from daibiao.office.entries.roll_gaps import RollGap, find_roll_gaps
+from daibiao.records.events.models import Event, Length
+from daibiao.records.events.presence import halves
+from daibiao.records.money.actions import (
+    NothingToPay,
+    create_payment_list,
+    pay,
+    record_differences,
+    refuse_while_stranded,
+)
+from daibiao.records.money.models import Subsidy
+from daibiao.records.money.models.subsidies import Payer
+from daibiao.records.money.pay_sheets import PaySheet, log_sheet
+from daibiao.records.money.payments import OwedLine, describe_lines, lines_of
+
+LOOK_BACK = timedelta(days=366)  # for corrections of events that earlier lists have paid
+
+
+@dataclass(frozen=True)
+class EventDues:
+    """An event with what is still `owed` for it, and the payments made already.
+
+    One that `is_listed` has a list of its own, which the clerk may have corrected by hand. One
+    that `is_earlier` than the period is there for what a correction has changed since it was paid.
+    """
+
+    event: Event
+    proposal: Proposal
+    owed: Sequence[OwedLine]
+    payments: Sequence[Subsidy]
+    is_listed: bool
+    differences: str
+    is_included: bool = False
+    is_earlier: bool = False
+    roll_gap: RollGap | None = None
+
+    @property
+    def length(self) -> Length | None:
+        """The part of its one day by which it is paid; None if it took several days."""
+        if lasts_several_days(self.event):
+            return None
+        parts = {is_afternoon for _, is_afternoon in halves(duration(self.event))}
+        if len(parts) != 1:
+            return Length.DAY if parts else length_of(self.event).length
+        return Length.AFTERNOON if True in parts else Length.MORNING
+
+    @property
+    def hours(self) -> str:
+        return hours_of(self.event)
+
+    @property
+    def is_against_hours(self) -> bool:
+        """Whether the stated length contradicts the hours, which may have been changed since."""
+        said = read_length(self.hours)
+        return bool(self.event.length) and not said.is_assumed and said.length != self.length
+
+    @property
+    def is_paid_too_long(self) -> bool:
+        """Whether an earlier payment was for more than the half day that the hours give."""
+        is_half = self.length in {Length.MORNING, Length.AFTERNOON} and not self.event.length
+        return is_half and not self.is_included and any(line.days < 0 for line in self.owed)
+
+    @property
+    def needs_length(self) -> bool:
+        """Whether money depends on a length that nobody has stated."""
+        is_at_stake = self.is_included or (self.overlaps and not self.paid)
+        return bool(is_at_stake and is_length_assumed(self.event)) or self.is_paid_too_long
+
+    @property
+    def amount(self) -> Decimal:
+        return sum((line.amount for line in self.owed), Decimal())
+
+    @property
+    def paid(self) -> int:
+        return len({row.deputy_id for row in self.payments})
+
+    @property
+    def overlaps(self) -> str:
+        """Names those who are not paid all their days here, with the reason."""
+        names = defaultdict(list)
+        for payee in (*(line.payee for line in self.proposal.lines), *self.proposal.others):
+            if payee.overlap:
+                names[payee.overlap].append(payee.person.name)
+        return "；".join(f"{'、'.join(persons)}：{reason}" for reason, persons in names.items())
+
+    @property
+    def underpaid(self) -> str:
+        """Names those who came to an event that was paid, and have had nothing for it."""
+        owed = self.owed if self.paid and not self.is_listed else ()
+        return "、".join(
+            f"{line.person}（{line.days.normalize():f}天）"
+            for line in owed
+            if not line.is_difference
+        )
+
+    @property
+    def is_worth_listing(self) -> bool:
+        if self.is_earlier:
+            return bool(self.paid and self.owed)
+        is_explained = self.event.allowance or self.overlaps
+        is_open = self.is_listed or self.proposal.lines or self.proposal.wage_unknown
+        return bool(self.paid or is_open or is_explained or self.roll_gap)
+
+    @property
+    def left_out(self) -> int:
+        """How many may be owed something that only the event's own page can settle."""
+        return sum(self.is_listed or line.deducted is None for line in self.proposal.lines)
+
+
+@dataclass(frozen=True)
+class DeputyDues:
+    person: Person
+    lines: Sequence[OwedLine]
+
+    @property
+    def days(self) -> Decimal:
+        return sum((line.days for line in self.lines), Decimal())
+
+    @property
+    def amount(self) -> Decimal:
+        return sum((line.amount for line in self.lines), Decimal())
+
+
+def by_deputy(lines: Sequence[OwedLine]) -> list[DeputyDues]:
+    """Return each deputy's lines, in the order of the roster."""
+    by_person = defaultdict(list)
+    for line in sorted(lines, key=lambda line: line.person.pk):
+        by_person[line.person].append(line)
+    return [DeputyDues(person, own) for person, own in by_person.items()]
+
+
+@dataclass(frozen=True)
+class PeriodPayList:
+    """`events` are those to show. `earlier` are all that lie before the period."""
+
+    events: Sequence[EventDues]
+    earlier: Sequence[EventDues] = ()
+
+    @property
+    def unsettled(self) -> list[EventDues]:
+        return [one for one in self.events if one.needs_length]
+
+    @property
+    def roll_gaps(self) -> str:
+        """Counts the events whose roll is missing or short: 1次活动还没有点名."""
+        gaps = [one.roll_gap for one in self.events if one.roll_gap]
+        kinds = Counter("点名不全" if gap.named else "还没有点名" for gap in gaps)
+        return "，".join(f"{count}次活动{kind}" for kind, count in kinds.items())
+
+    @property
+    def unpaid_earlier(self) -> list[Event]:
+        """The earlier events for which nothing was paid, once the office pays by these lists."""
+        if not any(_follows_corrections(one.event, one.payments) for one in self.earlier):
+            return []
+        return [one.event for one in self.earlier if one.owed and not one.paid]
+
+    @property
+    def lines(self) -> list[OwedLine]:
+        return [line for one in self.events if one.is_included for line in one.owed]
+
+    @property
+    def deputies(self) -> list[DeputyDues]:
+        return by_deputy(self.lines)
+
+    @property
+    def amount(self) -> Decimal:
+        return sum((line.amount for line in self.lines), Decimal())
+
+    @property
+    def wage_unknown(self) -> list[Person]:
+        """Those who came, and of whom the roster does not say whether they are to be paid."""
+        persons = {person for one in self.events for person in one.proposal.wage_unknown}
+        return sorted(persons, key=lambda person: person.pk)
+
+    @property
+    def payments(self) -> list[Subsidy]:
+        """Those for the period's events, and those that later lists added for earlier ones."""
+        own = (row for one in self.events if not one.is_earlier for row in one.payments)
+        return [*own, *(row for one in self.earlier for row in _later_payments(one.payments))]
+
+    @property
+    def words(self) -> str:
+        return describe_lines(self.lines)
+
+    @property
+    def digest(self) -> str:
+        """A fingerprint of the lines, which changes with anything that would be paid."""
+        lines = [(one.event.pk, one.person.pk, float(one.amount)) for one in self.lines]
+        return sha256(repr(lines).encode()).hexdigest()[:16]
+
+
+def draw_up_period(
+    town: Township, period: Period, switched: Collection[int] = (), skipped: Collection[int] = ()
+) -> PeriodPayList:
+    """Return the period's events, and what is owed for them. Nothing is stored.
+
+    What corrections have changed in paid events of the year before is owed too. `skipped` events
+    are left out. So are `switched` ones that are unpaid, while paid ones are included.
+    """
+    events = Event.objects.counted().filter(
+        township=town, held_on__range=(period.first - LOOK_BACK, period.last)
+    )
+    book = PayBook(events)
+
+    def is_earlier(event: Event) -> bool:
+        return (event.held_on or period.first) < period.first
+
+    def is_chosen(event: Event) -> bool:
+        rows = book.payments[event.pk]
+        if not rows or _planned(rows):
+            return event.pk not in switched and not is_earlier(event)
+        return event.pk in switched or _follows_corrections(event, rows)
+
+    chosen = {one.pk for one in book.events if is_chosen(one)} - set(skipped)
+
+    def precedence(event: Event) -> tuple[object, ...]:
+        # An event with a list of its own pays nobody else, so it must not take their half days.
+        is_paying = event.pk in chosen and not _planned(book.payments[event.pk])
+        return not is_paying, event.held_on, -len(halves(duration(event))), event.pk
+
+    shares = book.share_out(sorted(book.events, key=precedence))
+    gaps = _roll_gaps(book, [one for one in book.events if not is_earlier(one)])
+    found = [
+        replace(
+            _dues_of(one, book, shares, is_chosen=one.pk in chosen),
+            is_earlier=is_earlier(one),
+            roll_gap=gaps.get(one.pk),
+        )
+        for one in book.events
+    ]
+    return PeriodPayList(
+        [one for one in found if one.is_worth_listing], [one for one in found if one.is_earlier]
+    )
+
+
+def _roll_gaps(book: PayBook, events: Sequence[Event]) -> dict[int, RollGap]:
+    """Return the gaps of the events that were neither settled nor paid without a roll."""
+    named = {one.pk: len(book.attended[one.pk]) for one in events if not one.allowance}
+    return find_roll_gaps({key: n for key, n in named.items() if n or not book.payments[key]})
+
+
+def _planned(rows: Sequence[Subsidy]) -> list[Subsidy]:
+    return [row for row in rows if row.standing == Standing.PLANNED]
+
+
+def _follows_corrections(event: Event, rows: Sequence[Subsidy]) -> bool:
+    """Return whether the event's differences are paid unasked.
+
+    Payments from a ledger or an earlier release followed other rules, so theirs are only offered
+    until the clerk has stated the event's length.
+    """
+    return bool(rows) and (bool(event.length) or any(row.line for row in rows))
+
+
+def _later_payments(rows: Sequence[Subsidy]) -> list[Subsidy]:
+    """Return those of one event's payments that a later list added."""
+    first = min((row.paid_on for row in rows if row.paid_on), default=None)
+    return [row for row in rows if row.line and row.paid_on != first]
+
+
+def _dues_of(event: Event, book: PayBook, shares: Shares, *, is_chosen: bool) -> EventDues:
+    proposal, rows = book.propose(event, shares), book.payments[event.pk]
+    unpaid = _planned(rows)
+    owed = lines_of(unpaid) or [
+        *(
+            OwedLine(
+                one.payee.person, event, one.payee.days, one.amount, one.deducted or None, one.rate
+            )
+            for one in proposal.lines
+            if one.amount
+        ),
+        *book.differences(event, shares),
+    ]
+    return EventDues(
+        event,
+        proposal,
+        owed,
+        payments=[row for row in rows if row.standing == Standing.CONFIRMED],
+        is_listed=bool(unpaid),
+        differences=book.describe_differences(event, shares),
+        is_included=is_chosen and bool(owed),
+    )
+
+
+def count_unplaced_payments(town: Township, since: date) -> int:
+    """Count the town's own payments that name no event; they may cover one that looks unpaid."""
+    rows = Subsidy.objects.counted().filter(township=town, event=None)
+    return rows.filter(paid_on__gte=since).exclude(payer=Payer.HIGHER).count()
+
+
+@transaction.atomic
+def pay_period(  # noqa: PLR0913 - four of them name the list
+    *,
+    town: Township,
+    period: Period,
+    switched: Collection[int],
+    shown: str,
+    on: date,
+    by: Author,
+    skipped: Collection[int] = (),
+) -> PeriodPayList:
+    """Record the list whose digest was `shown` as paid, one payment for each deputy and event.
+
+    Raises Refused if the list is another by now, or NotAllowed.
+    """
+    by.must_write(town.pk)
+    Township.objects.select_for_update().get(pk=town.pk)
+    pay_list = draw_up_period(town, period, switched, skipped)
+    if not pay_list.lines:
+        raise NothingToPay(NothingToPay.__doc__)
+    if pay_list.digest != shown:
+        raise Refused("点名、标准或发放情况刚有改动，没有登记。请核对下面现在的数，重新打印。")
+    if on < max(line.event.held_on or on for line in pay_list.lines):
+        raise Refused("发放日期早于其中的活动，请核对。")
+    refuse_while_stranded(town.pk, {line.person.pk for line in pay_list.lines})
+    paid = Subsidy.objects.counted().filter(township=town, paid_on=on)
+    before = [*paid.values_list("pk", flat=True)]
+    for one in (one for one in pay_list.events if one.is_included):
+        if one.is_listed:
+            pay(event=one.event, on=on, by=by)
+        else:
+            new = [line for line in one.owed if not line.is_difference]
+            create_payment_list(
+                event=one.event,
+                days={line.person.pk: line.days for line in new},
+                rate=Decimal(one.proposal.rate.value or 0),
+                deductions={line.person.pk: line.deducted for line in new if line.deducted},
+                paid_on=on,
+                by=by,
+            )
+            differences = [line for line in one.owed if line.is_difference]
+            record_differences(lines=differences, on=on, by=by)
+    rows = paid.exclude(pk__in=Keys(before)).select_related("event").order_by("pk")
+    days = {row.pk: row.event.day_words for row in rows if row.event}
+    sheet = PaySheet(period, pay_list.digest, pay_list.words, [*days], [*days.values()])
+    log_sheet(township=town.pk, sheet=sheet, by=by)
+    return pay_list

@@ -1,0 +1,10 @@
+"""The Django app of the workbook import."""
+
+from __future__ import annotations
+
+from django.apps import AppConfig
+
+
+class Config(AppConfig):
+    name = "daibiao.office.importing"
+    label = "exchange"  # tables, backups and the audit log are stored under it

@@ -1,0 +1,248 @@
+"""Find the other registers that a table feeds: groups in a roster, inspections in a diary."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any
+
+from daibiao.core.registers.columns import Kind
+from daibiao.lib.rows import cell_at, word_at
+from daibiao.office.importing.detect.logs import detect_log
+from daibiao.office.importing.detect.scoring.matching import match_as
+from daibiao.office.importing.execute.pages import PageBuilder
+from daibiao.office.importing.layouts.columns.headcounts import headcount_page
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.splitters.logbook import OPINIONS
+from daibiao.office.importing.layouts.splitters.selection import (
+    ACTIVITIES,
+    SESSIONS,
+    TITLE,
+    is_session,
+)
+from daibiao.office.importing.plan.model import RelatedPlan, SentenceSplit
+from daibiao.office.parsing.choice_matching import match_choice_codes
+from daibiao.office.parsing.headings import Heading, heading_parts
+from daibiao.office.parsing.lookups.events import is_congress
+from daibiao.office.parsing.schemas import fields_named, schemas_by_code
+from daibiao.office.parsing.subjects import registers_named_by
+from daibiao.office.parsing.yes_or_no import SECRET
+from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS, REGISTERS
+
+ROSTER = "G01"
+GROUPS = "G06"
+MIN_KIND_ROWS = 3
+MAX_KINDS = 8
+MIN_NAMED_SHARE = 0.8
+_VISIT_FIELDS = {
+    "visited_on": "received_on",
+    "head": "speaker",
+    "deputy": "deputy",
+    "village": "village",
+}
+_KIND = "kind"
+_TOPIC_FIELDS = ("topic", "topics")
+_DISSOLVED = "dissolved_on"
+_PARTY_REGISTER = "party-support"  # the meetings of the party's committee, whatever they are called
+_MIXED = frozenset(register.slug for register in REGISTERS if register.import_hints.shares_sheet)
+
+
+def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
+    """Yield the plan of each related register, still without columns, and its best match."""
+    primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
+    names = {heading.column: name for name, heading in builder.columns.items()}
+    if log := detect_log(primary, headings, rows, builder.table.name):
+        yield RelatedPlan(log[0].kind.code, log[1]), log[0]
+        return
+    if raised := _problems_raised_at_visits(primary, headings, rows):
+        yield RelatedPlan(OPINIONS, "named"), raised
+        return
+    column, registers = _registers_by_word(primary, rows)
+    for code in sorted(registers.keys() - {primary.kind.code}):
+        plan = RelatedPlan(code, "moved", column=names[column], words=sorted(registers[code]))
+        match = match_as(schemas_by_code()[code], headings, rows)
+        yield plan, _with_topics(match, builder.plan.splits)
+    if registers:
+        return
+    if code := _other_events(builder, primary, rows):
+        other = match_as(schemas_by_code()[code], headings, rows)
+        yield RelatedPlan(code, "by_title"), _share_columns(primary, other)
+    for match, words in embedded_registers(primary, headings, rows, builder.plan.copies_to):
+        plan = RelatedPlan(match.kind.code, "copied" if words else "named", words=sorted(words))
+        plan.column = names[primary.columns[_KIND]] if words else ""
+        fields = [name for name, at in match.columns.items() if names[at] == plan.column]
+        plan.word_field = fields[0] if len(fields) > 1 else ""
+        yield plan, match
+
+
+def _with_topics(match: Match, splits: Sequence[SentenceSplit]) -> Match:
+    """Return the match with a column such as 说了些啥，定了些啥 as a guess for its topics."""
+    field = next((field for field in match.open if field.name in _TOPIC_FIELDS), None)
+    if field is None:
+        return match
+    # Splitting its sentences for the table's own register may have renamed it to 备注.
+    renamed = any(split.rest_is_remark and _asks_for_topics(split.column) for split in splits)
+    for name, heading in [*match.headings.items()]:
+        is_both = name == "decision" and _asks_for_topics(heading.text)  # 说了啥，定了啥
+        if is_both or (renamed and name.endswith("remark")):
+            match.find(field, match.free(name))
+            return match
+    if unread := next((h for h in match.rest if _asks_for_topics(h.text)), None):
+        match.find(field, unread)
+    return match
+
+
+def _asks_for_topics(heading: str) -> bool:
+    words = (word for part in heading_parts(heading) for word in Heading(0, part).spellings)
+    return any("topics" in fields_named(word) for word in words)
+
+
+def _problems_raised_at_visits(
+    visits: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
+) -> Match | None:
+    """Return the opinions in a table of visits that has problems with a state of handling."""
+    if visits.kind.slug != "visits" or visits.matrix or "head" not in visits.columns:
+        return None
+    opinions = Match(schemas_by_code()[OPINIONS])
+    own = {visits.columns.get(name) for name in _VISIT_FIELDS}
+    for field in opinions.kind.fields:
+        if field.name in ("content", "result"):
+            named = (h for h in headings if h.column not in own and field.words & {*h.spellings})
+            if heading := next(named, None):
+                opinions.assign(field, heading, 0.0)
+    if len(opinions.columns) < 2:
+        return None
+    states = words_under(rows, opinions.columns["result"])
+    if not any(match_choice_codes("Result", word) for word in states):
+        return None
+    for name, other in _VISIT_FIELDS.items():
+        if name in visits.headings and (target := opinions.kind.field(other)):
+            opinions.assign(target, visits.headings[name], 0.0)
+    secrecy = match_as(opinions.kind, headings, rows).headings.get(SECRET)
+    if secrecy and (secret := opinions.kind.field(SECRET)):
+        opinions.assign(secret, secrecy, 0.0)
+    return opinions
+
+
+def _other_events(builder: PageBuilder, primary: Match, rows: Sequence[Sequence[Any]]) -> str:
+    """Return the second register of a list that mixes sessions and other events, or ""."""
+    if primary.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in primary.columns:
+        return ""
+    at = primary.columns[TITLE]
+    titles = [str(row[at]) for row in rows if cell_at(row, at) not in ("", None)]
+    if primary.kind.code == SESSIONS:
+        return ACTIVITIES if len(titles) > 2 * sum(map(is_session, titles)) + 1 else ""
+    is_roll = any(map(is_congress, titles)) and headcount_page(
+        builder.page(primary), primary, builder.place.sheet.rows, builder.table.name
+    )
+    return SESSIONS if is_roll else ""
+
+
+def _registers_by_word(
+    match: Match, rows: Sequence[Sequence[Any]]
+) -> tuple[int, dict[str, frozenset[str]]]:
+    """Return the column that names each row's register, and its words by register code.
+
+    Return (-1, {}) if all rows belong to the matched register.
+    """
+    if match.kind.slug not in _MIXED - {_PARTY_REGISTER} or match.matrix:
+        return -1, {}
+    for heading in (*match.headings.values(), *match.rest):
+        words = words_under(rows, heading.column)
+        if len(words) < MIN_KIND_ROWS or len(set(words)) > min(MAX_KINDS, len(words) - 1):
+            continue
+        words_by_slug: dict[str, set[str]] = {}
+        for word in set(words):
+            slugs = {"sessions"} if is_congress(word) else registers_named_by(word) & _MIXED
+            words_by_slug.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
+        unnamed = sum(words.count(word) for word in words_by_slug.pop("", ()))
+        # The headings of a diary of meetings may fit these two, though it lists neither.
+        is_named = match.kind.slug in words_by_slug or match.kind.code in (SESSIONS, ACTIVITIES)
+        if len(words_by_slug) > 1 and is_named and unnamed <= (1 - MIN_NAMED_SHARE) * len(words):
+            return heading.column, {BY_SLUG[s].code: frozenset(w) for s, w in words_by_slug.items()}
+    return -1, {}
+
+
+def words_under(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
+    """Return the non-empty words of a column, with repeats."""
+    return [word for row in rows if (word := word_at(row, column))]
+
+
+def _share_columns(match: Match, secondary: Match) -> Match:
+    """Give `secondary` the columns, such as title and date, that only `match` found."""
+    for name, heading in match.headings.items():
+        field = secondary.kind.field(name)
+        if field is not None and name not in secondary.columns:
+            secondary.assign(field, heading, 0.0)
+            secondary.rest = [other for other in secondary.rest if other.column != heading.column]
+    return secondary
+
+
+def embedded_registers(
+    outer: Match,
+    headings: Sequence[Heading],
+    rows: Sequence[Sequence[Any]],
+    wanted: Collection[str] = (),
+) -> Iterator[tuple[Match, frozenset[str]]]:
+    """Yield the match of each register within the table, and the words that select its rows.
+
+    A `wanted` register needs no column of its own.
+    """
+    if outer.matrix:
+        return
+    if outer.kind.code == ROSTER and "group" in outer.columns:
+        groups = _without_mandate_end(
+            _without_guesses(match_as(schemas_by_code()[GROUPS], headings, rows), outer)
+        )
+        if groups.columns.get("part", -1) not in {-1, *outer.columns.values()}:
+            yield groups, frozenset()
+    field = outer.kind.field(_KIND)
+    if field is None or _KIND not in outer.columns:
+        return
+    words_there = words_under(rows, outer.columns[_KIND])
+    for register in EVENT_REGISTERS.values():
+        if register.general_register and register.general_register.slug == outer.kind.slug:
+            words = {
+                word
+                for word in words_there
+                if match_choice_codes(field.choices, word) == (register.general_register.kind,)
+            }
+            secondary = (
+                match_as(schemas_by_code()[register.code], headings, rows) if words else None
+            )
+            match = _without_guesses(secondary, outer) if secondary else None
+            if (
+                match
+                and (register.code in wanted or _reads_more_columns(match, outer))
+                and not any(f.required for f in match.open)
+            ):
+                _assign_kind_column(match, outer.headings[_KIND], words)
+                yield match, frozenset(words)
+
+
+def _without_guesses(match: Match, outer: Match) -> Match:
+    """The match without guessed columns that the table around it reads: 出生年月."""
+    taken = {*outer.columns.values()}
+    for name in [name for name in match.guessed if match.columns.get(name) in taken]:
+        match.free(name)
+    return match
+
+
+def _without_mandate_end(groups: Match) -> Match:
+    """The match without 终止日, which in a roster ends a mandate and not the whole group."""
+    if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
+        groups.free(_DISSOLVED)
+    return groups
+
+
+def _reads_more_columns(match: Match, outer: Match) -> bool:
+    return bool({*match.columns.values()} - {*outer.columns.values()})
+
+
+def _assign_kind_column(match: Match, heading: Heading, words: set[str]) -> None:
+    """Assign the kind column to the first free choice field that knows all its words."""
+    for field in match.open:
+        if field.kind is Kind.CHOICE and all(
+            match_choice_codes(field.choices, word) for word in words
+        ):
+            match.assign(field, heading, 0.0)
+            return

@@ -1,0 +1,74 @@
+"""Assign columns with unknown headings that name people, villages or homes."""
+
+from __future__ import annotations
+
+import re
+
+from daibiao.core.registers.columns import Kind
+from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.parsing.headings import Heading
+from daibiao.records.catalogue import BY_CODE
+
+_PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
+_CLERICAL_HEADING = re.compile(r"经办|承办|登记|记录|抄|填|录入|审[核批]|[签批]|电话|联系")
+_DEPUTY = "代表"
+MIN_CELLS = 4  # cells; fewer prove nothing
+
+PLACES = {
+    Kind.VILLAGE: re.compile(r"[^，。；、\d]{1,8}(?:村|社区|嘎查|村委会|居委会)|全[镇乡]"),
+    Kind.HOME: re.compile(r"[^，。；、]{1,16}(?:之家|联络站|家站|工作站|活动室)"),
+}
+MIN_PLACE_SHARE = 0.5
+PLACE_LENGTH_LIMIT = 17
+
+
+def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading]) -> None:
+    """Assign the sole column of names, if more than its cells speaks for a field.
+
+    Anybody has a name: 回访人 is no 附议代表. Under a line that names a group, the column holds the
+    members.
+    """
+    named = [
+        heading
+        for heading in unknown
+        if heading in match.rest and not _CLERICAL_HEADING.search(heading.text)
+        if len(cells[heading.column].cells) >= MIN_CELLS and cells[heading.column].names_people
+    ]
+    if len(named) != 1:
+        return
+    heading = named[0]
+    fields = [field for field in match.open if field.kind in _PEOPLE]
+    if BY_CODE[match.kind.code].is_titled_by_section:
+        fields = [field for field in fields if field.name == "members"]
+    elif _DEPUTY in heading.text:  # 驻站代表参与
+        fields = [field for field in fields if _DEPUTY in field.heading]
+    else:
+        is_somebody = heading.text.endswith(("人", "者")) and len(fields) == 1
+        fields = [field for field in fields if is_somebody and field.required]
+    if len(fields) == 1:
+        match.find(fields[0], heading)
+
+
+def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
+    """Assign the sole free village or home field the sole unknown column of such places."""
+    for kind, pattern in PLACES.items():
+        wanted = [field for field in match.open if field.kind is kind]
+        placed = [
+            h for h in unknown if h in match.rest and _are_places(cells[h.column], pattern, kind)
+        ]
+        if len(wanted) == len(placed) == 1:
+            match.find(wanted[0], placed[0])
+
+
+def _are_places(sample: Samples, pattern: re.Pattern[str], kind: Kind) -> bool:
+    """Whether all cells name such a place; of homes many are called by their village alone."""
+    named = sum(bool(pattern.fullmatch(str(cell).strip())) for cell in sample.cells)
+    min_share = (
+        MIN_PLACE_SHARE
+        if kind is Kind.HOME
+        and max(map(len, map(str, sample.cells)), default=0) < PLACE_LENGTH_LIMIT
+        else 1
+    )
+    return len(sample.cells) >= MIN_CELLS and named >= min_share * len(sample.cells)

@@ -1,0 +1,92 @@
+"""Assign columns by their cells where the heading is vague or misleading."""
+
+from __future__ import annotations
+
+import re
+
+from daibiao.core.registers.columns import Kind
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.parsing.choice_matching import match_choice_codes
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.schemas import Field, choice_words
+from daibiao.office.parsing.similarity import fields_like
+from daibiao.office.parsing.words import plain_cell
+
+_SEATS = re.compile(
+    r"(?:[省市州县区镇乡]级?(?:人大代表|代表)?[、，,；;/兼和及\s]*)+(?:[两三]级)?(?:人大)?代表"
+)
+MIN_CHOICES = 3
+MIN_CELLS = 4
+MIN_CERTAIN_FIT = 0.95
+MIN_FIT = 0.6
+
+
+def assign_levels(match: Match, cells: dict[int, Samples]) -> None:
+    """Read 镇人大代表 and 县人大代表 as levels, under any heading: also under 代表职务."""
+    level = next((field for field in match.open if field.kind is Kind.CHOICES), None)
+    left = [heading for heading in match.rest if _are_seats(cells[heading.column])]
+    if level is not None and len(left) == 1:
+        match.find(level, left[0])
+        return
+    for text in [field for field in match.kind.fields if field.kind is Kind.TEXT]:
+        current = match.headings.get(text.name)
+        if level is None or current is None or not _are_seats(cells[current.column]):
+            continue
+        if text.name == "remark" and cells[current.column].blank_count:
+            continue  # 县代表 beside a few names may be a second seat, which is asked about
+        match.find(level, match.free(text.name))
+        others = [h for h in match.rest if fields_like(h.text, match.kind.code).get(text.name)]
+        if len(others) == 1:
+            match.find(text, others[0])
+        return
+
+
+def _are_seats(sample: Samples) -> bool:
+    seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in sample.cells)
+    return seats >= MIN_CERTAIN_FIT * len(sample.cells) > 0
+
+
+def has_exact_choice_words(match: Match, sample: Samples) -> bool:
+    """Whether every cell of a short table is an exact word of a free choice: 电话联系."""
+    words = {plain_cell(cell) for cell in sample.texts.cells}
+    choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
+    return sample.has_enough and any(words <= choice_words(name).keys() for name in choices)
+
+
+def has_several_choices(sample: Samples, field: Field) -> bool:
+    """Whether nearly all cells are words of the choice, and name several of its kinds."""
+    return sample.texts.fit(field) >= MIN_CERTAIN_FIT and len(_codes(sample, field)) >= MIN_CHOICES
+
+
+def _codes(sample: Samples, field: Field) -> set[str]:
+    """The kinds that the cells of a column name."""
+    return {
+        code for cell in {*sample.texts.cells} for code in match_choice_codes(field.choices, cell)
+    }
+
+
+def find_misnamed_columns(match: Match, cells: dict[int, Samples]) -> list[Heading]:
+    """Columns whose heading names a field that their cells do not fit.
+
+    代表身份 beside 界别构成 may say of which congress somebody is a deputy, and 群众意见 beside
+    诉求内容 how satisfied people are.
+    """
+
+    def is_misfit(heading: Heading, field: Field) -> bool:
+        sample = cells[heading.column]
+        if field.kind in (Kind.TEXT, Kind.ITEMS):
+            return field.name in match.columns and sample.looks_like_choice
+        # 调解成功 beside 协议形式 is asked about, and yet it is how a dispute ended
+        return (
+            sample.loose_fit(field) if field.kind is Kind.CHOICE else sample.fit(field)
+        ) < MIN_FIT
+
+    return [
+        heading
+        for heading in match.rest
+        if any(
+            heading.spellings[-1] in field.words and is_misfit(heading, field)
+            for field in match.kind.fields
+        )
+    ]

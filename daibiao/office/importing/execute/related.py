@@ -1,0 +1,159 @@
+"""Distribute the rows of a table over its own register and the related ones of its plan."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from daibiao.lib.rows import word_at
+from daibiao.office.importing.execute.pages import PageBuilder
+from daibiao.office.importing.layouts.columns.headcounts import headcount_page, is_only_attendance
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.splitters.equipment_lists import with_furnishings
+from daibiao.office.importing.layouts.splitters.logbook import (
+    LOG,
+    OPINIONS,
+    OpenDays,
+)
+from daibiao.office.importing.layouts.splitters.registry import apply_splitters
+from daibiao.office.importing.layouts.splitters.selection import (
+    SESSIONS,
+    TITLE,
+    NamedLines,
+    Selected,
+    is_session,
+)
+from daibiao.office.importing.layouts.splitters.shared_rows import (
+    WithoutCopies,
+    WithoutHouseholdDetails,
+    WithoutSecretMatters,
+)
+from daibiao.office.importing.layouts.splitters.signed_activities import with_activities
+from daibiao.office.importing.layouts.splitters.visit_days import with_visits
+from daibiao.office.importing.plan.model import RelatedPlan
+from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.lookups.events import is_congress
+from daibiao.office.parsing.values import as_text
+from daibiao.office.parsing.yes_or_no import SECRET
+
+
+def build_pages(builder: PageBuilder) -> list[Page]:
+    """Return one page for each register that the table feeds."""
+    own, rules, name = builder.match(), builder.rules, builder.table.name
+    if not builder.plan.related:
+        return [apply_splitters(builder.page(own), own)]
+    feeds = [feed for feed in builder.plan.feeds if rules.allows(f"related:{feed.register}")]
+    if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
+        return _log_pages(builder, own, log)
+    page = builder.page(own)
+    only_roll = is_only_attendance(name)
+    is_mixed = any(feed.rows == "moved" for feed in feeds)
+    pages = _attendance_pages(builder, page, own) if only_roll or not is_mixed else []
+    if pages and only_roll:
+        return pages  # the events themselves have their own registers
+    moved = [feed for feed in feeds if feed.rows in ("moved", "by_title")]
+    pages += [_move_rows(builder, page, feed) for feed in moved]
+    pages += _derived_pages(builder, apply_splitters(page, own), own)
+    return pages + [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
+
+
+def _attendance_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+    if builder.table.forms or not builder.rules.allows("roll"):
+        return []
+    roll = headcount_page(page, own, builder.place.sheet.rows, builder.table.name)
+    return [roll] if roll and builder.rules.use("roll") else []
+
+
+def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+    """Return the page with those that its cells list. Each rule is for another register."""
+    generators = {
+        "visits": with_visits(page, own, builder.workbook),
+        "equipment": with_furnishings(page, own),
+        "activities": with_activities(page, own),
+    }
+    for name in filter(builder.rules.allows, generators):
+        pages = list(generators[name])
+        if pages[-1] is not page:
+            builder.rules.use(name)
+            return pages
+    return [page]
+
+
+def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page]:
+    """Return the pages of a home's open days and of the opinions raised on them."""
+    builder.rules.use(f"related:{feed.register}")
+    other = builder.match(feed)
+    opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
+    columns = [opinion_match.columns[name] for name in ("content", "speaker")]
+    if feed.rows == "visitor_log":
+        reception_match.content_columns = set(columns)
+    opinions, days = (
+        builder.page(m, None if m is own else feed) for m in (opinion_match, reception_match)
+    )
+    counted = days.headings.get("visitors", "")
+    shares_remark = reception_match.columns.get("event__remark") in opinion_match.columns.values()
+    days.source = OpenDays(
+        WithoutCopies(days.source, reception_match, opinion_match),
+        counted,
+        builder.place.sheet.rows,
+        content=columns[0],
+        speaker=columns[1],
+        shares_remark=shares_remark,
+    )
+    opinions.source = WithoutCopies(opinions.source, opinion_match, reception_match)
+    opinions.unread = days.unread = [column for column in days.unread if column in opinions.unread]
+    (opinions if feed.register == OPINIONS else days).layout = LOG
+    return [days, opinions]
+
+
+def _related_page(builder: PageBuilder, feed: RelatedPlan) -> Page:
+    builder.rules.use(f"related:{feed.register}")
+    match = builder.match(feed)
+    if field := match.kind.field(feed.word_field):
+        match.assign(field, builder.columns[feed.column], 0.0)
+    page = builder.page(match, feed)
+    page.unread = []
+    if feed.rows == "named" and feed.register == OPINIONS:
+        page.source = Selected(page.source, lambda line: "content" in line.values)
+    elif feed.rows == "named":
+        page.source = NamedLines(page.source, "name")
+    else:
+        page.source = Selected(page.source, _row_test(builder, feed))
+    return page
+
+
+def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[Line], bool]:
+    if feed.rows != "by_title":
+        rows, column = builder.place.sheet.rows, builder.columns[feed.column].column
+        return lambda line: word_at(rows[line.row - 1], column) in feed.words
+    if feed.register == SESSIONS:
+        return lambda line: is_congress(as_text(line.values.get(TITLE)))
+    return lambda line: not is_session(as_text(line.values.get(TITLE)))
+
+
+def _move_rows(builder: PageBuilder, own: Page, feed: RelatedPlan) -> Page:
+    """Rows that no related register takes stay in the table's own, so that none is lost."""
+    own.source = Selected(own.source, _row_test(builder, feed), wanted=False)
+    return _related_page(builder, feed)
+
+
+def _copy_rows(builder: PageBuilder, own: Page, feed: RelatedPlan) -> Page:
+    page = _related_page(builder, feed)
+    page.layout = LOG
+    own_match, other = builder.match(), builder.match(feed)
+    own.source = WithoutCopies(own.source, own_match, other, _copy_test(builder, feed, other))
+    page.source = WithoutCopies(page.source, other, own_match)
+    if own_match.kind.slug == "visits":
+        page.source = WithoutHouseholdDetails(page.source, other)
+    if SECRET in other.columns:
+        own.source = WithoutSecretMatters(own.source, page.source)
+    own.unread = [column for column in own.unread if column.heading not in page.headings.values()]
+    return page
+
+
+def _copy_test(builder: PageBuilder, feed: RelatedPlan, other: Match) -> Callable[[Line], bool]:
+    """Return whether the related register takes a line's row; other rows keep all their cells."""
+    if feed.rows != "named":
+        return _row_test(builder, feed)
+    rows = builder.place.sheet.rows
+    column = other.columns.get("content" if feed.register == OPINIONS else "name")
+    return lambda line: column is not None and bool(word_at(rows[line.row - 1], column))

@@ -1,0 +1,91 @@
+"""The assignment of a table's columns to the fields of one register."""
+
+from __future__ import annotations
+
+import dataclasses
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.office.importing.layouts.columns.rules import RuleSet
+from daibiao.office.parsing.clerical_columns import is_needless
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.schemas import REMARK, SEQ, Field, RegisterSchema
+
+CONTENT_WEIGHT = 0.4
+MONEY_FIELDS = ("income", "expense")
+PERIOD_HEADING = re.compile(
+    r"季度$|[上下]半年$|^(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$|^第[一二三四五六\d]+次$"
+)
+NAMED_BELOW = "表头一行"
+SIGNATURE = re.compile(r"签名|签到|签字|签章|签收|盖章")
+
+
+@dataclass
+class Match:
+    """A register and its columns; `rest` holds the unassigned columns.
+
+    `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
+    matrix, `rest` holds the entry columns and `row_headings` the other unassigned ones.
+    `content_columns` are not read, but a value there makes its row a record. The best field of
+    an `outbid` column went to another one.
+    """
+
+    kind: RegisterSchema
+    columns: dict[str, int] = dataclasses.field(default_factory=dict)
+    headings: dict[str, Heading] = dataclasses.field(default_factory=dict)
+    rest: list[Heading] = dataclasses.field(default_factory=list)
+    row_headings: list[Heading] = dataclasses.field(default_factory=list)
+    guessed: list[str] = dataclasses.field(default_factory=list)
+    user_columns: dict[str, Heading] = dataclasses.field(default_factory=dict)
+    score: float = 0.0
+    contradicted: float = 0.0
+    matrix: str = ""
+    content_columns: set[int] = dataclasses.field(default_factory=set)
+    outbid: set[int] = dataclasses.field(default_factory=set)
+    # From the plan: constants, rows forced to be records, rules, and a final hook for each line.
+    constants: dict[str, Any] = dataclasses.field(default_factory=dict)
+    records: set[int] = dataclasses.field(default_factory=set)
+    rules: RuleSet = dataclasses.field(default_factory=RuleSet)
+    enforce: Callable[[Line, dict[str, int]], None] | None = None
+
+    def assign(self, field: Field, heading: Heading, weight: float) -> None:
+        self.columns[field.name] = heading.column
+        self.headings[field.name] = heading
+        self.score += weight
+
+    def find(self, field: Field, heading: Heading) -> None:
+        """Assign an unassigned column to a field as a guess from its cells."""
+        self.assign(field, heading, CONTENT_WEIGHT)
+        self.rest.remove(heading)
+        self.guessed.append(field.name)
+
+    def free(self, name: str) -> Heading:
+        """Unassign a field and return its heading."""
+        del self.columns[name]
+        self.guessed[:] = [other for other in self.guessed if other != name]
+        heading = self.headings.pop(name)
+        self.rest.append(heading)
+        return heading
+
+    @property
+    def open(self) -> list[Field]:
+        """The fields without a column."""
+        return [field for field in self.kind.inferable if field.name not in self.columns]
+
+    @property
+    def unknown_headings(self) -> list[Heading]:
+        """Headings of which this register knows nothing."""
+        words = ((heading, heading.spellings[-1]) for heading in self.rest)
+        return [
+            heading
+            for heading, word in words
+            if not (word in REMARK or word in SEQ or word in self.kind.noted or is_needless(word))
+        ]
+
+
+def is_signature_heading(heading: Heading) -> bool:
+    """Whether the heading asks for a signature (签名, 签到): who filled it in was there."""
+    return bool(SIGNATURE.search(heading.spellings[-1]))

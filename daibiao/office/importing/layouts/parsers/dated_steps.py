@@ -1,0 +1,94 @@
+"""Read a step that has no date column from a column of words: 4月2日已答复 under 答复情况."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.parsing.date_cells import TICKED, DateCellReader
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.origins import WHOLE_CELL, part_of
+from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.similarity import is_due
+from daibiao.office.parsing.undated_steps import mark_step_done
+from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.whole_cells import is_qualified
+
+_DESCRIBES_STEP = re.compile(r"(.{2,4})(?:情况|结果)")
+_DATE_SUFFIX = re.compile(r"(?:日期|时间)$")
+_DAY = re.compile(r"于?((?:\d{4}[年./-])?\d{1,2}(?:[月./-]\d{1,2}[日号]?|月))")
+_CLAUSES = re.compile(r"[，,；;。]")
+_FILLER = re.compile(r"已经?|[（）()：:]|了$")
+_STILL_TO_COME = re.compile(r"[拟未没待将]|要求|计划|准备|预计|定于|正在|^[限须应]|^[之以]?前|中$")
+
+
+class DatedStepRule:
+    """Fills such steps. `states` are the columns that say how far a matter has come."""
+
+    def __init__(self, match: Match, states: Sequence[Heading], days: DateCellReader) -> None:
+        self.days = days
+        steps = [
+            field
+            for field in match.kind.step_days
+            if not is_due(field.heading)
+            if field.name not in (match.kind.day, *match.columns)
+        ]
+        self.targets = [
+            (heading, step)
+            for heading in ([] if match.matrix else match.rest)
+            for step in steps
+            if heading in states or describes_step(heading, step)
+        ]
+
+    @property
+    def headings(self) -> list[Heading]:
+        return [heading for heading, step in self.targets if describes_step(heading, step)]
+
+    @property
+    def applies(self) -> bool:
+        return bool(self.targets)
+
+    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+        """Fill the steps that nothing else gives. One among other words is a guess."""
+        for heading, step in self.targets:
+            raw = cell_at(row, heading.column)
+            known = (*line.values, *line.facts.get(TICKED, ()), *(flaw.field for flaw in flaws))
+            if isinstance(raw, str) and raw and step.name not in known:
+                self._read_step(line, step, remove_spaces(raw), flaws)
+
+    def _read_step(self, line: Line, step: Field, text: str, flaws: list[Flaw]) -> None:
+        names = _names_of(step)
+        for clause in _CLAUSES.split(text):
+            day, undated = _DAY.search(clause), _DAY.sub("", clause)
+            words = _FILLER.sub("", undated)
+            is_done = (day or "已" in clause) and not _STILL_TO_COME.search(undated)
+            if not is_done or not any(name in words for name in names):
+                continue
+            is_whole = words in names and not is_qualified(text)
+            origin = WHOLE_CELL if is_whole else part_of(text)
+            day = day or _DAY.fullmatch(_CLAUSES.split(text)[0])  # 4月2日，已答复
+            if day is None:
+                mark_step_done(line, step.name, self.days.guide.year, origin)
+            elif flaw := self.days.read(line, step, day[1], {}):
+                flaws.append(flaw)
+            elif step.name in line.values:
+                value = line.values[step.name]
+                line.values.remove(step.name)  # taking a guess back must leave the step empty
+                line.values.set(step.name, value, origin)
+            return
+
+
+def _names_of(step: Field) -> set[str]:
+    """Return the words for the step itself: 答复 and 书面答复 for 答复时间."""
+    names = {_DATE_SUFFIX.sub("", word) for word in step.words}
+    return {name for name in names if len(name) > 1}
+
+
+def describes_step(heading: Heading, step: Field) -> bool:
+    about = _DESCRIBES_STEP.fullmatch(heading.spellings[-1])
+    return about is not None and f"{about[1]}时间" in step.words

@@ -1,0 +1,244 @@
+"""Parse forms: labels with their values beside them, in consecutive records or one per sheet."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.sheets import Sheet
+from daibiao.office.importing.layouts.tables.headers import is_known
+from daibiao.office.importing.layouts.tables.row_kinds import is_fill_in, margin_kind, ordinal
+from daibiao.office.parsing.cells import as_text
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.spelling import plain
+
+MIN_LABELS = 3
+SECOND_ITEM = 2
+_NUMBERED_LABEL = re.compile(r"(.{2,}?)([一二三四五六七八九十]|\d)")
+MIN_KNOWN = 2
+_REST = "没有栏目的几格"
+_GROUP_NAME = "小组名称"
+_MEETING_NAME = "会议名称"
+_MEETING = frozenset({"会议名称", "会议", "会次", "名称"})
+_A_SESSION = re.compile(r"第?[一二三四五六七八九十]+次(?:会议|人代会|代表大会)")
+_DOCUMENT_SUFFIX = re.compile(r"(?:基本)?(?:情况|登记|记录|信息|统计)*(?:表|簿|单|册)?$")
+_LABEL = re.compile(r"[㐀-鿿（）()、/\s]{2,12}[:：]?")
+
+
+class LabelledValue(NamedTuple):
+    """A label with its column, its value and the column of that."""
+
+    column: int
+    label: str
+    place: int
+    value: Any
+
+
+@dataclass
+class Record:
+    """One filled form: label → value with its place, from row ``first`` to ``last``."""
+
+    first: int
+    last: int
+    cells: list[tuple[Heading, int, Any]] = field(default_factory=list)
+    labels: set[str] = field(default_factory=set)
+    caption: str = ""  # a line of its own right above: 第二代表小组
+
+    def add(self, at: int, pairs: list[LabelledValue]) -> None:
+        for pair in pairs:
+            self.labels.add(plain(pair.label))
+            if self._append_numbered(pair):
+                continue
+            self.cells.append((Heading(pair.place, pair.label), at, pair.value))
+        self.last = at
+
+    def _append_numbered(self, pair: LabelledValue) -> bool:
+        """Add a numbered label to the list that stands before it: 议题二 under 议题一."""
+        counted = _NUMBERED_LABEL.fullmatch(plain(pair.label))
+        if counted is None or not self.cells:
+            return False
+        heading, above, previous = self.cells[-1]
+        number = ordinal(counted[2]) or 0
+        stem = counted[1]
+        if number == 1 or plain(heading.text) not in (stem, f"{stem}一", f"{stem}1"):
+            return False
+        if pair.value not in ("", None):
+            listed = previous if number > SECOND_ITEM else f"1、{as_text(previous)}"
+            text = f"{listed}\n{number}、{as_text(pair.value)}"
+            self.cells[-1] = Heading(heading.column, stem), above, text
+        else:
+            self.cells[-1] = Heading(heading.column, stem), above, previous
+        return True
+
+    def add_continuation(self, at: int, filled: list[tuple[int, Any]]) -> None:
+        """Add an unlabelled row directly below the form.
+
+        A single text under a value continues it; anything else goes under a catch-all label.
+        """
+        if at != self.last + 1 or margin_kind(remove_spaces(str(filled[0][1]))):
+            return
+        heading, above, previous = self.cells[-1]
+        alone = len(filled) == 1
+        if alone and (heading.column != filled[0][0] or heading.text == _REST):
+            return  # the title of the next form
+        text = " ".join(as_text(value) for _, value in filled)
+        if previous not in ("", None) and (alone or heading.text == _REST):
+            self.cells[-1] = heading, above, f"{as_text(previous)}\n{text}"
+        else:
+            self.cells.append((Heading(filled[0][0], _REST), at, text))
+        self.last = at
+
+
+def find_forms(
+    rows: Sequence[Sequence[Any]],
+    start: int,
+    end: int,
+    printed: Collection[tuple[int, int]] = frozenset(),
+) -> list[Record]:
+    """The forms among these rows; a label that comes again begins the next one.
+
+    ``printed`` are the places of the labels where the paper is known.
+    """
+    forms: list[Record] = []
+    current: Record | None = None
+    label_columns = _label_columns(rows[start:end])
+    for at in range(start, end):
+        filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
+        given = [column for row, column in printed if row == at]
+        pairs = list(
+            _printed_pairs(filled, sorted(given)) if printed else _pairs(filled, label_columns)
+        )
+        if not pairs:
+            if current is not None and filled:
+                current.add_continuation(at, filled)
+            continue
+        if current is None or any(plain(pair.label) in current.labels for pair in pairs):
+            current = Record(at, at, caption=_sole_text(rows[at - 1]) if at else "")
+            forms.append(current)
+        current.add(at, pairs)
+    return [record for record in forms if _is_filled(record)]
+
+
+def _sole_text(row: Sequence[Any]) -> str:
+    cells = [value for value in row if value not in ("", None)]
+    return as_text(cells[0]) if len(cells) == 1 else ""
+
+
+def _is_filled(record: Record) -> bool:
+    """A row of headings is no form: a form says something beside its labels."""
+    filled = sum(value not in ("", None) for _, _, value in record.cells)
+    known = sum(is_known(heading.text) for heading, _, _ in record.cells)
+    is_multirow = len({at for heading, at, _ in record.cells if heading.text != _REST}) > 1
+    enough = known >= MIN_KNOWN and len(record.labels) >= MIN_LABELS
+    return is_multirow and enough and filled * 3 >= len(record.cells)
+
+
+def _label_columns(rows: Sequence[Sequence[Any]]) -> set[int]:
+    """The columns in which labels stand, by the labels that the reader knows."""
+    known, others = Counter[int](), Counter[int]()
+    for row in rows:
+        filled = [c for c, value in enumerate(row) if value not in ("", None)]
+        if len(filled) > 1:
+            for c in filled:
+                (known if is_known(row[c]) else others)[c] += 1
+    return {c for c, times in known.items() if times >= others[c]}
+
+
+def _pairs(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[LabelledValue]:
+    """Yield a row's labels with their values; an unknown label is recognised by position."""
+    if any(is_fill_in(str(value)) for _, value in filled) and not _any_known(filled):
+        return
+    labels = list(_labels(filled, label_columns))
+    for i, following in zip(labels, [*labels, len(filled)][1:], strict=True):
+        column, label = filled[i]
+        values = filled[i + 1 : following]
+        place = values[0][0] if values else column + 1
+        yield LabelledValue(column, str(label), place, _join_values([value for _, value in values]))
+
+
+def _printed_pairs(filled: list[tuple[int, Any]], labels: list[int]) -> Iterator[LabelledValue]:
+    """The printed labels of one row, with all that stands before the next."""
+    texts = dict(filled)
+    for column, following in zip(labels, [*labels[1:], None], strict=bool(labels)):
+        values = [
+            (c, value) for c, value in filled if c > column and (following is None or c < following)
+        ]
+        place = values[0][0] if values else column + 1
+        value = _join_values([value for _, value in values])
+        yield LabelledValue(column, str(texts[column]), place, value)
+
+
+def _any_known(filled: list[tuple[int, Any]]) -> bool:
+    return any(is_known(value) for _, value in filled)
+
+
+def _labels(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[int]:
+    """Known labels, and short words where one is due: in a column of labels or after a value."""
+    begun = valued = False
+    for i, (column, value) in enumerate(filled):
+        due = (begun and valued) or column in label_columns
+        is_label = is_known(value) or (due and _may_be_label(filled, i))
+        if is_label and begun and not valued and column not in label_columns:
+            # 停用 right beside 目前状况 is its value, though it heads a column elsewhere
+            is_label = filled[i - 1][0] not in label_columns or column > filled[i - 1][0] + 1
+        begun, valued = begun or is_label, not is_label
+        if is_label:
+            yield i
+
+
+def _may_be_label(filled: list[tuple[int, Any]], i: int) -> bool:
+    """A short word without a figure, with a value of its own behind it."""
+    value = filled[i][1]
+    followed = i + 1 < len(filled) and not is_known(filled[i + 1][1])
+    return followed and isinstance(value, str) and bool(_LABEL.fullmatch(value.strip()))
+
+
+def _join_values(cells: list[Any]) -> Any:
+    """What stands beside a label: 61 | 人 is one value, 53 | 56 are two."""
+    if len(cells) < 2:
+        return cells[0] if cells else ""
+    numbers = sum(isinstance(cell, int | float) for cell in cells)
+    return ("、" if numbers > 1 else "").join(map(as_text, cells))
+
+
+def as_table(sheet: Sheet, forms: list[Record]) -> tuple[list[Heading], Sheet, list[list[int]]]:
+    """The records as rows of one table; the third part says from which row each cell came."""
+    _add_caption_names(forms)
+    words = {plain(h.text): h.text for record in forms for h, _, _ in reversed(record.cells)}
+    order = {word: 0 for record in forms for word in (plain(h.text) for h, _, _ in record.cells)}
+    order = {word: at for at, word in enumerate(order)}
+    headings = [Heading(at, words[word]) for word, at in order.items()]
+    flat = Sheet(sheet.name, [[""] * len(order) for _ in forms])
+    places = [[record.first] * len(order) for record in forms]
+    for i, record in enumerate(forms):
+        for heading, at, value in record.cells:
+            column = order[plain(heading.text)]
+            flat.rows[i][column] = value
+            places[i][column] = at
+            spot = (at, heading.column)
+            if spot in sheet.comments:
+                flat.comments[i, column] = sheet.comments[spot]
+            if spot in sheet.struck:
+                flat.struck.add((i, column))
+    return headings, flat, places
+
+
+def _add_caption_names(forms: list[Record]) -> None:
+    """Add each form's caption as its group or meeting name, where it is one: 第二代表小组."""
+    captions = {record.caption for record in forms}
+    named = len(forms) > 1 and len(captions) == len(forms) and "" not in captions
+    if named and all(text.endswith("组") for text in captions):
+        for record in forms:
+            record.cells.append((Heading(0, _GROUP_NAME), record.first - 1, record.caption))
+    elif (
+        captions
+        and all(map(_A_SESSION.search, captions))
+        and not any(_MEETING & r.labels for r in forms)
+    ):
+        for record in forms:
+            name = _DOCUMENT_SUFFIX.sub("", record.caption)
+            record.cells.append((Heading(0, _MEETING_NAME), record.first - 1, name))

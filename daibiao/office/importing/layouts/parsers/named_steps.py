@@ -1,0 +1,58 @@
+"""Read the words for a matter's steps (在办, 已答复) in any column that says how far it is."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.step_columns import find_named_step
+from daibiao.office.parsing.date_cells import TICKED
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.undated_steps import DENIED_STEPS, STATES_ITS_STAGE, step_named
+from daibiao.office.parsing.validation import Flaw
+from daibiao.records.catalogue import BY_CODE
+
+_SETTLED_BY_STEP = ("says_nothing", "unreadable_date")
+_DENIALS = ("否", "未", "没", "待", "尚未", "还没", "暂未", "×")
+
+
+class NamedSteps:
+    """Ticks the step that a word names. `states` are the columns of states without a field."""
+
+    def __init__(self, match: Match, states: Sequence[Heading]) -> None:
+        register = BY_CODE[match.kind.code]
+        self.steps, self.state = register.import_hints.steps, register.state
+        self.fields: dict[int, str] = {}  # by column
+        if self.steps:
+            names = (self.state, *(step.field for step in self.steps))
+            asked = ((one.column, find_named_step(match.kind, one)) for one in match.rest)
+            self.fields = {heading.column: "" for heading in states}
+            self.fields |= {column: step.name for column, step in asked if step}
+            self.fields |= {match.columns[name]: name for name in names if name in match.columns}
+
+    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+        for column, field in self.fields.items():
+            word = row[column] if column < len(row) else ""
+            if not word or not isinstance(word, str):
+                continue
+            if field in {"", self.steps[-1].field}:
+                line.facts[STATES_ITS_STAGE] = True
+            if step := step_named(line.register, word.strip()):
+                flaws[:] = [f for f in flaws if f.field != field or f.code not in _SETTLED_BY_STEP]
+                self._tick(line, step, field, flaws)
+            elif word.startswith(_DENIALS):
+                line.facts[DENIED_STEPS] = (*line.facts.get(DENIED_STEPS, ()), field)
+
+    def _tick(self, line: Line, step: str, field: str, flaws: list[Flaw]) -> None:
+        ticked = list(line.facts.get(TICKED, ()))
+        if step == self.steps[0].field:
+            # A matter that has only been handed over has no tick for its reply, and no class.
+            ticked = [name for name in ticked if name != field]
+            done = (*line.values, *ticked)
+            if any(field in later.implied_by and later.field not in done for later in self.steps):
+                line.values.remove(field)
+        if step not in (*line.values, *ticked, *(flaw.field for flaw in flaws)):
+            ticked.append(step)
+        line.facts[TICKED] = tuple(ticked)

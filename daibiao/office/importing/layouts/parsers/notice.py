@@ -1,0 +1,24 @@
+"""A notice about how a whole table was read, attached to its first line."""
+
+from __future__ import annotations
+
+from daibiao.office.parsing.lines import Line
+
+
+class TableNotice:
+    """`words` holds the message for each field; `code` is that of the notice."""
+
+    def __init__(self, words: dict[str, str], code: str = "usual") -> None:
+        self.words, self.code = words, code
+        self.notice_row = 0
+
+    @property
+    def applies(self) -> bool:
+        return bool(self.words)
+
+    def mark(self, line: Line) -> None:
+        """Attach the notice to the first line, on every pass over the table."""
+        if self.words and self.notice_row in (0, line.row):
+            self.notice_row = line.row
+            message = "；".join(self.words.values())
+            line.repair(self.code, f"{message}。", field=next(iter(self.words)))

@@ -1,0 +1,144 @@
+"""Split a home's visitor log into one opinion per row and one reception per day."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from daibiao.lib import amounts, numbered_items
+from daibiao.lib.rows import cell_at
+from daibiao.office.importing.layouts.parsers.duplicate_rows import is_no_opinion
+from daibiao.office.parsing.lines import Line, Problem, Severity, Standing
+from daibiao.office.parsing.origins import WHOLE_CELL
+
+OPINIONS = "G13"
+RECEPTIONS = "G14"
+LOG = "log"  # layout of a derived page, which gives way to its register's own table
+ON_DUTY = frozenset({"on_duty", "received_by"})
+_PARTY_SIZE = re.compile(r"等?(?:共|计)?(\d+|[一二两三四五六七八九十]+)[名个位]?人")
+_NOBODY = re.compile(r"(?:无|没有?)(?:人|群众|选民|来访|$)|[/／—-]*$")
+VISITOR_COUNT_HEADING = re.compile(r"人数|人次|几人|几个人|多少人|同来|随行|陪同|另来|一起")
+_EXCLUDES_SPEAKER = re.compile(r"同来|随行|陪同|另|其他|一起")
+DOUBTED_VISITORS = "doubted_visitors"  # key of a day's facts
+
+
+@dataclass(frozen=True)
+class DoubtedVisitor:
+    """A row that may not count.
+
+    `doubt` is the question of its `opinion`, `asked` that of its day, to which it adds `counts`.
+    """
+
+    opinion: Line
+    doubt: Problem
+    asked: Problem
+    counts: dict[str, int]
+
+
+@dataclass(frozen=True)
+class OpenDays:
+    """Yields one line per home and day, with its totals of visitors and opinions.
+
+    `heading` is that of the visitor count column, if any; `speaker` and `content` are column
+    indexes. With `shares_remark` the opinions read the column of remarks too.
+    """
+
+    lines: Iterable[Line]
+    heading: str = ""
+    rows: Sequence[Sequence[Any]] = ()
+    content: int = 0
+    speaker: int = 0
+    shares_remark: bool = False
+
+    def __iter__(self) -> Iterator[Line]:
+        besides = 1 if not self.heading or _EXCLUDES_SPEAKER.search(self.heading) else 0
+        days: dict[tuple[str, str], Line] = {}
+        doubted: dict[tuple[str, str], list[DoubtedVisitor]] = defaultdict(list)
+        certain: set[tuple[str, str]] = set()
+        for line in self.lines:
+            if line.standing is not Standing.CONFIRMED:
+                continue  # somebody who did not come after all
+            if self._count_visitors(line):
+                self._leave_words_to_opinion(line)
+            key = str(line.values.get("event__held_on")), str(line.values.get("event__home"))
+            came = (line.values.get("visitors") or 1 - besides) + besides
+            came = came if self.heading else self._count_visitors(line)
+            if visitor := self._doubted_visitor(line, came):
+                doubted[key].append(visitor)
+            else:
+                certain.add(key)
+            first = days.setdefault(key, line)
+            if first is line:
+                line.values.set_all(
+                    {"visitors": came, "items": self._count_items(line)}, WHOLE_CELL
+                )
+                if "on_duty" in line.values:  # somebody was there to hear what is written
+                    line.values.set_if_empty("received_by", line.values["on_duty"], WHOLE_CELL)
+            else:
+                first.values.set("visitors", first.values["visitors"] + came, WHOLE_CELL)
+                items = first.values["items"] + self._count_items(line)
+                first.values.set("items", items, WHOLE_CELL)
+                if line.values.get("hours") not in (None, first.values.get("hours")):
+                    first.values.remove("hours")  # the counts are of the whole day
+                for name in ON_DUTY & line.values.keys():
+                    names = (*first.values.get(name, ()), *line.values[name])
+                    first.values.set(name, tuple(dict.fromkeys(names)), WHOLE_CELL)
+        for key in certain & doubted.keys():  # a day of doubted rows alone is in doubt itself
+            _ask_about_visitors(days[key], doubted[key])
+        yield from days.values()
+
+    def _doubted_visitor(self, line: Line, came: int) -> DoubtedVisitor | None:
+        """Return the row if it is asked whether it counts, as a struck-out one is."""
+        doubts = (p for p in line.problems if p.kind is Severity.DOUBTFUL)
+        doubt = next((p for p in doubts if isinstance(p.suggestion, Standing)), None)
+        if doubt is None:
+            return None
+        # The words tell the remembered answers of one day's rows apart.
+        words = {
+            "speaker": self._cell(line, self.speaker),
+            "content": self._cell(line, self.content),
+        }
+        opinion = Line(OPINIONS, line.row, line.values.changed(words, WHOLE_CELL), line.columns)
+        message = f"第{line.row}行的来访还算不算数？那一行答复以后，这里不用再答。"
+        asked = replace(
+            doubt, code="visitor_in_doubt", message=message, written="", text=f"第{line.row}行"
+        )
+        counts = {"visitors": came, "items": self._count_items(line)}
+        return DoubtedVisitor(opinion, doubt, asked, counts)
+
+    def _leave_words_to_opinion(self, line: Line) -> None:
+        """What else a visitor's row says is about that visitor, who may be a secret speaker."""
+        line.stored_elsewhere = line.unmapped_cells
+        if self.shares_remark:
+            line.values.remove("event__remark")
+
+    def _cell(self, line: Line, column: int) -> str:
+        row = self.rows[line.row - 1] if self.rows else ()
+        return str(cell_at(row, column)).strip()
+
+    def _count_visitors(self, line: Line) -> int:
+        """How many came: 李桂英等3人 are three, 无人来访 is nobody."""
+        speaker = self._cell(line, self.speaker)
+        number = _PARTY_SIZE.search(speaker)
+        return (
+            int(amounts.read_text(number[1]).value or 1)
+            if number
+            else int(not _NOBODY.match(speaker))
+        )
+
+    def _count_items(self, line: Line) -> int:
+        """Return the number of opinions in the row; a visitor may have none."""
+        content = self._cell(line, self.content)
+        if is_no_opinion(content) or (not content and not self._count_visitors(line)):
+            return 0
+        return max(len(numbered_items.split(content)), 1)
+
+
+def _ask_about_visitors(day: Line, visitors: list[DoubtedVisitor]) -> None:
+    """The doubt about the day's first row is not one about the day."""
+    day.problems = [p for p in day.problems if p is not visitors[0].doubt]
+    day.problems += [visitor.asked for visitor in visitors]
+    day.facts[DOUBTED_VISITORS] = visitors

@@ -1,0 +1,100 @@
+"""Apply the rules that split a table's lines into records, or join them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.lib.names import Name
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.splitters.listed_items import (
+    split_boards,
+    split_deputies,
+    split_equipment,
+    split_payees,
+)
+from daibiao.office.importing.layouts.splitters.sums_by_event import split_payments
+from daibiao.office.importing.layouts.splitters.timetables import join_timetable
+from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.origins import WHOLE_CELL
+
+CHANGES = "G03"
+_ELECTED = re.compile(r"补选|递补|新当选|补\S{2,4}(?:的|名下的?)?(?:缺|空额)")
+
+
+# Joins the row of a departure (终止资格) with that of the by-election (补选) after it.
+
+
+@dataclass(frozen=True)
+class Successors:
+    """The lines of those who left, each with who came after."""
+
+    table: Table
+
+    def __iter__(self) -> Iterator[Line]:
+        lines = [*self.table]
+        elected = [line for line in lines if _ELECTED.search(self._row_text(line))]
+        left = [line for line in lines if line not in elected]
+        for line in elected:
+            before = self._find_predecessor(line, left)
+            if before is None:
+                line.standing = Standing.VOID
+                words = "写的是补选，没有写补谁的缺额；什么时候当选，请写在代表名册里"
+                line.repair("by_election", words, field="deputy")
+                left.append(line)
+                continue
+            before.values.set("successor", line.values.get("deputy"), WHOLE_CELL)
+            before.values.set("elected_on", line.values.get("happened_on"), WHOLE_CELL)
+        yield from sorted(left, key=lambda line: line.row)
+
+    def _row_text(self, line: Line) -> str:
+        return _join_cells(self.table.sheet.rows[line.row - 1])
+
+    def _find_predecessor(self, line: Line, left: list[Line]) -> Line | None:
+        """The line of who had the seat, if named (补朱广宏缺额); else the first still free."""
+        free = [other for other in left if "successor" not in other.values]
+        words = self._row_text(line)
+        named = [other for other in free if _name(other) and _name(other) in words]
+        return next(iter(named or free), None)
+
+
+def join_successors(page: Page, match: Match) -> Page:
+    """The page with such lines put together, where its table has them."""
+    table = page.source
+    if match.kind.code != CHANGES or not isinstance(table, Table) or "successor" in match.columns:
+        return page
+    if any(_ELECTED.search(_join_cells(row)) for _, row in table.body.data()):
+        page.source = Successors(table)
+    return page
+
+
+def _join_cells(row: Sequence[Any]) -> str:
+    return " ".join(str(cell) for cell in row)
+
+
+def _name(line: Line) -> str:
+    deputy = line.values.get("deputy")
+    return deputy.text if isinstance(deputy, Name) else ""
+
+
+SPLITTERS = {
+    "each_sum": split_payments,
+    "each_deputy": split_deputies,
+    "each_payee": split_payees,
+    "each_board": split_boards,
+    "each_thing": split_equipment,
+    "successors": join_successors,
+    "one_day": join_timetable,
+}
+
+
+def apply_splitters(page: Page, match: Match) -> Page:
+    """Return the page with one line for each record, by the rules that the plan names."""
+    for name, split in SPLITTERS.items():
+        before = page.source
+        if match.rules.allows(name) and split(page, match).source is not before:
+            match.rules.use(name)
+    return page

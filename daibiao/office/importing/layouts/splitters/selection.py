@@ -1,0 +1,46 @@
+"""Select the lines of a table that belong to one of several registers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+
+from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lookups.events import is_congress, session_number
+
+SESSIONS = "G08"
+ACTIVITIES = "G15"
+TITLE = "event__title"
+_NTH = re.compile(r"\s*第?[一二三四五六七八九十\d]{1,3}次(?:会议?|大会)?\s*")
+
+
+def is_session(title: str) -> bool:
+    """Whether a title in the session register names one: 十八届四次 is enough."""
+    return is_congress(title) or session_number(title) is not None or bool(_NTH.fullmatch(title))
+
+
+@dataclass(frozen=True)
+class NamedLines:
+    """The lines that fill the field `name`, without problems, which the main page reports."""
+
+    lines: Iterable[Line]
+    name: str
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.lines:
+            if line.values.get(self.name):
+                line.problems = []
+                yield line
+
+
+@dataclass(frozen=True)
+class Selected:
+    """The lines for which `test` gives `wanted`; can be iterated more than once."""
+
+    lines: Iterable[Line]
+    test: Callable[[Line], bool]
+    wanted: bool = True
+
+    def __iter__(self) -> Iterator[Line]:
+        return (line for line in self.lines if self.test(line) is self.wanted)

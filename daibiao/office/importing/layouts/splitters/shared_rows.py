@@ -1,0 +1,80 @@
+"""Keep what one register has read in a row out of the remark of another that shares the row.
+
+Each register protects its own columns: a secret speaker is hidden in an opinion, but would not be
+in the remark of a reception day.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.parsers.unmapped_columns import label_of
+from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.yes_or_no import SECRET
+
+REMARK_FIELDS = ("remark", "event__remark")
+
+
+@dataclass(frozen=True)
+class WithoutCopies:
+    """The lines of `own`, whose remarks leave out the columns of `other` where it `has_row`."""
+
+    lines: Iterable[Line]
+    own: Match
+    other: Match
+    has_row: Callable[[Line], bool] = lambda _: True
+
+    def __iter__(self) -> Iterator[Line]:
+        read = {name: h for name, h in self.other.headings.items() if name not in REMARK_FIELDS}
+        labels = tuple(f"{label_of(heading)}：" for heading in self.other.headings.values())
+        columns = {heading.column for heading in read.values()}
+        copied = [name for name in REMARK_FIELDS if self.own.columns.get(name) in columns]
+        for line in self.lines:
+            if self.has_row(line):
+                line.stored_elsewhere += tuple(
+                    cell for cell in line.unmapped_cells if cell.startswith(labels)
+                )
+                for name in copied:
+                    line.values.remove(name)
+            yield line
+
+
+@dataclass(frozen=True)
+class WithoutHouseholdDetails:
+    """The opinions raised at visits, whose remarks keep only the columns of an opinion.
+
+    The other cells stay with the visit, where fewer people may read them.
+    """
+
+    opinions: Iterable[Line]
+    match: Match
+
+    def __iter__(self) -> Iterator[Line]:
+        own = {field.heading for field in self.match.kind.fields}
+        own |= set(map(label_of, self.match.headings.values()))
+        for line in self.opinions:
+            line.stored_elsewhere += tuple(
+                cell for cell in line.unmapped_cells if cell.partition("：")[0] not in own
+            )
+            yield line
+
+
+@dataclass(frozen=True)
+class WithoutSecretMatters:
+    """The visits, without the problem where its opinion is secret: a visit names the household."""
+
+    visits: Iterable[Line]
+    opinions: Iterable[Line]
+
+    def __iter__(self) -> Iterator[Line]:
+        secret_rows = {line.row for line in self.opinions if _may_be_secret(line)}
+        for line in self.visits:
+            if line.row in secret_rows:
+                line.values.remove("matter")
+            yield line
+
+
+def _may_be_secret(line: Line) -> bool:
+    return bool(line.values.get(SECRET)) or any(p.field == SECRET for p in line.problems)

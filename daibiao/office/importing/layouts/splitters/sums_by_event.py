@@ -1,0 +1,165 @@
+"""Split a table with a row per deputy and a column per event into one payment per amount."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from daibiao.lib import amounts, dates
+from daibiao.lib.cell_text import remove_spaces
+from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.tables.time_headings import is_month
+from daibiao.office.parsing.date_cells import as_value
+from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.origins import WHOLE_CELL
+
+_PAID = ("amount", "paid_on", "occasion")
+MIN_EVENTS = 2
+MIN_MONTHS = 4
+MIN_AGREEING_SHARE = 0.9
+_DAY = re.compile(
+    r"(?<![\d.])(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?(?:[-—~～至](?:\d{1,2}[月./-])?\d{1,2}日?)?(?:[，,]?\d天)?"
+)
+_RETURNED_FACT = "returned"
+_RETURNED = re.compile(r"退回|退还|未领|没领|不领|放弃")
+_IN_BRACKETS = re.compile(r"[（(][^）)]*[）)]")
+
+
+@dataclass(frozen=True)
+class PaymentLines:
+    """The lines of a table, one for each sum that its columns of events hold."""
+
+    table: Table
+    events: list[Heading]
+    by_days: bool = False  # the columns count days, and each day is paid the same
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.table:
+            yield from self._split_line(line)
+
+    def _split_line(self, line: Line) -> Iterator[Line]:
+        """Each sum of a line as a payment; the line itself where only its total is sure."""
+        read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
+        row = self.table.sheet.rows[line.row - 1]
+        paid = [
+            (heading, number)
+            for heading in self.events
+            if (number := amounts.number_at(row, heading.column))
+        ]
+        if self.by_days and (rate := _rate(line)):
+            paid = [(heading, number * rate) for heading, number in paid]
+        total, unreturned = line.values.get("amount"), _without_returned(paid, line)
+        if not unreturned or total not in (_sum(paid), _sum(unreturned)):
+            yield line  # only the total is sure
+            return
+        if len(unreturned) < len(paid):  # the others were paid all the same
+            facts = {name: value for name, value in line.facts.items() if name != _RETURNED_FACT}
+            line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), unreturned
+        for at, (heading, number) in enumerate(paid):
+            text = remove_spaces(heading.text)
+            written = _DAY.search(text)
+            when = dates.read_text(written[0].split("，")[0] if written else text)
+            day = as_value(when, self.table.days.guide.year)
+            values = {"amount": number, "paid_on": day, "occasion": _occasion(text)}
+            columns = {**line.columns, "amount": heading.column}
+            yield replace(
+                line,
+                values=line.values.changed(values, WHOLE_CELL),
+                columns=columns,
+                unmapped_cells=tuple(
+                    cell for cell in line.unmapped_cells if not cell.startswith(read)
+                ),
+                problems=[] if at else [p for p in line.problems if p.field != "paid_on"],
+            )
+
+
+def split_payments(page: Page, match: Match) -> Page:
+    """The page with a line for each payment, where its columns add up to what a deputy got."""
+    table = page.source
+    days = "paid_on" in match.columns or "amount" not in match.columns
+    if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, Table):
+        return page
+    if _has_days_by_month(table, match):
+        months = [heading for heading in match.rest if is_month(heading.text)]
+        table.unmapped.read_elsewhere(months)
+        page.unread, page.source = table.unmapped.unread, PaymentLines(table, months, by_days=True)
+        return page
+    events = [h for h in match.rest if _DAY.search(remove_spaces(h.text))]
+    dated_above = [] if events else _columns_dated_above(table, match)
+    events = events or dated_above
+    rows = [row for _, row in table.body.data()]
+    whole = [amounts.number_at(row, match.columns["amount"]) for row in rows]
+    sums = [sum(amounts.number_at(row, h.column) or 0 for h in events) for row in rows]
+    agree = sum(paid == (total or 0) for paid, total in zip(sums, whole, strict=True))
+    by_days = "days" in match.columns and (bool(dated_above) or sums == _days(rows, match))
+    if (
+        len(events) >= MIN_EVENTS
+        and any(sums)
+        and (by_days or agree >= MIN_AGREEING_SHARE * len(rows))
+    ):
+        table.unmapped.read_elsewhere(events)
+        page.unread = table.unmapped.unread
+        page.source = PaymentLines(table, events, by_days=by_days)
+    return page
+
+
+def _columns_dated_above(table: Table, match: Match) -> list[Heading]:
+    """The columns of days whose events a line over the table dates: 第六次会议2025-1-15至1-16."""
+    counted = match.headings.get("days")
+    if counted is None or not counted.parent:
+        return []
+    text_above = " ".join(
+        remove_spaces(str(cell)) for row in table.sheet.rows[: table.header.row] for cell in row
+    )
+    dated = []
+    for heading in (counted, *(h for h in match.rest if h.parent == counted.parent)):
+        name = re.escape(remove_spaces(heading.text))
+        day = re.search(rf"{name}[^\d，。；]{{0,6}}({_DAY.pattern})", text_above)
+        day = day or re.search(rf"({_DAY.pattern})[^\d，。；]{{0,6}}{name}", text_above)
+        if day is None:
+            return []
+        dated.append(replace(heading, text=f"{heading.text}（{day[1]}）"))
+    return dated
+
+
+def _days(rows: Sequence[Sequence[Any]], match: Match) -> list[Any]:
+    return [amounts.number_at(row, match.columns["days"]) or 0 for row in rows]
+
+
+def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple[Heading, Any]]:
+    """The payments without the one that a remark says was returned: 7月人代会补助本人退回."""
+    remark = remove_spaces(str(line.values.get("remark") or ""))
+    if not _RETURNED.search(remark):
+        return paid
+    returned = [payment for payment in paid if _occasion(remove_spaces(payment[0].text)) in remark]
+    return [payment for payment in paid if payment not in returned] if len(returned) == 1 else paid
+
+
+def _sum(paid: list[tuple[Heading, Any]]) -> Any:
+    return sum(number for _, number in paid)
+
+
+def _has_days_by_month(table: Table, match: Match) -> bool:
+    """Whether columns of months hold the paid days: 2 under 1月 and 1 under 3月 are three."""
+    months = [heading for heading in match.rest if is_month(heading.text)]
+    if len(months) < MIN_MONTHS or "days" not in match.columns:
+        return False
+    rows = [row for _, row in table.body.data()]
+    sums = [sum(amounts.number_at(row, heading.column) or 0 for heading in months) for row in rows]
+    return any(sums) and sums == _days(rows, match)
+
+
+def _rate(line: Line) -> Any:
+    """What a day is paid, where the sum comes out even."""
+    amount, days = line.values.get("amount"), line.values.get("days")
+    return amount // days if amount and days and amount % days == 0 else None
+
+
+def _occasion(text: str) -> str:
+    """The heading without its day: 七次会议 of 七次会议（2天，2月27日发）."""
+    without = _IN_BRACKETS.sub(lambda match: "" if _DAY.search(match[0]) else match[0], text)
+    return _DAY.sub("", without)

@@ -1,0 +1,165 @@
+"""Take a later reply to an answered suggestion as a further round, which keeps the first."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from daibiao.core.registers.number_reading import Unsealer
+from daibiao.lib.date_ranges import is_coarser, is_month_only, known_day
+from daibiao.lib.date_text import format_day
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.merge.questions import (
+    FURTHER_REPLY,
+    TAKE_FILE,
+    describe_field,
+    further_reply_question,
+)
+from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.models import Did
+from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.records.matters.models import Letter, Round, Suggestion
+from daibiao.records.matters.models.rounds import FIRST_ROUND
+from daibiao.records.matters.models.satisfaction import Satisfaction
+
+# A suggestion holds the days of its first round, but the outcome of its latest.
+DAYS = ("handed_over_on", "due_on", "consulted_on", "replied_on")
+OUTCOME = ("result_class", "satisfaction", "outcome_line")
+_AGAIN = re.compile("[二三23再]次|重新")
+
+
+@dataclass
+class FurtherReplies:
+    context: ImportContext
+    merge: Merge
+
+    @cached_property
+    def _rounds(self) -> dict[int | None, list[Round]]:
+        """By suggestion: the stored rounds, and those that this import adds."""
+        rounds: dict[int | None, list[Round]] = defaultdict(list)
+        for row in Round.objects.filter(suggestion__township=self.context.township):
+            rounds[row.suggestion_id].append(row)
+        return rounds
+
+    def split_off(self, drafts: Iterable[Draft]) -> None:
+        """Move what matched drafts say of another round out of their rows, before the merge."""
+        for draft in drafts:
+            if isinstance(draft.known, Suggestion) and draft.known.replied_on and not draft.twin:
+                self._split(draft, draft.row, draft.known)
+
+    def _split(self, draft: Draft, row: Any, paper: Any) -> None:
+        rounds, day = self._rounds[self.context.uid(paper)], known_day(row.replied_on)
+        replies = [one.replied_on for one in (paper, *rounds) if one.replied_on]
+        if is_coarser(paper.replied_on, day) and not rounds and not self._says_again():
+            return
+        if day is None or day <= paper.replied_on or day in replies[:-1]:
+            if len(replies) > 1 and _has_earlier_outcome(row, paper, replies):
+                _keep_stored(draft, OUTCOME if day not in replies[1:] else (*DAYS, *OUTCOME))
+            return
+        # A month is too coarse to replace a day, or to date a round.
+        answer = "" if is_month_only(day) else self._ask(draft, paper, replies[-1])
+        if answer == TAKE_FILE and len(replies) == 1:
+            return
+        is_further = answer == FURTHER_REPLY and day >= replies[-1]
+        if not (is_further or answer == TAKE_FILE):
+            _keep_stored(draft, (*DAYS, *OUTCOME))
+            return
+        if is_further and day > replies[-1]:
+            if not rounds or rounds[-1].replied_on:
+                number = (rounds[-1].number if rounds else FIRST_ROUND) + 1
+                rounds.append(Round(suggestion=paper, number=number, why="表里记有再次答复"))
+                draft.dependents = (Draft(rounds[-1], (), draft.source),)
+            _fill_round(draft, row, paper, rounds[-1])
+        else:
+            _fill_round(draft, row, paper, [one for one in rounds if one.replied_on][-1])
+        _leave_out(draft, DAYS)
+
+    def _says_again(self) -> bool:
+        return bool(_AGAIN.search(self.context.headings.get("replied_on", "")))
+
+    def _ask(self, draft: Draft, paper: Suggestion, latest: Any) -> str:
+        """Return whether the row's day is of a further reply or a correction; "" if unanswered."""
+        day, has_rounds = vars(draft.row)["replied_on"], self._rounds[self.context.uid(paper)]
+        if day == latest:
+            return FURTHER_REPLY
+        if not has_rounds:
+            if self._says_again():
+                return FURTHER_REPLY
+            is_rejected = paper.satisfaction == Satisfaction.DISSATISFIED
+            is_same_table = self.merge.has_written(draft.source[:2], paper)
+            if is_same_table and not is_rejected:
+                return TAKE_FILE
+        question = further_reply_question(paper, format_day(latest), format_day(day))
+        answer = self.merge.ask(draft.source, question)
+        if not answer:
+            draft.problems += (question,)
+        return answer
+
+
+def _has_earlier_outcome(row: Any, paper: Any, replies: list[Any]) -> bool:
+    """An export also has the first reply's day, but with the latest outcome."""
+    if row.replied_on in replies[1:]:
+        return True
+    if row.result_class and row.result_class == paper.first_result_class != paper.result_class:
+        return True
+    is_rejected = row.satisfaction == Satisfaction.DISSATISFIED != paper.satisfaction
+    return bool(is_rejected and row.replied_on == paper.replied_on)
+
+
+def _fill_round(draft: Draft, row: Any, paper: Any, latest: Round) -> None:
+    days = {name: known_day(getattr(row, name)) for name in DAYS}
+    # Such a table may repeat days of the first round.
+    values: dict[str, Any] = {
+        name: day
+        for name, day in days.items()
+        if day
+        and day >= paper.replied_on
+        and day != getattr(paper, name)
+        and not is_month_only(day)
+    }
+    if row.result_class:
+        values["result_class"] = row.result_class
+    if latest.replied_on is None:
+        row.first_result_class = paper.first_result_class or paper.result_class
+    _change(draft, latest, values, str(latest))
+    for reply in draft.parts.pop("letters", ()):
+        letter = paper.letters.filter(round=latest.number).first() if paper.pk else None
+        if letter is None:
+            letter = Letter(suggestion=paper, round=latest.number)
+            draft.dependents += (Draft(letter, (), draft.source),)
+        _change(draft, Unsealer().unseal(letter), {"words": vars(reply)["words"]}, str(latest))
+
+
+def _change(draft: Draft, part: Any, values: dict[str, Any], label: str) -> None:
+    """Put the values on a round or a letter, and list them among the draft's changes."""
+    before = {
+        name: getattr(part, name) for name, new in values.items() if getattr(part, name) != new
+    }
+    for name, old in before.items():
+        field = part._meta.get_field(name)
+        was = describe_field(part, field) if old else ""
+        setattr(part, name, values[name])
+        draft.other_changes += (
+            (f"{label}的{field.verbose_name}", was, describe_field(part, field)),
+        )
+    if before and part.pk:
+        draft.dependents += (Draft(part, (), draft.source, part, did=Did.CHANGED, before=before),)
+
+
+def _keep_stored(draft: Draft, names: Iterable[str]) -> None:
+    _leave_out(draft, names)
+    draft.parts.pop("letters", None)
+    if not draft.is_disputed:
+        message = "这一行与最近一次答复对不上，答复和评价保留系统里的；要改请到这一条的页面"
+        draft.problems += (Problem(Severity.REPAIRED, "edit_kept", message, "replied_on"),)
+
+
+def _leave_out(draft: Draft, names: Iterable[str]) -> None:
+    for name in names:
+        setattr(draft.row, name, None if name in DAYS else "")
+        draft.clears -= {name}

@@ -1,0 +1,34 @@
+"""Close an imported suggestion that its rating closes, as it is closed when it is typed."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from daibiao.core.registers.actions import values_of
+from daibiao.core.registers.derived_columns import FILLED, apply_rules
+from daibiao.lib.date_ranges import YearOnly
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.records.matters.models import Round
+from daibiao.records.matters.models.implied_days import CLOSING
+
+
+def follow_rating(draft: Draft) -> None:
+    """Let 办结日期 follow the reply and the rating of the draft's record, once it is merged.
+
+    A stored record follows only what the line changes, and a day that somebody gave stays.
+    """
+    paper: Any = draft.target
+    if not draft.leaves_closing_open:
+        return
+    former = values_of(paper)
+    rounds = (one.target for one in draft.dependents)
+    further = next((one for one in rounds if isinstance(one, Round)), None)
+    if further is None:
+        apply_rules(paper, [CLOSING], CLOSING.sources if draft.known is None else draft.before)
+    elif further.replied_on and not paper.concluded_on and paper.is_closed_by_rating(further):
+        # The rule cannot see a round that is not stored yet.
+        paper.concluded_on = YearOnly.of(further.replied_on.year)
+        vars(paper).update(paper.precision_marks())
+    if draft.known is not None:
+        changed = (name for name, value in values_of(paper).items() if value != former[name])
+        draft.before = {name: former[name] for name in changed if name != FILLED} | draft.before

@@ -1,0 +1,40 @@
+"""How large an amount or a head count can be in a township."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import NamedTuple
+
+from daibiao.core.registers.columns import Kind
+from daibiao.office.parsing.schemas import register_schema
+
+
+class Range(NamedTuple):
+    """One value may not pass `most`. A whole column below `least` is probably in 万元."""
+
+    least: int
+    most: int
+
+
+HEAD_COUNT = Range(0, 5000)
+USUAL_AMOUNT = Range(0, 10_000_000)
+_AMOUNTS = {
+    "livelihood-projects": Range(1000, 100_000_000),
+    "budgets": Range(100, 10_000_000),
+    "fiscal-lines": Range(1000, 10_000_000_000),
+    "subsidies": Range(0, 100_000),
+}
+_WHOLE_POPULATIONS = "districts"
+
+
+@cache
+def plausible_ranges(code: str) -> dict[str, Range]:
+    """Return the range of each amount, in yuan, and of each head count of a register."""
+    kind = register_schema(code)
+    ranges = {}
+    for field in kind.fields:
+        if field.kind is Kind.MONEY:
+            ranges[field.name] = _AMOUNTS.get(kind.slug, USUAL_AMOUNT)
+        elif field.kind is Kind.NUMBER and field.of_people and kind.slug != _WHOLE_POPULATIONS:
+            ranges[field.name] = HEAD_COUNT
+    return ranges

@@ -1,0 +1,153 @@
+"""Build one draft row from one line, with the variations that single registers need."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import lru_cache
+
+from daibiao.core.places.models import District, Home
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.standing import Standing
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.layouts.parsers.item_results import ITEM_STATES, NUMBERS
+from daibiao.office.importing.resolve.builders.common import (
+    ResolvedLine,
+    attach_related,
+    build_linked_row,
+    build_row,
+    field_values,
+)
+from daibiao.office.importing.resolve.builders.stages import (
+    find_earlier_stage,
+    merge_later_stage,
+    remember_stage,
+)
+from daibiao.office.parsing.undated_steps import STATES_ITS_STAGE
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Letter, Opinion
+from daibiao.records.money.models import FundEntry, Subsidy
+
+REPLY = "reply"
+_TITLE_SEPARATOR = re.compile(r"\s*[；;\n]\s*")
+
+
+def build_default(resolved: ResolvedLine) -> list[Draft]:
+    """Return the line's drafts according to the register's declaration alone."""
+    if not all(resolved.get(name) for name in _required_home_fields(resolved.register)):
+        return []
+    return [
+        draft
+        for day in _split_by_day(resolved)
+        for paper in _split_by_number(day)
+        for draft in _draft_row(paper)
+    ]
+
+
+def _split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """A copy of the line for each of its days, where the register wants it: 9月9日、9月23日."""
+    register = BY_SLUG[resolved.register]
+    days = resolved.values.get(register.day)
+    if not register.import_hints.row_per_date or not isinstance(days, tuple):
+        yield resolved
+        return
+    yield from (replace(resolved, values=resolved.values | {register.day: day}) for day in days)
+
+
+def _split_by_number(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """The line itself, or one for each number on it, with its own part of the title."""
+    numbers, title = resolved.facts.get(NUMBERS, ()), BY_SLUG[resolved.register].title
+    titles = _TITLE_SEPARATOR.split(resolved.text(title)) if numbers else []
+    if not numbers:
+        yield resolved
+    for at, number in enumerate(numbers):
+        own_title = {title: titles[at]} if len(titles) == len(numbers) else {}
+        yield replace(resolved, values=resolved.values | {"number": number} | own_title)
+
+
+def _draft_row(resolved: ResolvedLine) -> list[Draft]:
+    resolved, earlier = find_earlier_stage(resolved)
+    row = build_linked_row(resolved, BY_SLUG[resolved.register].model)
+    draft = resolved.draft(row, earlier.target if earlier else None)
+    return [remember_stage(resolved, attach_related(resolved, merge_later_stage(resolved, draft)))]
+
+
+@lru_cache(maxsize=64)
+def _required_home_fields(slug: str) -> tuple[str, ...]:
+    columns = BY_SLUG[slug].columns
+    return tuple(c.field for c in columns if c.required and c.kind is Kind.HOME)
+
+
+def build_opinions(resolved: ResolvedLine) -> list[Draft]:
+    """A row for each opinion in the cell."""
+    content = resolved.get("content")
+    items = content if isinstance(content, tuple) else (content,)
+    if (
+        len(items) == 1
+        and items[0]
+        and isinstance(items[0], str)
+        and ITEM_STATES not in resolved.facts
+    ):
+        return [merge_later_stage(resolved, resolved.draft(build_row(resolved, Opinion)))]
+    state, outcomes = resolved.facts.get(ITEM_STATES, ("", ()))
+    overrides = [{state: outcome} if outcome else {} for outcome in outcomes]
+    overrides = overrides if len(overrides) == len(items) else [{}] * len(items)
+    return [
+        resolved.draft(build_row(resolved, Opinion, content=str(item), **outcome))
+        for item, outcome in zip(items, overrides, strict=True)
+        if item
+    ]
+
+
+def build_suggestions(resolved: ResolvedLine) -> list[Draft]:
+    """Return the suggestion's drafts; the words of its reply become a letter."""
+    drafts = build_default(resolved)
+    for draft in drafts:
+        draft.leaves_closing_open = not resolved.facts.get(STATES_ITS_STAGE)
+        if reply := resolved.text(REPLY):
+            draft.parts["letters"] = [Letter(words=reply)]
+    return drafts
+
+
+def build_funds(resolved: ResolvedLine) -> list[Draft]:
+    """Return the entry's draft; a carry-over without an amount takes its balance as income."""
+    row = build_row(resolved, FundEntry)
+    if isinstance(row, FundEntry) and row.opening and row.income is None and row.expense is None:
+        row.income = resolved.get("balance")
+    return [resolved.draft(row)]
+
+
+def build_subsidies(resolved: ResolvedLine) -> list[Draft]:
+    row = build_linked_row(resolved, Subsidy)
+    if isinstance(row, Subsidy):
+        resolved.lost |= bool(row.occasion) and row.event is None
+        if row.amount == 0:
+            row.standing = (
+                Standing.CANCELLED
+            )  # 有固定工资，不发 stands on the list, and gets nothing
+    return [resolved.draft(row)]
+
+
+def build_districts(resolved: ResolvedLine) -> list[Draft]:
+    draft = resolved.draft(build_row(resolved, District))
+    draft.many["villages"] = resolved.get("villages", ())
+    resolved.context.elected.append((draft, resolved.get("elected", ())))
+    return [draft]
+
+
+def build_homes(resolved: ResolvedLine) -> list[Draft]:
+    values = field_values(resolved, Home)
+    resolved.context.has_homes = True
+    villages = resolved.context.villages.named_in(values["name"])
+    if len(villages) == 1:
+        values.setdefault("village", villages[0])
+    known = resolved.context.homes.named(values["name"])
+    row = Home(township=resolved.context.township, standing=resolved.standing, **values)
+    if known is not None:
+        row.name = known.name
+        return [resolved.draft(row, known)]
+    if pk := resolved.corrected(row):
+        return [resolved.draft(row, next(h for h in resolved.context.homes.all if h.pk == pk))]
+    resolved.context.homes.add(row)
+    return [resolved.draft(row)]

@@ -1,0 +1,390 @@
+"""Parse a user's decision about a doubtful line, and apply it to the line."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import Any
+
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.rules import LEFT_EMPTY, Level
+from daibiao.lib import dates
+from daibiao.lib.cell_text import remove_spaces
+from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.execute.summary import CONFIRMED_MARK
+from daibiao.office.importing.merge.questions import ANSWERS as MERGE_ANSWERS
+from daibiao.office.importing.merge.questions import (
+    KEEP_RECORD,
+    SAME_MATTER,
+    SAME_RECORD,
+    SHARED_RECORD_ANSWERS,
+)
+from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.resolve.gate import EMPTY_EFFECTS
+from daibiao.office.importing.resolve.question_keys import question_of
+from daibiao.office.importing.resolve.word_meanings import mark_of_word
+from daibiao.office.parsing import cells
+from daibiao.office.parsing.context_guesses import CONTENT_COLUMNS
+from daibiao.office.parsing.formatting import FLAGS, format_suggestion, labels_of
+from daibiao.office.parsing.lines import Line, Name, Problem, Severity, Standing
+from daibiao.office.parsing.origins import FROM_ANSWER
+from daibiao.office.parsing.schemas import schemas_by_code
+from daibiao.office.parsing.years import to_calendar_date, to_date_or_month
+from daibiao.records.catalogue import BY_CODE, REGISTERS
+
+AS_SUGGESTED = "按建议"
+ACCEPT_WORDS = frozenset(
+    ["同意", "采纳", "按建议", "建议", "是", "对", "对的", "√", "✓", "好", "可以", "y", "yes", "ok"]
+)
+KEEP_WORDS = frozenset(
+    ["照原样", "原样", "保留", "不改", "照写", "按原文", "照登", "照登记", "不变", *EMPTY_EFFECTS]
+)
+SKIP_WORDS = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
+ALWAYS = "以后都这样"  # at the end of an answer: it is what the word means in later files too
+STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
+# these ask whether to go on as written; there is no value to put in
+NO_VALUE = frozenset(
+    [
+        "several_sessions_on_one_line",
+        "several_items_in_one_cell",
+        "counted_otherwise",
+        "not_signed_for",
+        *(
+            rule.code
+            for register in REGISTERS
+            for rule in register.rules
+            if rule.level is Level.ASK and rule.advice != LEFT_EMPTY
+        ),
+    ]
+)
+
+
+KEEP_NAME_CODES = frozenset({"deputy_unknown", "not_on_the_roster"})
+
+
+class DecisionKind(StrEnum):
+    WAIT = "wait"
+    TAKE = "take"
+    KEEP = "keep"
+    SKIP = "skip"
+    SET = "set"
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    way: DecisionKind
+    value: Any = None
+    is_recalled: bool = False  # the meaning that a word was given in an earlier import
+
+
+_COMMAS = "，, "
+MIN_NAMES = 2
+WAIT = Decision(DecisionKind.WAIT)
+Place = tuple[str, str, int, str]
+WHOLE_ROW = ""  # the cell of an answer that is about the row
+
+
+def all_rows_place(question: str) -> Place:
+    """The place of an answer that holds for every row with that question."""
+    return "", "", 0, question
+
+
+ROW_MARK = "row"
+EDIT_MARK = "edit"
+
+
+@dataclass(slots=True)
+class Decisions:
+    """``answers`` are by file, sheet, row and cell, or for every row with the same question.
+
+    ``remembered`` are by the mark of a whole line. With ``shows_defaults`` a table is read as it
+    will be once a user confirms its grid.
+    """
+
+    accept: bool = False
+    answers: Mapping[Place, str] = field(default_factory=dict)
+    remembered: dict[str, str] = field(default_factory=dict)
+    fresh: dict[str, str] = field(default_factory=dict)
+    void_missing: bool = False
+    confirm_tables: bool = False
+    shows_defaults: bool = False
+    _rows: dict[tuple[str, str, int], dict[str, str]] = field(init=False, default_factory=dict)
+    _general: dict[str, str] = field(init=False, default_factory=dict)
+    _choices: dict[tuple[str, str, int], list[str]] = field(init=False, default_factory=dict)
+    _meant: dict[str, str] = field(init=False, default_factory=dict)
+    _has_remembered_edits: bool = field(init=False, default=False)
+    is_empty: bool = field(init=False, default=False)
+
+    def __post_init__(self) -> None:
+        for (file, sheet, row, cell), answer in self.answers.items():
+            if not row and cell.startswith(CONFIRMED_MARK):
+                self.fresh[cell] = answer
+                continue
+            if not row:
+                self._general[cell] = answer.strip()
+                continue
+            if answer.strip() in MERGE_ANSWERS:
+                self._choices.setdefault((file, sheet, row), []).append(answer.strip())
+                continue
+            self._rows.setdefault((file, sheet, row), {})[cell] = answer.strip()
+        # most townships never edited a line, so lines need not be hashed
+        self._has_remembered_edits = any(
+            m.split(":")[1] in (ROW_MARK, EDIT_MARK) for m in self.remembered
+        )
+        self.is_empty = not (self._has_remembered_edits or self.answers)
+
+    def for_all(self, line: Line, problem: Problem) -> str:
+        """Return the answer given for all rows with this question, or ""."""
+        return self._general.get(question_of(line.register, problem), "") if self._general else ""
+
+    def choice(self, source: Source, problem: Problem) -> str:
+        """Return which of its choices was picked for a question with a `key`, or ""."""
+        mark = f"choice:{problem.key}"
+        in_row = self._choices.get(source, ())
+        given = (self._general.get(problem.key), *in_row, self.remembered.get(mark))
+        answer = next((answer for answer in given if answer and answer in problem.choices), "")
+        # The other choices settle the matter by what they write.
+        if answer in (KEEP_RECORD, SAME_MATTER, SAME_RECORD, *SHARED_RECORD_ANSWERS):
+            self.fresh[mark] = answer
+        return answer
+
+    def remember_choice(self, problem: Problem, answer: str) -> None:
+        """Let later imports find this answer to a question with a `key`."""
+        self.fresh[f"choice:{problem.key}"] = answer
+
+    def settle(self, guess: Guess, file: str, sheet: str, *, remember: bool = True) -> None:
+        """Give a guess about a table of that sheet its answer, if there is one."""
+        in_rows = (
+            cells.get(guess.cell)
+            for place, cells in self._rows.items()
+            if place[:2] == (file, sheet)
+        )
+        general = self._general.get(guess.key, "").removesuffix(ALWAYS).rstrip(_COMMAS)
+        general = general or self._answer_about_heading(guess)
+        general = guess.choices[0] if general in ACCEPT_WORDS else general
+        mark = f"guess:{guess.key}"
+        by_default = guess.answer if guess.settled_by is SettledBy.DEFAULT else ""
+        for answer, settled_by in (
+            *((given, SettledBy.USER) for given in (general, *in_rows)),
+            ("" if by_default else guess.answer, guess.settled_by),
+            (self.remembered.get(mark), SettledBy.EARLIER),
+            (guess.choices[0] if self.accept and guess.evidence else "", SettledBy.SUGGESTION),
+            (guess.preselected if self.shows_defaults else "", SettledBy.PAGE),
+        ):
+            if answer in guess.choices:
+                guess.answer, guess.settled_by = answer, settled_by
+                if remember and settled_by not in (SettledBy.SHEET, SettledBy.PAGE):
+                    self.fresh[mark] = answer
+                return
+
+    def _answer_about_heading(self, guess: Guess) -> str:
+        """Return what this upload was told of the same heading in another register's table."""
+        if guess.kind is not GuessKind.UNDECIDED_COLUMN or not self._general:
+            return ""
+        given = (self._general.get(guess_key(guess.kind, code, guess.subject)) for code in BY_CODE)
+        return next((answer for answer in given if answer and answer in guess.choices), "")
+
+    def remembers(self, guess: Guess) -> bool:
+        return f"guess:{guess.key}" in self.remembered
+
+    def _answers_to_errors(self, line: Line) -> dict[str, str]:
+        """Answers for all rows to what is wrong in this line, by field."""
+        wrong = [p for p in line.problems if p.kind is Severity.WRONG] if self._general else []
+        return {
+            problem.field: answer for problem in wrong if (answer := self.for_all(line, problem))
+        }
+
+    def skips(self, line: Line, source: Source) -> bool:
+        """Whether a user chose not to import this line."""
+        if self.is_empty:
+            return False
+        answer = self._rows.get((source.file, source.sheet, source.line), {}).get(WHOLE_ROW, "")
+        answer = answer or next(
+            (s for s in self._answers_to_errors(line).values() if s in SKIP_WORDS), ""
+        )
+        if not answer and not self._has_remembered_edits:
+            return False
+        mark = f"{mark_of(line)}:{ROW_MARK}:"
+        answer = answer or self.remembered.get(mark, "")
+        if answer not in SKIP_WORDS:
+            return False
+        self.fresh[mark] = answer
+        return True
+
+    def edits(self, line: Line, source: Source) -> dict[str, Any]:
+        """Return the values, by field, that a user entered in cells without a question."""
+        if self.is_empty:
+            return {}
+        given = self._rows.get((source.file, source.sheet, source.line), {})
+        general = self._answers_to_errors(line)
+        if not given and not general and not self._has_remembered_edits:
+            return {}
+        asked = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        mark, edits = mark_of(line), {}
+        for name in {*line.columns, *line.values, *general}.difference(asked):
+            key = f"{mark}:{EDIT_MARK}:{name}"
+            answer = given.get(line.cell(name), "") if name in line.columns else ""
+            answer = answer or general.get(name, "") or self.remembered.get(key, "")
+            value = (
+                read_value(answer, line, Problem(Severity.WRONG, "", "", name)) if answer else None
+            )
+            if value is not None:
+                edits[name], self.fresh[key] = value, answer
+        return edits
+
+    def on(self, line: Line, problem: Problem, source: Source) -> Decision:
+        """Return the decision on one question, or WAIT if there is none."""
+        place = (source.file, source.sheet, source.line, problem.cell)
+        answer = self.answers.get(place, "").strip() or self.for_all(line, problem)
+        mark = f"{mark_of(line)}:{problem.code}:{problem.field}"
+        word_mark = mark_of_word(line.register, problem)
+        cell_mark = mark_of_cell(line, problem)
+        answer = answer or self.remembered.get(mark) or self.remembered.get(cell_mark, "")
+        is_recalled = not answer and word_mark in self.remembered
+        answer = self.remembered[word_mark] if is_recalled else answer
+        if (
+            not answer
+            and self.accept
+            and word_mark
+            and (line.register, problem.field) in CONTENT_COLUMNS
+        ):
+            answer = self._meant.get(word_mark, "")  # a town's own kind is the same in every line
+        if not answer and self.accept and problem.suggestion is not None and problem.evidence:
+            answer = AS_SUGGESTED
+        decision = parse_reply(answer, line, problem)
+        if decision.way is not DecisionKind.WAIT:
+            self.fresh[mark] = answer
+            if cell_mark and not is_recalled and (problem.group or answer not in ACCEPT_WORDS):
+                self.fresh[cell_mark] = answer
+            if word_mark and isinstance(decision.value, str):
+                self._meant[word_mark] = decision.value
+                if is_recalled or answer.endswith(ALWAYS):
+                    self.fresh[word_mark] = decision.value
+        return replace(decision, is_recalled=True) if is_recalled else decision
+
+
+def mark_of(line: Line) -> str:
+    """Return a hash of the line's values and questions."""
+    values = sorted((name, str(value)) for name, value in line.values.items())
+    codes = sorted((p.code, p.field, p.message) for p in line.problems)
+    text = repr((line.register, values, codes))
+    return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
+
+
+def mark_of_cell(line: Line, problem: Problem) -> str:
+    """Return a mark that outlasts changes to the row's other cells; empty if it has no identity."""
+    register = BY_CODE[line.register]
+    names = sorted(
+        {*register.import_hints.identity, register.title, register.day} & line.values.keys()
+    )
+    if len(names) < MIN_NAMES or (register.day not in names and not problem.text):
+        return ""
+    text = repr(
+        (line.register, [str(line.values[name]) for name in names], problem.text or problem.message)
+    )
+    digest = hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
+    return f"{digest}:{problem.code}:{problem.field}"
+
+
+def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
+    """Return the decision that a user's reply expresses, or WAIT."""
+    reply = reply.removesuffix(ALWAYS).rstrip(_COMMAS)
+    word = remove_spaces(reply).rstrip("。.").lower()
+    if not word:
+        return WAIT
+    if word in SKIP_WORDS:
+        return Decision(DecisionKind.SKIP)
+    if problem.suggestion is not None and word == _suggestion_in_words(line, problem):
+        return Decision(DecisionKind.TAKE, problem.suggestion)
+    if word == "是" and problem.suggestion is False:  # the other value, and no consent
+        return Decision(DecisionKind.SET, value=True)
+    if word in KEEP_WORDS:
+        return Decision(DecisionKind.KEEP)
+    if word in ACCEPT_WORDS or word == remove_spaces(str(problem.suggestion)).lower():
+        taken = problem.suggestion is not None or problem.code in NO_VALUE
+        return Decision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
+    if word in STANDINGS:
+        return Decision(DecisionKind.SET, STANDINGS[word])
+    value = read_value(reply, line, problem)
+    return WAIT if value is None else Decision(DecisionKind.SET, value)
+
+
+def _suggestion_in_words(line: Line, problem: Problem) -> str:
+    words = problem.effect or format_suggestion(line.register, problem.field, problem.suggestion)
+    return remove_spaces(words).lower()
+
+
+_TOTAL_ATTENDED = "attended"
+
+
+def read_value(reply: str, line: Line, problem: Problem) -> Any:
+    """The value that an answer names, read like a cell of its column; None if it cannot be."""
+    kind = schemas_by_code()[line.register]
+    column = kind.field(problem.field)
+    if column is None:
+        return None
+    if column.kind in (Kind.DATE, Kind.MONTH):
+        days = dates.read_text(reply).days
+        first = line.values.get(kind.day)
+        year = getattr(first, "year", None)
+        if not days or (days[0].year or year) is None:
+            return None
+        return to_date_or_month(days[0], days[0].year or int(year or 0)) or to_calendar_date(
+            days[0], 0
+        )
+    if reply in labels_of(line.register, column.name):
+        return reply
+    read = cells.cell_parser_for(column)(
+        dict(zip(FLAGS.get(column.name, ()), "否是", strict=False)).get(reply, reply)
+    )
+    return None if read.flaw else read.value
+
+
+def _replace_name(before: Any, decided: Any) -> Any:
+    """The value with the name that was decided; the other names of the cell stay."""
+    if not isinstance(decided, Name) or type(before) is not tuple or len(before) < MIN_NAMES:
+        return decided
+    alike = [name for name in before if isinstance(name, Name) and _are_near(name, decided)]
+    return tuple(decided if name is alike[0] else name for name in before) if alike else decided
+
+
+def _are_near(name: Name, other: Name) -> bool:
+    return (
+        name.text in other.text
+        or other.text in name.text
+        or (
+            len(name.text) == len(other.text)
+            and sum(a != b for a, b in zip(name.text, other.text, strict=True)) == 1
+        )
+    )
+
+
+def apply_decision(line: Line, problem: Problem, decision: Decision) -> None:
+    """Put what was decided into the line."""
+    if problem.group and decision.way is not DecisionKind.SET:
+        if decision.way is DecisionKind.KEEP:
+            line.values.take_back(problem.field)
+        return  # a guess that is taken already stands in the line
+    if (
+        decision.way in (DecisionKind.WAIT, DecisionKind.KEEP, DecisionKind.SKIP)
+        or problem.code in NO_VALUE
+    ):
+        return
+    if problem.code in KEEP_NAME_CODES and decision.way is DecisionKind.TAKE:
+        return  # the name stays what is written
+    if isinstance(decision.value, Standing):
+        line.standing = decision.value
+    elif problem.field and problem.kind is Severity.DOUBTFUL:
+        before = line.values.get(problem.field)
+        line.values.set(problem.field, _replace_name(before, decision.value), FROM_ANSWER)
+        if problem.field == _TOTAL_ATTENDED:
+            _recompute_residents(line, before, decision.value)
+
+
+def _recompute_residents(line: Line, before: Any, total: Any) -> None:
+    """Update the number of residents if it was derived from the corrected total."""
+    deputies, residents = (line.values.get(name) for name in ("deputies", "residents"))
+    if residents is not None and residents + (deputies or 0) == before and isinstance(total, int):
+        line.values.set("residents", total - (deputies or 0), FROM_ANSWER)

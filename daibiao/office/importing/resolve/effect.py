@@ -1,0 +1,119 @@
+"""What a table does to the records: the values that it replaces or fills in."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from copy import copy
+from dataclasses import dataclass, field
+
+from django.db.models import Model
+
+from daibiao.core.registers.register import Register
+from daibiao.lib.date_ranges import is_coarser
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.merge.agreement import value_as_known
+from daibiao.office.importing.merge.questions import MAX_SHOWN, describe_field
+from daibiao.office.importing.models import Did
+
+MAX_LISTED_CHANGES = 500
+MAX_LISTED_ADDITIONS = 30
+PRECISION_MARKS = ("year_only", "known_by_month", "month_only", "end_month_only", "filled")
+_GROWING_TEXTS = ("remark", "birth")
+_CONFIDENTIAL = "（保密）"
+
+
+@dataclass(frozen=True)
+class ValueChange:
+    """One value of a known record, in words. `replaces`: what was stored is lost."""
+
+    row: int
+    record: str
+    label: str
+    old: str
+    new: str
+    replaces: bool
+
+    def __str__(self) -> str:
+        return f"第{self.row}行 {self.record} {self.label}：{self.old or '空'} → {self.new}"
+
+
+@dataclass
+class Effect:
+    """The numbers of values that are `replaced` and `filled` in, and the first of each kind.
+
+    `additions` names the first new records.
+    """
+
+    replaced: int = 0
+    filled: int = 0
+    replacements: list[ValueChange] = field(default_factory=list)
+    fillings: list[ValueChange] = field(default_factory=list)
+    additions: list[str] = field(default_factory=list)
+
+    def add_record(self, drafts: Sequence[Draft]) -> None:
+        """Name the record of a new line, unless the line only adds to a stored one."""
+        if len(self.additions) < MAX_LISTED_ADDITIONS and drafts and drafts[0].did is Did.ADDED:
+            record = str(drafts[0].target)[:MAX_SHOWN]
+            self.additions.append(f"第{drafts[0].source.line}行 {record}")
+
+    def add(self, drafts: Sequence[Draft]) -> None:
+        """Count the changes of one line's settled drafts."""
+        for change in list_changes(drafts):
+            if change.replaces:
+                self.replaced += 1
+            else:
+                self.filled += 1
+            listed = self.replacements if change.replaces else self.fillings
+            if len(listed) < MAX_LISTED_CHANGES:
+                listed.append(change)
+
+
+def name_addition(drafts: Sequence[Draft], model: type[Model]) -> str:
+    """Return what one line adds to a stored record of `model`, such as 小组成员, or ""."""
+    own = [draft for draft in drafts if type(draft.row) is model]
+    if not own or any(draft.target._state.adding for draft in (drafts[0], *own)):
+        return ""
+    added = [draft for draft in drafts if draft.did is Did.ADDED]
+    return str(added[-1].row._meta.verbose_name) if added else ""
+
+
+def is_published_by(draft: Draft, register: Register) -> bool:
+    """Whether a settled draft gives its record a day of publication that it did not have."""
+    if not isinstance(draft.target, register.model):
+        return False
+    names = (column.field for column in register.columns if column.import_hints.publishes)
+    filled = (name for name in names if getattr(draft.target, name))
+    return any(draft.did is Did.ADDED or draft.before.get(name, True) is None for name in filled)
+
+
+def list_changes(drafts: Sequence[Draft]) -> Iterator[ValueChange]:
+    """Yield what one line's settled drafts change in records that were there before it."""
+    for draft in drafts:
+        if not (draft.before or draft.other_changes) or draft.is_disputed:
+            continue
+        row, record = draft.source.line, str(drafts[0].target)[:MAX_SHOWN]
+        for label, old, new in draft.other_changes:
+            yield ValueChange(row, record, label, old, new, replaces=bool(old))
+        for change in _column_changes(draft):
+            yield ValueChange(row, record, *change)
+
+
+def _column_changes(draft: Draft) -> Iterator[tuple[str, str, str, bool]]:
+    former, now = copy(draft.target), draft.target
+    former._state.fields_cache = {}
+    vars(former).update(draft.before)
+    for column in now._meta.concrete_fields:
+        if column.attname not in draft.before or column.name in PRECISION_MARKS:
+            continue
+        old, new = (value_as_known(row, column.attname) for row in (former, now))
+        texts = [describe_field(row, column) for row in (former, now)]
+        if old == new and texts[0] == texts[1]:
+            continue
+        if getattr(now, "secret", False) and column.name.endswith(("speaker", "phone", "content")):
+            texts = [_CONFIDENTIAL, _CONFIDENTIAL]
+        is_kept = is_coarser(old, new) or (
+            column.name in _GROWING_TEXTS and bool(new) and old in new
+        )
+        is_ending = column.name == "ended_on"  # an empty end said that it goes on
+        replaces = is_ending or not (old in (None, "") or is_kept)
+        yield str(column.verbose_name), texts[0], texts[1], replaces

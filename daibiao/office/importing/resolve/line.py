@@ -1,0 +1,360 @@
+"""Resolve one line: look up its names, apply decisions, and build its drafts if it is valid.
+
+A doubt about one value holds that value, not its line: where the record is certain it is written
+with the field unknown, and the question stays open until an answer fills it in.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+
+from django.db.models import Model
+
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.rules import LEFT_EMPTY, HeadCountRule
+from daibiao.lib.date_ranges import is_year_only
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.layouts.parsers.item_results import ITEM_STATES
+from daibiao.office.importing.merge.agreement import AgreeingRecords
+from daibiao.office.importing.merge.similarity import ONE_OFF
+from daibiao.office.importing.merge.titles import NAMED_ONCE_A_YEAR
+from daibiao.office.importing.plan.guesses import GuessKind
+from daibiao.office.importing.plan.weighty_fields import may_stay_unknown
+from daibiao.office.importing.resolve.builders import build
+from daibiao.office.importing.resolve.builders.common import ResolvedLine, build_row
+from daibiao.office.importing.resolve.contrary_words import (
+    OTHERS_INCLUDED,
+    ask_about_contrary_words,
+)
+from daibiao.office.importing.resolve.decisions import (
+    Decision,
+    DecisionKind,
+    Decisions,
+    apply_decision,
+)
+from daibiao.office.importing.resolve.doubted_visitors import (
+    apply_to_day,
+    decide_on_visitor,
+    find_visitor,
+)
+from daibiao.office.importing.resolve.gate import (
+    ASSUMED,
+    OUT_OF_RANGE,
+    ask_about_guesses,
+    ask_about_sizes,
+)
+from daibiao.office.importing.resolve.listed_opinions import (
+    apply_opinion_count,
+    follow_stored_opinions,
+)
+from daibiao.office.importing.resolve.names import resolve
+from daibiao.office.importing.resolve.people import BY_NAME
+from daibiao.office.importing.resolve.questions import Questions
+from daibiao.office.importing.resolve.verdicts import RowState
+from daibiao.office.parsing.defaults import cell_defaults
+from daibiao.office.parsing.extra_words import MAX_SINGLE_WORD_LENGTH
+from daibiao.office.parsing.flaws import MESSAGES
+from daibiao.office.parsing.formatting import format_suggestion
+from daibiao.office.parsing.line_checks import LISTED_OPINIONS, SEVERAL_OPINIONS
+from daibiao.office.parsing.lines import Line, Problem, Severity, Standing, WorkbookContext
+from daibiao.office.parsing.origins import FROM_ANSWER, FROM_TITLE, WHOLE_CELL
+from daibiao.office.parsing.schemas import schemas_by_code
+from daibiao.office.parsing.undated_steps import (
+    date_final_state,
+    imply_earlier_steps,
+    undate_open_state,
+    undated_steps,
+)
+from daibiao.records.catalogue import BY_CODE, BY_SLUG
+
+_WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
+# every flaw of a single cell
+_ABOUT_ONE_VALUE = frozenset({*MESSAGES, OUT_OF_RANGE, OTHERS_INCLUDED, HeadCountRule.code})
+TOTAL_ATTENDED = "attended"
+
+
+def is_a_detail(line: Line, problem: Problem) -> bool:
+    """Whether no answer to a doubtful cell would be stored or counted: 满意：举手."""
+    if problem.kind is not Severity.DOUBTFUL:
+        return False
+    register = BY_CODE[line.register]
+    column = next((column for column in register.columns if column.field == problem.field), None)
+    if column is None:
+        return False
+    if column.read_only:
+        return True  # a formula's 人数, which the program counts itself
+    is_unreadable = problem.code == "not_a_number" and problem.suggestion is None
+    return is_unreadable and column.import_hints.ignore_if_unreadable
+
+
+def holds_only_its_value(line: Line, problem: Problem) -> bool:
+    """Whether the question is about one cell, without which the record is certain."""
+    is_about_cell = problem.code in _ABOUT_ONE_VALUE or bool(problem.group)
+    return is_about_cell and may_stay_unknown(line.register, problem.field)
+
+
+def _leave_unknown(line: Line, problem: Problem) -> None:
+    """Empty the doubted field; what its cell says goes to the remark."""
+    if problem.group:
+        line.values.take_back(problem.field)
+        return
+    register, value = BY_CODE[line.register], line.values.get(problem.field)
+    text = problem.text or problem.written or format_suggestion(line.register, problem.field, value)
+    if not is_year_only(value):  # no cell gave that
+        line.unmapped_cells += (f"{register.column(problem.field).heading}：{text}",)
+    done = register.completion
+    if done and done.day == problem.field and line.values.get(done.state) == done.done:
+        line.values.remove(done.state)
+    if problem.field == TOTAL_ATTENDED and "residents" not in line.columns:
+        line.values.remove("residents")  # it was derived from the total
+    line.values.remove(problem.field)
+
+
+def _keep_words_of_state(line: Line, problem: Problem) -> None:
+    """An answer gives 已安装路灯40盏 its class; the words themselves go to the remark."""
+    register, words = BY_CODE[line.register], problem.written
+    if problem.field != register.state or len(words) <= MAX_SINGLE_WORD_LENGTH:
+        return
+    texts = (value for value in line.values.values() if isinstance(value, str))
+    if not any(words in text for text in (*line.unmapped_cells, *texts)):
+        line.unmapped_cells += (f"{register.column(problem.field).heading}：{words}",)
+
+
+def move_to_remark(line: Line, problem: Problem) -> Problem:
+    """Move the cell's text to the line's remark and return the problem as repaired."""
+    heading = BY_CODE[line.register].column(problem.field).heading
+    text = problem.text or problem.written
+    line.unmapped_cells += (f"{heading}：{text}",)
+    why = "不是数字" if problem.code == "not_a_number" else "认不出是哪一种"
+    message = f"“{heading}”写的是“{text}”，{why}，这一栏先空着，原文留在备注里。"
+    return replace(problem, kind=Severity.REPAIRED, message=message)
+
+
+@dataclass(slots=True)
+class Examined:
+    """``state`` is None until the drafts have been compared with what is stored.
+
+    ``lost``: somebody or something that the line names is not known. ``recalled``: the
+    meanings of words that earlier imports supplied, in words.
+    """
+
+    line: Line
+    source: Source
+    state: RowState | None = None
+    drafts: list[Draft] = field(default_factory=list)
+    problems: list[tuple[Problem, bool]] = field(default_factory=list)
+    lost: bool = False
+    recalled: tuple[str, ...] = ()
+
+    @property
+    def open_fields(self) -> list[str]:
+        """The fields whose questions have no answer yet."""
+        doubts = (p for p, answered in self.problems if not answered)
+        return [problem.field for problem in doubts if problem.kind is Severity.DOUBTFUL]
+
+
+@dataclass(slots=True)
+class Examiner:
+    context: ImportContext
+    questions: Questions
+    decisions: Decisions
+    held: Mapping[Source, list[Problem]] = field(default_factory=dict)
+    _records: AgreeingRecords | None = field(default=None, init=False)
+
+    def examine(self, line: Line, source: Source, waits_for: Sequence[Problem] = ()) -> Examined:
+        """Return the line's questions and drafts.
+
+        A line that `waits_for` questions about its table gets no drafts, but all its own questions.
+        """
+        if self.held and (questions := self.held.get(source)):
+            asked = [(replace(problem, cell=line.cell("")), False) for problem in questions]
+            return Examined(line, source, RowState.DOUBTFUL, problems=asked)
+        if any(problem.code == GuessKind.SUBTOTAL for problem in waits_for):
+            return Examined(
+                line, source, RowState.DOUBTFUL, problems=[(p, False) for p in waits_for]
+            )
+        date_final_state(line, self.context.year)
+        if LISTED_OPINIONS in line.facts:
+            follow_stored_opinions(self.context, line)
+        parse_problems = list(line.problems)
+        resolved = self._look_up(line, source)
+        if self.decisions.skips(line, source):
+            return Examined(line, source, RowState.IGNORED)
+        if edits := self.decisions.edits(line, source):
+            with self._deriving_values(line, edits):
+                line.values.set_all(edits, FROM_ANSWER)
+            line.problems = [problem for problem in parse_problems if problem.field not in edits]
+            resolved = self._look_up(line, source)
+        if not line.problems and not waits_for:
+            if imply_earlier_steps(line, self.context.year):
+                resolved.values |= {name: line.values.get(name) for name in undated_steps(line)}
+                resolved.made = None
+            return Examined(line, source, None, build(resolved), lost=resolved.lost)
+        return self._with_decisions(line, source, waits_for)
+
+    def _with_decisions(self, line: Line, source: Source, waits_for: Sequence[Problem]) -> Examined:
+        if any(problem.code == GuessKind.DAY for problem in waits_for):
+            line.problems = [p for p in line.problems if not _compares_days(line, p)]
+        decided = self._decide(line, source)
+        examined = Examined(line, source, _blocking_state(line, decided))
+        examined.problems = [(p, d.way is not DecisionKind.WAIT) for p, d in decided]
+        examined.recalled = tuple(
+            f"“{p.written}”读作{format_suggestion(line.register, p.field, d.value)}"
+            for p, d in decided
+            if d.is_recalled and d.way is not DecisionKind.WAIT
+        )
+        if waits_for and examined.state is not RowState.IGNORED:
+            examined.state = RowState.DOUBTFUL
+            examined.problems[:0] = [(problem, False) for problem in waits_for]
+        if examined.state is None:
+            asked = {p.field for p, _ in decided if p.kind is Severity.DOUBTFUL}
+            with self._deriving_values(line, asked):
+                self._apply(line, decided)
+            imply_earlier_steps(line, self.context.year)
+            by_name = any(
+                p.suggestion == BY_NAME and d.way is DecisionKind.TAKE for p, d in decided
+            )
+            resolved, _ = resolve(self.context, line, source, by_name=by_name)
+            examined.drafts = build(resolved)
+            examined.lost = resolved.lost
+        return examined
+
+    def build_apart(self, examined: Examined, taken: Collection[int | None]) -> list[Draft]:
+        """Return new drafts for a line that is none of the records with the `taken` ids."""
+        resolved, _ = resolve(self.context, examined.line, examined.source)
+        resolved.taken = taken
+        return build(resolved)
+
+    @contextmanager
+    def _deriving_values(self, line: Line, asked: Collection[str]) -> Iterator[None]:
+        """Fill in what follows from an answered day: a home with a day of opening is built."""
+        fields = map(schemas_by_code()[line.register].field, asked)
+        if not any(field and field.kind is Kind.DATE for field in fields):
+            yield
+            return
+        workbook = WorkbookContext(year=self.context.year, cutoff=self.context.period.last)
+        before = cell_defaults(line, workbook)
+        yield
+        if line.standing is Standing.CONFIRMED:
+            for name, value in cell_defaults(line, workbook).items():
+                if name not in before and name not in asked:
+                    line.values.set(name, value, WHOLE_CELL)
+
+    def _apply(self, line: Line, decided: list[tuple[Problem, Decision]]) -> None:
+        for problem, decision in decided:
+            if visitor := find_visitor(line, problem):
+                apply_to_day(line, visitor, decision)
+                continue
+            is_open = problem.kind is Severity.DOUBTFUL and decision.way is DecisionKind.WAIT
+            if is_open or (decision.value == LEFT_EMPTY and not problem.group):
+                _leave_unknown(line, problem)
+                continue
+            if decision.way in (DecisionKind.TAKE, DecisionKind.SET):
+                _keep_words_of_state(line, problem)
+            apply_decision(line, problem, decision)
+            apply_opinion_count(line, problem, decision)
+            if decision.way in (DecisionKind.KEEP, DecisionKind.SET):
+                undate_open_state(line, problem.field)
+        date_final_state(replace(line, problems=[]), self.context.year)  # nothing is open now
+
+    def _look_up(self, line: Line, source: Source) -> ResolvedLine:
+        """Return the resolved line, adding the questions that the lookup raises."""
+        resolved, asked = resolve(self.context, line, source)
+        if line.facts.get("carried_over"):
+            # a project taken over from last year was collected then: its day is neither missing
+            # nor mistyped
+            line.problems = [p for p in line.problems if p.code not in _WAIVED_IF_CARRIED_OVER]
+        if line.problems:
+            line.problems = [p for p in line.problems if p.field not in _repaired_fields(asked)]
+            self._waive_known_day(line, resolved)
+        if ITEM_STATES in line.facts:
+            # what became of each is written by number too: nothing is doubtful about how many
+            line.problems = [p for p in line.problems if p.code != SEVERAL_OPINIONS]
+        line.problems += asked
+        ask_about_sizes(line)
+        line.problems += self.questions.ask(line, resolved)
+        ask_about_contrary_words(line)
+        ask_about_guesses(line, self.context.headings)
+        self._waive_stored_assumptions(line, resolved)
+        return resolved
+
+    def _waive_known_day(self, line: Line, resolved: ResolvedLine) -> None:
+        """An empty day is no question where the rest of the line gives one matter of the year."""
+        register = BY_CODE[line.register]
+        rest = [p for p in line.problems if (p.code, p.field) != ("missing_date", register.day)]
+        if len(rest) == len(line.problems) or register.slug not in ONE_OFF:
+            return
+        agreeing, _ = self._find_stored(resolved)
+        days = [vars(record)[register.day] for record in agreeing]
+        if len(days) == 1 and days[0] and days[0].year == self.context.year:
+            line.problems = rest
+
+    def _waive_stored_assumptions(self, line: Line, resolved: ResolvedLine) -> None:
+        """What the line's stored record already says is no assumption: that it was voted for."""
+        assumed = [problem for problem in line.problems if problem.code == ASSUMED]
+        if not assumed or resolved.register not in NAMED_ONCE_A_YEAR:
+            return
+        agreeing, _ = self._find_stored(resolved, reworded=True)
+        if len(agreeing) != 1:
+            return
+        for problem in assumed:
+            if vars(agreeing[0]).get(problem.field) == problem.suggestion:
+                line.problems.remove(problem)
+
+    def _find_stored(
+        self, resolved: ResolvedLine, *, reworded: bool = False
+    ) -> tuple[list[Model], list[Model]]:
+        self._records = self._records or AgreeingRecords(self.context)
+        register = BY_SLUG[resolved.register]
+        draft = resolved.draft(build_row(resolved, register.model))
+        if resolved.origin(register.day) is FROM_TITLE:
+            draft.implied = frozenset({register.day})
+        return self._records.find_reworded(draft) if reworded else self._records.find(draft)
+
+    def _decide(self, line: Line, source: Source) -> list[tuple[Problem, Decision]]:
+        decided = []
+        for problem in line.problems:
+            if visitor := find_visitor(line, problem):
+                decision = decide_on_visitor(self.decisions, line, problem, visitor, source)
+                decided.append((problem, decision))
+                continue
+            doubtful = problem.kind is Severity.DOUBTFUL
+            decision = (
+                self.decisions.on(line, problem, source)
+                if doubtful
+                else Decision(DecisionKind.WAIT)
+            )
+            if (
+                decision.way is DecisionKind.WAIT
+                and self.decisions.accept
+                and is_a_detail(line, problem)
+            ):
+                decided.append((move_to_remark(line, problem), Decision(DecisionKind.KEEP)))
+            else:
+                decided.append((problem, decision))
+        return decided
+
+
+def _repaired_fields(asked: list[Problem]) -> set[str]:
+    """Fields about which the look-up knows better than the cell alone."""
+    return {problem.field for problem in asked if problem.kind is Severity.REPAIRED}
+
+
+def _compares_days(line: Line, problem: Problem) -> bool:
+    """Whether the question is about a readable date, which only another date can contradict."""
+    column = schemas_by_code()[line.register].field(problem.field)
+    return column is not None and column.kind is Kind.DATE and problem.code not in MESSAGES
+
+
+def _blocking_state(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
+    """Return the state that prevents writing the line, or None."""
+    if any(problem.kind is Severity.WRONG for problem in line.problems):
+        return RowState.WRONG
+    doubts = [(p, d.way) for p, d in decided if p.kind is Severity.DOUBTFUL]
+    if any(way is DecisionKind.SKIP for _, way in doubts):
+        return RowState.IGNORED
+    unanswered = (problem for problem, way in doubts if way is DecisionKind.WAIT)
+    return None if all(holds_only_its_value(line, p) for p in unanswered) else RowState.DOUBTFUL

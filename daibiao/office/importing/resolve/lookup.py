@@ -1,0 +1,39 @@
+"""The working state while one line's names are looked up."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.office.parsing.values import as_text
+
+REMARKS = ("remark", "event__remark")
+
+
+@dataclass(slots=True)
+class Lookup:
+    """The values found and problems raised; `lost` and `unmatched` hold text for the remark."""
+
+    context: ImportContext
+    line: Line
+    source: Source
+    slug: str
+    values: dict[str, Any] = field(default_factory=dict)
+    facts: dict[str, Any] = field(default_factory=dict)
+    problems: list[Problem] = field(default_factory=list)
+    by_name: bool = False
+    lost: list[str] = field(default_factory=list)
+    unmatched: list[str] = field(default_factory=list)
+
+    @property
+    def remark(self) -> str:
+        return " ".join(as_text(self.line.values.get(name)) for name in REMARKS)
+
+    def add_problem(
+        self, severity: Severity, code: str, message: str, name: str, **more: Any
+    ) -> None:
+        cell = self.line.cell(name)
+        self.problems.append(Problem(severity, code, message, name, cell, **more))

@@ -1,0 +1,24 @@
+"""Tell a slip of the pen from another name that happens to differ in one character."""
+
+from __future__ import annotations
+
+from daibiao.lib.pinyin import readings
+from daibiao.text.proofreading.language.confusables import (
+    confusables_of,
+    to_fuzzy_pinyin,
+)
+
+
+def is_another_name(written: str, known: str) -> bool:
+    """Whether one character is replaced by one that neither sounds nor looks like it."""
+    if len(written) != len(known):
+        return False
+    differing = [(a, b) for a, b in zip(written, known, strict=True) if a != b]
+    if len(differing) != 1:
+        return False
+    typed, right = differing[0]
+    return _sounds(typed).isdisjoint(_sounds(right)) and right not in confusables_of(typed)
+
+
+def _sounds(character: str) -> set[str]:
+    return {to_fuzzy_pinyin(sound) for sound in readings(character)[0]}

@@ -1,0 +1,250 @@
+"""One page of one file during an import, and the resulting state of its lines."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache
+from typing import Any
+
+from django.db.models import Model
+
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.import_defaults import Basis
+from daibiao.lib.date_ranges import Month
+from daibiao.office.importing.detect.guesses import ONLY_PLANNED
+from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.identity_keys import defaulted_identity
+from daibiao.office.importing.execute.summary import Summariser
+from daibiao.office.importing.layouts.parsers.matrix import Matrix
+from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.splitters.logbook import LOG
+from daibiao.office.importing.models import Did
+from daibiao.office.importing.plan.guesses import Guess, GuessKind
+from daibiao.office.importing.resolve.builders.common import YEAR_FACT
+from daibiao.office.importing.resolve.effect import list_changes
+from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.resolve.sheet_checks import numbered
+from daibiao.office.importing.resolve.verdicts import RowState, SheetVerdict
+from daibiao.office.parsing.lines import Line, Page, Problem, Severity, Standing
+from daibiao.office.parsing.origins import FROM_OTHER_CELLS, FROM_TITLE
+from daibiao.office.parsing.undated_steps import undated_steps
+from daibiao.records.catalogue import BY_CODE, BY_SLUG
+
+
+@dataclass(slots=True)
+class PageState:
+    """One page of one file, with its verdict.
+
+    For a stored workbook that is read again, `workbook_id` is its index, and `rows` maps each row
+    to examine to whether it is already written. `guesses` are those of its table, and `facts` what
+    their answers add to the lines, by row. `summariser` collects how an uploaded page is read.
+    """
+
+    file: str
+    page: Page
+    verdict: SheetVerdict
+    workbook_id: int | None = None
+    rows: dict[int, bool] | None = None
+    guesses: Sequence[Guess] = ()
+    facts: dict[int, dict[str, Any]] = field(default_factory=dict)
+    summariser: Summariser | None = None
+    adds_to_records: bool = False  # its deputies or households come after others that are stored
+
+    @property
+    def slug(self) -> str:
+        return BY_CODE[self.page.register].slug if self.page.register else ""
+
+    @property
+    def is_undated(self) -> bool:
+        """Whether the page has no date column; dated pages are read first."""
+        return BY_SLUG[self.slug].day not in self.page.headings
+
+    @property
+    def has_explicit_year(self) -> bool:
+        """Whether the sheet gives the year of its dates, instead of assuming the import's."""
+        table = self.page.source
+        if not isinstance(table, Table) or "_year" in table.context:
+            return True
+        return table.body.writes_years(table.match.columns.get(table.kind.day))
+
+    def source(self, row: int) -> Source:
+        return Source(self.file, self.page.sheet, row)
+
+    @property
+    def lines(self) -> Iterator[Line]:
+        """The lines to examine, as the answers to the guesses make them."""
+        lines, rows = self.page.lines, self.rows
+        if left_out := self.left_out_rows:
+            lines = (line for line in lines if line.row not in left_out)
+        if self.guesses or self.facts:
+            lines = map(self._as_answered, lines)
+        return lines if rows is None else (line for line in lines if line.row in rows)
+
+    @property
+    def left_out_rows(self) -> set[int]:
+        return {row for guess in self.guesses for row in guess.leaves_out.get(guess.answer, ())}
+
+    def _as_answered(self, line: Line) -> Line:
+        for guess in self.guesses:
+            if guess.kind is GuessKind.PLAN_YEAR and guess.is_agreed:
+                line = replace(line, facts=line.facts | {YEAR_FACT: int(guess.answer)})
+            if not guess.answer or guess.is_agreed:
+                continue
+            if guess.kind is GuessKind.HELD and line.standing is Standing.CONFIRMED:
+                line = replace(line, standing=Standing.PLANNED)
+            elif guess.kind is GuessKind.EQUAL_LINES and line.row in guess.rows:
+                line = numbered(line, guess.rows.index(line.row) + 2)
+        facts = self.facts.get(line.row)
+        return replace(line, facts=line.facts | facts) if facts else line
+
+    def holding(self, row: int) -> list[Problem]:
+        """Return the questions of the open guesses that keep a row from being written."""
+        return [
+            guess.as_problem()
+            for guess in self.guesses
+            if guess.holds and not guess.answer and (not guess.rows or row in guess.rows)
+            if not self.was_written(row)
+        ]
+
+    def was_written(self, row: int) -> bool:
+        return self.rows is not None and self.rows[row]
+
+
+def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
+    """Return the pieces without log-derived ones whose register has its own table."""
+    every, remaining = list(pieces), []
+    fields_by_slug: dict[str, set[str]] = {}
+    for piece in every:
+        is_plan = any(guess.answer == ONLY_PLANNED for guess in piece.guesses)
+        if piece.page.layout != LOG and not is_plan:
+            fields_by_slug.setdefault(piece.slug, set()).update(piece.page.headings)
+    for piece in every:
+        if (
+            piece.page.layout == LOG
+            and piece.slug in fields_by_slug
+            and not _supplies_members(piece, fields_by_slug)
+        ):
+            piece.verdict.why = "另有这种台账，这里不再重复登记"
+        else:
+            remaining.append(piece)
+    return remaining
+
+
+def _supplies_members(piece: PageState, fields_by_slug: dict[str, set[str]]) -> bool:
+    """Whether the piece gives the members that the group table itself lacks."""
+    who = {"members", "member"}
+    return piece.slug == "groups" and fields_by_slug[piece.slug].isdisjoint(who)
+
+
+def release_rows(pieces: Iterable[PageState]) -> None:
+    """Let plain tables free their rows on the next pass, which is the last."""
+    sources = [piece.page.source for piece in pieces]
+    tables = [
+        source for source in sources if isinstance(source, Table) and not isinstance(source, Matrix)
+    ]
+    used = Counter(id(table.sheet.rows) for table in tables)
+    for table in tables:
+        table.releases_rows = used[id(table.sheet.rows)] == 1
+
+
+def restrict_to_filling(examined: Examined, *, written: bool) -> None:
+    """Let an already written line only fill fields that are still empty."""
+    if written:
+        for draft in examined.drafts:
+            draft.fills = True
+
+
+def mark_emptied(examined: Examined, *, revised: bool) -> None:
+    """Note the fields that the line leaves empty: its columns, or any under a changed plan."""
+    line = examined.line
+    names = {c.field for c in BY_CODE[line.register].columns} if revised else set(line.columns)
+    if not revised:  # remarks gather text from many places and move no figure
+        names -= {"remark", "event__remark"}
+    names -= {*line.values, *(problem.field for problem in line.problems)}
+    clears = frozenset(name.rpartition("__")[2] for name in names)
+    for draft in examined.drafts:
+        draft.clears = clears
+
+
+def mark_implied(examined: Examined) -> None:
+    """Note the fields that no cell states: undated steps, a title's month, assumptions."""
+    line = examined.line
+    assumed = (name for name, origin in line.values.guesses() if origin.basis is Basis.ASSUMPTION)
+    register = BY_CODE[line.register]
+    usual = [
+        default.field
+        for default in register.import_hints.defaults
+        if default.field in defaulted_identity(register.model)
+        and line.values.origin(default.field).words == default.explanation
+    ]
+    is_month = isinstance(line.values.get(register.day), Month)
+    if is_month and line.values.origin(register.day) is FROM_TITLE:
+        usual.append(register.day)
+    if implied := frozenset((*undated_steps(line), *assumed, *usual)):
+        for draft in examined.drafts:
+            draft.implied = implied
+
+
+@cache
+def _inferable_categories(code: str) -> tuple[str, ...]:
+    """Return the choices that have a default. A state is none: a closing day does end a matter."""
+    register = BY_CODE[code]
+    names = {default.field for default in register.import_hints.defaults}
+    names -= {register.state, "state"}
+    return tuple(c.field for c in register.columns if c.field in names and c.kind is Kind.CHOICE)
+
+
+def mark_inferred(examined: Examined) -> None:
+    """Note the categories that come from the title, from other columns or from a proposal."""
+    line = examined.line
+    for name in _inferable_categories(line.register):
+        if name not in line.values:
+            continue
+        is_proposed = name not in line.columns and any(
+            (problem.field, problem.suggestion) == (name, line.values[name])
+            for problem in line.problems
+        )
+        if is_proposed or line.values.origin(name) in (FROM_TITLE, FROM_OTHER_CELLS):
+            for draft in examined.drafts:
+                draft.inferred += (name,)
+
+
+def state_of(examined: Examined) -> RowState:
+    """Return the line's state from its drafts, and copy their problems to it."""
+    if len(examined.drafts) == 1 and examined.drafts[0].did is Did.ADDED:
+        first = examined.drafts[0]
+        if not (first.wrong or first.is_repeat or first.problems):
+            return RowState.NEW  # the common case
+    wrong = [draft for draft in examined.drafts if draft.wrong]
+    if wrong:
+        text, name = "；".join(draft.wrong for draft in wrong), wrong[0].wrong_field
+        # a table's own field may stand behind a link: name is person__name of the roster
+        name = next((c for c in examined.line.columns if c.rpartition("__")[2] == name), "")
+        problem = Problem(Severity.WRONG, "invalid", f"{text}。", name, examined.line.cell(name))
+        examined.problems.append((problem, False))
+        return RowState.WRONG
+    for problem in (problem for draft in examined.drafts for problem in draft.problems):
+        name = next(
+            (c for c in examined.line.columns if c.rpartition("__")[2] == problem.field), ""
+        )
+        examined.problems.append(
+            (replace(problem, field=name, cell=examined.line.cell(name)), False)
+        )
+    if any(draft.is_disputed for draft in examined.drafts):
+        return RowState.DOUBTFUL
+    did = {draft.did for draft in examined.drafts}
+    if Did.CHANGED in did and any(change.replaces for change in list_changes(examined.drafts)):
+        return RowState.CHANGED  # also if the line adds another record
+    if any(draft.is_repeat for draft in examined.drafts):
+        return RowState.SAME
+    if Did.ADDED in did:
+        return RowState.NEW
+    return RowState.CHANGED if Did.CHANGED in did else RowState.SAME
+
+
+def points_at(row: Model, lost: set[int]) -> bool:
+    """Whether a row refers to one that will not be written."""
+    cached = row._state.fields_cache.values()  # no query must be made
+    return any(id(target) in lost for target in cached)

@@ -1,0 +1,212 @@
+"""Offer to create the groups and electoral districts that a roster names."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.core.people.models import GroupRole
+from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import District
+from daibiao.lib import amounts
+from daibiao.lib.cell_text import is_nothing
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
+from daibiao.office.importing.resolve.builders.roster import (
+    DISTRICT_FACT,
+    GROUP_FACT,
+    GROUP_PART_FACT,
+    NamedDistrict,
+)
+from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lookups.groups import find_group
+from daibiao.office.parsing.lookups.spelling import plain
+from daibiao.office.parsing.values import as_text
+from daibiao.records.catalogue import BY_SLUG
+
+CREATE_THEM = "建立并编入"
+LEAVE_THEM = "不建立"
+MAX_SEATS = 3  # 选举法 25
+MAX_NAMED = 3
+_VILLAGE = "person__village"
+DISTRICT_HEADINGS = ("选区", "选区名称")
+_NUMBERED = re.compile(r"第?([\d一二三四五六七八九十]+)选区")
+# A whole clause of the remark: 村民小组组长 and 原组长 lead no group of deputies.
+_LEADS = re.compile(
+    r"(?:^|[，,；;、。\s])(?:现任|兼任?|任)?(?:本|小|代表小)?组?(副?)组长(?=$|[，,；;、。\s])"
+)
+
+
+@dataclass
+class Offer:
+    """A guess, and by row the facts that its acceptance adds to the lines."""
+
+    guess: Guess
+    facts: dict[int, dict[str, Any]]
+
+
+def find_offers(page: Page, context: ImportContext, uploaded: Collection[Page]) -> Iterator[Offer]:
+    """Yield the offers of a roster; `uploaded` are all the pages of its import."""
+    lines = [line for line in page.lines if line.standing is Standing.CONFIRMED]
+    groups = [line for one in _pages_of("groups", uploaded) for line in one.lines]
+    if not any(line.values.get("members") or line.values.get("member") for line in groups):
+        yield from _groups(lines, context, groups)
+    if not _pages_of("districts", uploaded):
+        yield from _districts(page, lines, context)
+
+
+def _pages_of(slug: str, pages: Collection[Page]) -> list[Page]:
+    return [page for page in pages if page.register == BY_SLUG[slug].code]
+
+
+def _groups(lines: list[Line], context: ImportContext, table: list[Line]) -> Iterator[Offer]:
+    """Offer the memberships; `table` has the lines of uploaded groups, which list no members."""
+    named = [(line, text) for line in lines if (text := as_text(line.values.get("group")))]
+    roles = GroupRole.objects.filter(group__township=context.township)
+    grouped = set(roles.values_list("person__name", flat=True)) if named else set()
+    leaders = {(name, _group_of(line)) for line in table for name in _leaders_of(line)}
+    in_table = _names_in_table(named, table)
+    rows = {}
+    for line, text in named:
+        person, group = _name_of(line), in_table.get(plain(text), text)
+        # Who leads a group gets that role from its table, and no second one as a member.
+        if not is_nothing(text) and person not in grouped and (person, group) not in leaders:
+            rows[line.row] = group
+    if names := [*dict.fromkeys(rows.values())]:
+        new = sum(not context.knows_group(name) for name in {*names} - {*in_table.values()})
+        created = f"建立{new}个小组，" if new else ""
+        remarks = {line.row: _remark_of(line, text) for line, text in named}
+        parts, note = _leading_parts(rows, remarks, context, {group for _, group in leaders})
+        guess = Guess(
+            GuessKind.GROUPS,
+            guess_key(GuessKind.GROUPS, sorted(names)),
+            f"名册写了{_listed(names)}：{created}把{len(rows)}名代表编入小组吗？"
+            f"{note}不建立的，这一列不保存",
+            (CREATE_THEM, LEAVE_THEM),
+            named[0][0].cell("group"),
+            holds=False,
+        )
+        facts: dict[int, dict[str, Any]] = {row: {GROUP_FACT: name} for row, name in rows.items()}
+        for row, part in parts.items():
+            facts[row][GROUP_PART_FACT] = part
+        yield Offer(guess, facts)
+
+
+def _remark_of(line: Line, group: str) -> str:
+    """Return the remark with 本组 for the name of the line's own group: 第一小组组长."""
+    return as_text(line.values.get("remark")).replace(f"{group.removesuffix('组')}组", "本组")
+
+
+def _leading_parts(
+    groups: dict[int, str], remarks: dict[int, str], context: ImportContext, led: Collection[str]
+) -> tuple[dict[int, GroupPart], str]:
+    """Return the 组长 and 副组长 of the remarks by row, and what the question says about them.
+
+    Nobody is made the leader of a group that has one, that an uploaded table has `led`, or for
+    which the remarks name two.
+    """
+    matches = {row: match for row in groups if (match := _LEADS.search(remarks[row]))}
+    parts = {row: GroupPart.VICE if one[1] else GroupPart.LEADER for row, one in matches.items()}
+    named = Counter(groups[row] for row, part in parts.items() if part is GroupPart.LEADER)
+    unclear = [
+        name for name, count in named.items() if count > 1 or name in led or _is_led(name, context)
+    ]
+    parts = {
+        row: part
+        for row, part in parts.items()
+        if part is GroupPart.VICE or groups[row] not in unclear
+    }
+    note = f"备注里的{len(parts)}名组长、副组长一并登记。" if parts else ""
+    if unclear:
+        note += f"{_listed(unclear)}的组长不止一人，备注里的先登记为组员，请到“代表小组”核对。"
+    return parts, note
+
+
+def _is_led(name: str, context: ImportContext) -> bool:
+    group = find_group(name, context.groups.values())
+    if group is None or group.pk is None:
+        return False
+    return GroupRole.objects.filter(group=group, part=GroupPart.LEADER, left=False).exists()
+
+
+def _names_in_table(named: list[tuple[Line, str]], table: list[Line]) -> dict[str, str]:
+    """Return the table's names of groups by plain name, and by the roster's name for them.
+
+    A group that the roster does not name is the one in which it lists that group's leader.
+    """
+    names = {plain(name): name for line in table if (name := _group_of(line))}
+    written = {_name_of(line): plain(text) for line, text in named if not is_nothing(text)}
+    for line in table:
+        name = _group_of(line)
+        if name and line.standing is Standing.CONFIRMED and plain(name) not in written.values():
+            for leader in _leaders_of(line):
+                if leader in written:
+                    names.setdefault(written[leader], name)
+    return names
+
+
+def _group_of(line: Line) -> str:
+    return as_text(line.values.get("name"))
+
+
+def _leaders_of(line: Line) -> Iterator[str]:
+    for column in ("leader", "vice"):
+        value = line.values.get(column) or ()
+        for name in value if type(value) is tuple else (value,):
+            yield str(getattr(name, "text", name))
+
+
+def _districts(page: Page, lines: list[Line], context: ImportContext) -> Iterator[Offer]:
+    rows: dict[str, list[int]] = defaultdict(list)
+    for line in lines:
+        levels = line.values.get("level") or (context.level,)
+        if Level.TOWNSHIP in levels and (name := _district_of(page, line)):
+            rows[name].append(line.row)
+    if not rows or District.objects.filter(township=context.township).exists():
+        return
+    sentence = f"名册写了{_listed([*rows])}：建立{len(rows)}个选区，应选名额按名册的人数登记吗？"
+    if crowded := sum(len(deputies) > MAX_SEATS for deputies in rows.values()):
+        sentence = (
+            f"名册写了{_listed([*rows])}：建立{len(rows)}个选区吗？"
+            f"其中{crowded}个的代表多于{MAX_SEATS}名，而一个选区最多选{MAX_SEATS}名："
+            f"应选名额先记{MAX_SEATS}名，写入后请到“选区登记”核对、更正"
+        )
+    guess = Guess(
+        GuessKind.DISTRICTS,
+        guess_key(GuessKind.DISTRICTS, sorted(rows)),
+        sentence,
+        (CREATE_THEM, LEAVE_THEM),
+        f"A{min(map(min, rows.values()))}",
+        holds=False,
+    )
+    numbers = [int(amounts.read_text(m[1]).value or 0) for m in map(_NUMBERED.search, rows) if m]
+    if len({*numbers} - {0}) < len(rows):
+        numbers = list(range(1, len(rows) + 1))
+    facts = {
+        row: {DISTRICT_FACT: NamedDistrict(name, number, min(len(rows[name]), MAX_SEATS))}
+        for name, number in zip(rows, numbers, strict=True)
+        for row in rows[name]
+    }
+    yield Offer(guess, facts)
+
+
+def _district_of(page: Page, line: Line) -> str:
+    """Return the cell under a heading that ends with 选区, whether or not it gave the village."""
+    cells = [
+        (heading, text) for heading, _, text in (c.partition("：") for c in line.unmapped_cells)
+    ]
+    cells.append((page.headings.get(_VILLAGE, "").strip(), as_text(line.values.get(_VILLAGE))))
+    return next((text for name, text in cells if name.endswith(DISTRICT_HEADINGS)), "")
+
+
+def _name_of(line: Line) -> str:
+    name = line.values.get("person__name")
+    return str(getattr(name, "text", name))
+
+
+def _listed(names: list[str]) -> str:
+    return "、".join(names[:MAX_NAMED]) + ("等" if names[MAX_NAMED:] else "")

@@ -1,0 +1,254 @@
+"""The gate for records: lines that meet in one record and differ are asked about.
+
+Lines that only add to each other are joined, remarks included.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from numbers import Number
+from typing import NamedTuple
+
+from django.db.models import Model
+
+from daibiao.core.registers.registry import register_of
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.identity_keys import LOOKED_UP
+from daibiao.office.importing.merge.line_joining import (
+    compare_drafts,
+    describe_difference,
+    join_drafts,
+    unite_lists,
+)
+from daibiao.office.importing.merge.questions import EARLIER_LINE, LATER_LINE, SEPARATE_RECORDS
+from daibiao.office.importing.merge.similarity import have_other_leads
+from daibiao.office.importing.plan.guesses import guess_key
+from daibiao.office.importing.plan.weighty_fields import weighty_fields
+from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.line import Examined, Examiner
+from daibiao.office.importing.resolve.verdicts import RowState
+from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.records.catalogue import BY_CODE
+from daibiao.records.events.models import Event
+from daibiao.records.households.models import Household
+
+# Of later lines only a hash is kept, so that a large import needs little memory.
+MAX_KEPT_RECORDS = 5000
+MAX_LISTED_FIELDS = 3
+
+
+class _Claim(NamedTuple):
+    """A line's draft for a record. `chunk` counts the chunks; only the newest can be changed."""
+
+    line: Line
+    draft: Draft
+    chunk: int
+
+
+@dataclass
+class SharedRecords:
+    """Remembers which line gave each record. `count_stored` counts a draft's stored namesakes."""
+
+    context: ImportContext
+    decisions: Decisions
+    count_stored: Callable[[Draft], int]
+    _claims: dict[int, list[_Claim]] = field(default_factory=dict)
+    _hashes: dict[type[Model], dict[int, int]] = field(default_factory=lambda: defaultdict(dict))
+    _chunk: int = 0
+    _kept: list[int] = field(default_factory=list)
+
+    def check(self, examined: Examined, examiner: Examiner) -> None:
+        """Join the line to an earlier one, set it apart from that, or hold it for a question."""
+        taken: list[int | None] = []
+        while (met := self._settle(examined)) is not None:
+            taken.append(self.context.uid(met))
+            examined.drafts = examiner.build_apart(examined, taken)
+        for draft in examined.drafts:
+            mark = hash((type(draft.row), draft.key))
+            if mark not in self._claims:
+                self._claims[mark] = []
+                self._kept.append(mark)
+            self._claims[mark].append(_Claim(examined.line, draft, self._chunk))
+
+    def close_chunk(self) -> None:
+        """Note that the drafts so far have been passed on for writing."""
+        self._chunk += 1
+        for mark in self._kept[MAX_KEPT_RECORDS:]:
+            line, draft, _ = self._claims.pop(mark)[0]
+            if type(draft.row) is BY_CODE[line.register].model:
+                self._hashes[type(draft.row)][mark] = _hash_values(line)
+        del self._kept[MAX_KEPT_RECORDS:]
+
+    def _settle(self, examined: Examined) -> Model | None:
+        """Compare each draft with earlier lines; return a looked-up record that it must not be."""
+        drafts = examined.drafts
+        if BY_CODE[examined.line.register].slug == "receptions":
+            # The events come last: their remarks are joined only if the lines are one reception.
+            drafts = sorted(drafts, key=lambda draft: type(draft.row) is Event)
+        for draft in drafts:
+            table = type(draft.row)
+            mark = hash((table, draft.key))
+            if mark in self._claims:
+                answer = self._compare(examined, draft, self._claims[mark])
+            elif mark in self._hashes[table]:
+                is_equal = self._hashes[table][mark] == _hash_values(examined.line)
+                answer = (
+                    None
+                    if is_equal
+                    else self._ask(examined, draft, "前面的一行", "", is_open=False)
+                )
+            else:
+                continue
+            if answer == "":
+                self._hold(examined)
+                return None
+            if answer == SEPARATE_RECORDS:
+                if holder := _looked_up_record(draft):
+                    return holder
+                draft.is_separate = True
+        return None
+
+    def _compare(self, examined: Examined, draft: Draft, claims: list[_Claim]) -> str | None:
+        """Return the answer about lines that differ ("" while it is open), or None if none do."""
+        table = type(draft.row)
+        if table in LOOKED_UP or draft.known is not None:  # a later sheet brings them up to date
+            claims = [claim for claim in claims if claim.draft.source[:2] == draft.source[:2]]
+        claims = [claim for claim in claims if claim.line is not examined.line]
+        if draft.fills or not claims:
+            return None
+        # Lines that were joined have equal drafts, so the first of each record stands for it.
+        firsts = [claims[0], *(claim for claim in claims[1:] if claim.draft.is_separate)]
+        compared = [(first, self._differences(first, examined.line, draft)) for first in firsts]
+        first, differing = min(compared, key=lambda pair: len(pair[1]))
+        is_open = first.chunk == self._chunk
+        answer = None
+        is_continued = is_open and _continues_rota(examined.line, draft, differing)
+        if is_continued:
+            unite_lists(self.context, first.draft, draft, differing)
+            if "received_by" in first.draft.inferred:  # from those on duty, who are more now
+                first.draft.many["received_by"] = first.draft.many["on_duty"]
+                draft.inferred += ("received_by",)
+        elif differing:
+            if self._is_surely_separate(examined, draft, firsts):
+                return SEPARATE_RECORDS
+            where = _place_of(first.draft.source, draft.source)
+            answer = self._ask(
+                examined, draft, where, _describe(first.draft, draft, differing), is_open=is_open
+            )
+            if answer in ("", SEPARATE_RECORDS):
+                return answer
+        earlier = [first] if firsts[1:] else claims
+        drafts = [claim.draft for claim in earlier if claim.chunk == self._chunk]
+        is_changed = join_drafts(
+            first.draft, draft, drafts, differing, later_wins=answer == LATER_LINE
+        )
+        if is_changed or is_continued:
+            self._note_joined(examined, draft, first)
+        return answer
+
+    def _differences(self, first: _Claim, line: Line, draft: Draft) -> list[str]:
+        """Return the fields in which two drafts cannot be joined."""
+        conflicts, additions = compare_drafts(
+            self.context, (first.line, first.draft), (line, draft)
+        )
+        if first.chunk == self._chunk or draft.known is not None:
+            return conflicts
+        if first.draft.source[:2] == draft.source[:2]:
+            return conflicts + additions
+        # Two books word one matter differently; only what is counted must agree.
+        weighty = weighty_fields(line.register)
+        return [name for name in conflicts if name in weighty]
+
+    def _is_surely_separate(self, examined: Examined, draft: Draft, firsts: list[_Claim]) -> bool:
+        """Whether a standing, another lead or the stored records already tell the lines apart."""
+        if _looked_up_record(draft) or not _may_be_separate(examined.line, draft):
+            return False
+        own = self._paper(draft)
+        others = [self._paper(first.draft) for first in firsts]
+        return self.count_stored(draft) > len(firsts) or all(
+            other["standing"] != own["standing"] or have_other_leads(type(draft.row), other, own)
+            for other in others
+        )
+
+    def _paper(self, draft: Draft) -> dict[str, object]:
+        lead = self.context.uid(draft.row._state.fields_cache.get("lead"))
+        values = vars(draft.row)
+        return {"standing": values.get("standing"), "number": values.get("number"), "lead_id": lead}
+
+    def _ask(
+        self, examined: Examined, draft: Draft, where: str, details: str, *, is_open: bool
+    ) -> str:
+        """Add the question to the line, and return its answer or ""."""
+        line, register = examined.line, BY_CODE[examined.line.register]
+        names = (register.day, register.title, *register.import_hints.identity)
+        identity = [(name, str(line.values.get(name))) for name in names]
+        choices = [SEPARATE_RECORDS] if _may_be_separate(line, draft) else []
+        choices += [EARLIER_LINE, LATER_LINE] if is_open else [EARLIER_LINE]
+        problem = Problem(
+            Severity.DOUBTFUL,
+            "lines_differ",
+            f"第{line.row}行与{where}像是同一条，但{details or '有的栏目不同'}。",
+            cell=line.cell(""),
+            choices=tuple(choices),
+            key=guess_key("lines_differ", register.code, identity, choices),
+        )
+        answer = self.decisions.choice(examined.source, problem)
+        if all(known.key != problem.key for known, _ in examined.problems):
+            examined.problems.append((problem, bool(answer)))
+        return answer
+
+    def _hold(self, examined: Examined) -> None:
+        for draft in examined.drafts:
+            if draft.known is None:
+                self.context.forget(draft.row)
+        examined.drafts, examined.state = [], RowState.DOUBTFUL
+
+    def _note_joined(self, examined: Examined, draft: Draft, first: _Claim) -> None:
+        register = BY_CODE[examined.line.register]
+        if type(draft.row) is register.model and not register.is_titled_by_section:
+            draft.is_repeat = draft.is_repeat or first.draft.known is None
+            where = _place_of(first.draft.source, draft.source)
+            notice = Problem(Severity.REPAIRED, "lines_joined", f"与{where}是同一条，已合并")
+            notice.cell = examined.line.cell("")
+            examined.problems.append((notice, False))
+
+
+def _continues_rota(line: Line, draft: Draft, differing: list[str]) -> bool:
+    """Whether the line only names more deputies for a reception day, and counts nothing itself."""
+    if BY_CODE[line.register].slug != "receptions" or not differing:
+        return False
+    has_counts = any(isinstance(value, Number) for value in line.values.values())
+    return not has_counts and all(name in draft.many for name in differing)
+
+
+def _hash_values(line: Line) -> int:
+    return hash(tuple(line.values.items()))
+
+
+def _looked_up_record(draft: Draft) -> Model | None:
+    """Return the event or household that a builder found for the draft, or None."""
+    if type(draft.row) in LOOKED_UP:
+        return draft.target
+    register = register_of(type(draft.row))
+    return draft.row._state.fields_cache.get("event") if register and register.event_kind else None
+
+
+def _may_be_separate(line: Line, draft: Draft) -> bool:
+    """Whether the table can hold two records of one identity."""
+    register, table = BY_CODE[line.register], type(draft.row)
+    if register.event_kind and table in (Event, register.model):
+        return True
+    if table in LOOKED_UP:
+        return table is Household
+    return table is register.model and not table._meta.total_unique_constraints
+
+
+def _place_of(earlier: Source, own: Source) -> str:
+    return f"第{earlier.line}行" if earlier[:2] == own[:2] else str(earlier)
+
+
+def _describe(first: Draft, later: Draft, names: list[str]) -> str:
+    return "，".join(describe_difference(first, later, name) for name in names[:MAX_LISTED_FIELDS])

@@ -1,0 +1,35 @@
+"""Count the imported rows that no figure includes, and say what each lacks."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+from daibiao.core.registers.incomplete_rows import find_missing_headings
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.resolve.verdicts import Uncounted
+from daibiao.records.catalogue import BY_SLUG
+
+
+def describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
+    """Return the missing headings that keep a line out of every figure, or ""."""
+    register = BY_SLUG[slug]
+    headings: tuple[str, ...] = ()
+    for draft in drafts:
+        if type(draft.row) is register.model:
+            if not (lacks := find_missing_headings(register, draft.target)):
+                return ""  # as nearly every line
+            headings = headings or lacks
+    return "、".join(f"“{heading}”" for heading in headings)
+
+
+def summarize_uncounted(reasons: Counter[str]) -> Uncounted | None:
+    """One sentence for a whole sheet."""
+    if not reasons:
+        return None
+    if len(reasons) == 1:
+        why = f"没有{next(iter(reasons))}，补上后即计入"
+    else:
+        parts = (f"{rows}行没有{headings}" for headings, rows in reasons.most_common())
+        why = f"{'，'.join(parts)}，补上后即计入"
+    return Uncounted(reasons.total(), why)

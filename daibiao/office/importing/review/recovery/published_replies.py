@@ -1,0 +1,57 @@
+"""Find the replies that an earlier release published by a column such as 是否公开."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from daibiao.core.audit.actions import Note, note
+from daibiao.core.audit.models import Entry
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.models import ImportedRow
+from daibiao.records.matters.models import Suggestion
+
+_KEPT = "keep_public"
+_TABLE = Suggestion._meta.label
+
+
+def published_by_tick(township: Township) -> QuerySet[Suggestion]:
+    """Return the imported suggestions that are public since an unknown day, and not reviewed yet.
+
+    A tick gave the year alone, which is stored as 1 January.
+    """
+    imported = ImportedRow.objects.filter(table=_TABLE, batch__township=township)
+    kept = Entry.objects.filter(table=_TABLE, verb=_KEPT, township=township.pk, row__isnull=False)
+    return (
+        Suggestion.objects.counted()
+        .filter(
+            township=township,
+            published_on__month=1,
+            published_on__day=1,
+            pk__in=imported.values("row"),
+        )
+        .exclude(pk__in=kept.values("row"))
+    )
+
+
+@transaction.atomic
+def keep_public(*, suggestions: Iterable[Suggestion], by: Author) -> None:
+    """Log that the replies are meant to be public. Raises NotAllowed."""
+    for suggestion in suggestions:
+        town = suggestion.township_id
+        by.must_write(town)
+        change = {"why": "确认答复继续公开"}
+        kept = Note(verb=_KEPT, table=_TABLE, row=suggestion.pk, township=town, change=change)
+        note(actor=by.user, actor_name=by.name, notes=[kept])
+
+
+@transaction.atomic
+def withdraw_from_public(*, suggestions: Iterable[Suggestion], by: Author) -> None:
+    """Take the replies off the public pages. Raises NotAllowed."""
+    for suggestion in suggestions:
+        suggestion.published_on = None
+        save(row=suggestion, township=suggestion.township_id, by=by.asked_already(), why="收回公开")

@@ -1,0 +1,22 @@
+"""Read a table given as rows, and return the values of its lines."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from daibiao.lib.sheets import Sheet
+from daibiao.office.importing.tests.samples import CONTEXT
+from daibiao.office.parsing.lines import Line, Page
+from tests.support.single_sheets import sheet_pages
+
+YEAR = CONTEXT.year
+
+
+def read_table(*rows: list[Any], name: str = "Sheet1") -> tuple[Page, list[Line]]:
+    """The first page of one sheet, and its lines."""
+    page = next(iter(sheet_pages(Sheet(name, [list(row) for row in rows]), CONTEXT)))
+    return page, list(page.lines)
+
+
+def field_values(lines: list[Line], name: str) -> list[Any]:
+    return [line.values.get(name) for line in lines]

@@ -1,0 +1,56 @@
+"""A row that asks for secrecy is confidential or held, and is found again by its own words."""
+
+from __future__ import annotations
+
+import pytest
+
+from daibiao.office.importing.tests.clerk import Clerk, counts, questions
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
+
+pytestmark = pytest.mark.slow
+TITLE, HEADINGS = "群众意见登记簿", "日期,反映人,反映内容,要求保密"
+ROWS = ("2025.3.6,孙一平,砂场夜里偷采河砂,是", "2025.3.6,周来福,低保评议优亲厚友,是")
+
+
+@pytest.mark.parametrize(
+    ("speaker", "content", "remark", "is_open"),
+    [
+        ("倪名杰", "低保评议优亲厚友", "匿名", False),
+        ("吴公开", "村道工程偷工减料", "请勿外传", False),
+        ("丁小七", "组长克扣青苗款，本人要求为其保密", "", False),
+        ("贾小五（匿名）", "集体林地被私下转包", "", False),
+        ("匿名", "路灯不亮", "", True),
+        ("王小八", "建议村里设匿名意见箱", "无需匿名", True),
+    ],
+)
+def test_a_wish_for_secrecy_is_never_stored_as_an_open_opinion(
+    clerk: Clerk, speaker: str, content: str, remark: str, *, is_open: bool
+) -> None:
+    file = clerk.file(TITLE, "日期,反映人,反映内容,备注", f"2025.3.6,{speaker},{content},{remark}")
+    verdict = clerk.load(file, accept=True)
+    assert Opinion.objects.filter(secret=False).exists() is is_open
+    assert Opinion.objects.exists() or questions(verdict)
+
+
+def test_rows_of_one_day_stay_apart_and_a_second_import_leaves_the_summary(clerk: Clerk) -> None:
+    clerk.load(clerk.file(TITLE, HEADINGS, *ROWS))
+    stored = Opinion.objects.order_by("pk").values_list("content", "hidden_content")
+    assert [*stored] == [(NO_SUMMARY, "砂场夜里偷采河砂"), (NO_SUMMARY, "低保评议优亲厚友")]
+    clerk.edit(Opinion.objects.earliest("pk"), content="有人偷采河砂")
+    before = [*stored.all()]
+    unmarked = clerk.file("群众意见", "日期,反映人,反映内容", *(row[:-2] for row in ROWS))
+    exported = clerk.file("导出的意见", HEADINGS, "2025.3.6,匿名（要求保密）,有人偷采河砂,是")
+    for file in (clerk.file(TITLE, HEADINGS, *ROWS), unmarked, exported):
+        verdict = clerk.load(file)
+        assert ([*counts(verdict)], questions(verdict)) == (["same"], [])
+        assert [*stored.all()] == before
+
+
+def test_corrected_words_replace_the_own_words_and_not_the_summary(clerk: Clerk) -> None:
+    others = [f"2025.4.{day},李小{day},第{day}段水渠堵塞,否" for day in range(1, 5)]
+    clerk.load(clerk.file(TITLE, HEADINGS, ROWS[0], *others))
+    clerk.edit(Opinion.objects.get(secret=True), content="有人偷采河砂")
+    clerk.load(clerk.file(TITLE, HEADINGS, ROWS[0].replace("夜里", "半夜里"), *others))
+    opinion = Opinion.objects.get(secret=True)
+    assert (opinion.content, opinion.own_words) == ("有人偷采河砂", "砂场半夜里偷采河砂")

@@ -1,0 +1,92 @@
+"""Write an evaluated import in one transaction, whatever its size."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter, defaultdict
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+from django.db import OperationalError, transaction
+from django_tasks_db.utils import is_locked_database_exception
+
+from daibiao.core.audit.queries import newest_entry
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.models import ImportBatch
+from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.write.before_roster import retain_until_roster
+from daibiao.office.importing.write.evaluation import EvaluatedImport, ImportRequest
+from daibiao.office.importing.write.report_years import find_main_years, open_years
+from daibiao.office.importing.write.retained_workbooks import record_waiting
+from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.importing.write.saved_choices import save_plans
+from daibiao.office.importing.write.source_workbooks import record_sources
+from daibiao.office.importing.write.unwritten_rows import record_leftovers
+
+OnWritten = Callable[[Verdict], None]
+T = TypeVar("T")
+LOCK_TIMEOUT = 900  # seconds
+
+
+def write_batch(
+    judged: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
+) -> Verdict:
+    """Write the import and return its verdict; call within a transaction."""
+    batch = ImportBatch.objects.create(
+        township=request.township, year=request.year, made_by=by.name
+    )
+    writer = Writer(judged.context, batch, by)
+    while judged.prepared.write_next(writer):
+        request.progress("写入")
+    return _finish(judged, batch, by, also)
+
+
+def run_with_lock_retry(work: Callable[[], T]) -> T:
+    """Run `work` in its own transaction, retrying while the database is locked.
+
+    SQLite's lock is not fair, so the wait can be long when many users are saving.
+    """
+    until = time.monotonic() + LOCK_TIMEOUT
+    while True:
+        begun = False
+        try:
+            with transaction.atomic():
+                begun = True
+                return work()
+        except OperationalError as error:
+            if begun or not is_locked_database_exception(error) or time.monotonic() > until:
+                raise
+
+
+def _finish(judged: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWritten) -> Verdict:
+    verdict, writer = judged.verdict, Writer(judged.context, batch, by)
+    judged.prepared.settle(writer, judged.context)
+    save_plans(batch, judged.plans_to_save)
+    record_sources(batch, verdict, judged.workbooks, judged.merge)
+    record_waiting(batch, judged.waiting, judged.workbooks, judged.along, verdict.wrote_along)
+    record_leftovers(batch, verdict, judged.workbooks, judged.along)
+    years = find_main_years(verdict.years, batch.year)
+    open_years(batch.township, years, by)
+    batch.answers = judged.decisions.fresh
+    batch.told = batch.told | summarise_batch(verdict) | {"years": years}
+    retain_until_roster(batch, judged.context, judged.workbooks)
+    batch.last_entry = newest_entry()
+    batch.save(update_fields=["answers", "told", "last_entry"])
+    verdict.committed, verdict.batch = True, batch.pk
+    also(verdict)
+    return verdict
+
+
+def summarise_batch(verdict: Verdict) -> dict[str, Any]:
+    """Return the summary stored on a batch: its files and the row counts by register."""
+    registers: dict[str, Counter[str]] = defaultdict(Counter)
+    for file in (*verdict.files, *verdict.along):
+        for sheet in file.sheets:
+            if sheet.register:
+                registers[sheet.register].update(sheet.counts)
+    return {
+        "files": [file.path for file in verdict.files],
+        "counts": dict(verdict.counts),
+        "voided": sum(m.void for file in verdict.files for s in file.sheets for m in s.missing),
+        "registers": {slug: dict(counts) for slug, counts in registers.items()},
+    }

@@ -1,0 +1,99 @@
+"""A first pass over a re-imported upload, to find which rows correct stored records.
+
+Rows are judged in chunks, but whether a record is missing is only known after the last row.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from copy import copy
+from dataclasses import replace
+
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.merge.agreement import AgreeingRecords
+from daibiao.office.importing.merge.pairing import PairFinder, Pairings, correction_key
+from daibiao.office.importing.merge.questions import SAME_RECORD, joined_wordings, pairing_question
+from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.models import ImportedRow
+from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.headcounts import HeadcountIndex
+from daibiao.office.importing.resolve.line import Examiner
+from daibiao.office.importing.resolve.page_state import PageState
+from daibiao.office.importing.resolve.questions import Questions
+from daibiao.records.catalogue import BY_CODE, BY_SLUG
+
+PROGRESS_EVERY = 4000
+
+
+def find_pairings(
+    pieces: Sequence[PageState],
+    context: ImportContext,
+    finder: PairFinder,
+    decisions: Decisions,
+    heads: HeadcountIndex,
+    progress: Callable[[str], None],
+) -> Pairings:
+    """Return how the uploaded rows pair with imported records. Only `finder` is modified."""
+    tables = {BY_SLUG[piece.slug].model._meta.label for piece in pieces}
+    earlier = ImportedRow.objects.filter(batch__township=context.township, batch__undone_at=None)
+    if not earlier.filter(table__in=tables).exists():
+        return Pairings()
+    scratch = ImportContext(context.township, context.year, takes_names=context.takes_names)
+    scratch.stages, scratch.listed = {slug: {} for slug in context.stages}, context.listed
+    scratch.is_first_pass = True
+    questions, decisions = Questions(heads), replace(decisions, fresh={})
+    # Kept copies are paired apart: they do not show that a record is still in the upload.
+    retained_finder = PairFinder(finder.baseline, {})
+    records = AgreeingRecords(scratch)
+    for piece in pieces:
+        examiner = Examiner(scratch, questions, decisions)
+        scratch.headings = piece.page.headings
+        for count, line in enumerate(piece.lines):
+            if count % PROGRESS_EVERY == 0:
+                progress(f"比对 {piece.file} {piece.page.sheet}")
+            # Examining changes a line, and some layouts hand out the same objects on every pass.
+            problems = [copy(problem) for problem in line.problems]
+            line_copy = replace(
+                line, values=line.values.copy(), facts={**line.facts}, problems=problems
+            )
+            drafts = examiner.examine(line_copy, piece.source(line.row)).drafts
+            if piece.workbook_id is None:
+                finder.add(BY_CODE[line.register].slug, drafts, records)
+            elif piece.was_written(line.row):
+                retained_finder.add(BY_CODE[line.register].slug, drafts, records)
+    pairings = finder.pairings()
+    claimed = {(type(draft.row), pk) for draft, pk in pairings.certain}
+    pairings.certain += [
+        (d, pk) for d, pk in retained_finder.pairings().certain if (type(d.row), pk) not in claimed
+    ]
+    return pairings
+
+
+def settle_pairings(pairings: Pairings, context: ImportContext, merge: Merge) -> None:
+    """Turn certain and confirmed pairs into corrections, and open ones into questions."""
+    pairs = list(pairings.certain)
+    taken = {(type(draft.row), pk) for draft, pk in pairs}
+    settled, unanswered = set[Draft](), []
+    for draft, pk in pairings.unsure:
+        table = type(draft.row)
+        stored = table._default_manager.get(pk=pk)
+        question = pairing_question(stored, draft.row)
+        answer = merge.ask(draft.source, question)
+        if not answer and joined_wordings(merge.ask, draft.source, stored, draft.row):
+            answer = SAME_RECORD
+        if answer == SAME_RECORD and (table, pk) not in taken and draft not in settled:
+            settled.add(draft)
+            taken.add((table, pk))
+            pairs.append((draft, pk))
+        elif not answer:
+            unanswered.append((draft, (table, pk), question))
+    for draft, record, question in unanswered:  # one question at a time for each row
+        if draft not in settled and record not in taken:
+            settled.add(draft)
+            merge.questions.setdefault(draft.source, []).append(question)
+            merge.undecided.add(record)
+    context.corrections = {correction_key(draft.row, draft.source): pk for draft, pk in pairs}
+    context.paired_lines = {draft.source for draft, _ in pairs}
+    for sheet, origins in pairings.lineage.items():
+        merge.lineage[sheet] |= origins

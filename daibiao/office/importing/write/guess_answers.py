@@ -1,0 +1,108 @@
+"""Read a table as the answers to its guesses say; an open guess is not applied, or holds rows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from copy import deepcopy
+from dataclasses import replace
+
+from daibiao.office.importing.detect.column_doubts import MYRIAD_YUAN, YUAN
+from daibiao.office.importing.detect.column_guesses import REVERSED
+from daibiao.office.importing.detect.columns import complete
+from daibiao.office.importing.detect.guesses import find_guesses
+from daibiao.office.importing.detect.related import ROSTER
+from daibiao.office.importing.execute.tables import execute
+from daibiao.office.importing.pipeline import SheetReading, report_unread_cells
+from daibiao.office.importing.plan.guesses import Guess, GuessKind
+from daibiao.office.importing.plan.model import REMARK, UNWANTED, TablePlan
+from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.roster_offers import DISTRICT_HEADINGS
+
+_ABOUT_COLUMNS = (GuessKind.COLUMN, GuessKind.UNFIT_COLUMN)
+
+
+def settle_guesses(
+    reading: SheetReading,
+    at: int,
+    decisions: Decisions,
+    is_kept: Callable[[str], bool] = lambda _: False,
+) -> list[Guess]:
+    """Return the guesses of a table's plan with their answers, and update its plan and pages.
+
+    Only answers change the plan: what is still open stays in it, to be asked again. `is_kept`
+    tells whether the town keeps a register by itself; it then takes no activities unasked.
+    """
+    plan = reading.plan.tables[at]
+    table = reading.shaped(at)
+    guesses = list(find_guesses(reading.source, plan, table, reading.pages[at])) if table else []
+    guesses = [guess for guess in guesses if not _is_needless(guess, decisions, is_kept)]
+    if plan.register == ROSTER:
+        guesses = [guess for guess in guesses if not _is_about_districts(guess)]
+    if not guesses:
+        return []
+    read_by = deepcopy(plan)
+    for guess in guesses:
+        decisions.settle(guess, reading.plan.file, reading.plan.sheet)
+        if guess.answer and guess.kind is not GuessKind.OWN_REGISTER:  # that one may be revoked
+            _apply(guess, plan)
+        if not _is_tried_while_open(guess):
+            _apply(guess, read_by)
+    if any(_changes_reading(guess) for guess in guesses):
+        read_by = complete(reading.source, replace(read_by, rules=None))
+        reading.pages[at] = execute(reading.source, read_by)
+        reading.read_by[at] = read_by
+        report_unread_cells(reading)
+    return guesses
+
+
+def _is_needless(guess: Guess, decisions: Decisions, is_kept: Callable[[str], bool]) -> bool:
+    is_offer = guess.kind is GuessKind.OWN_REGISTER
+    return is_offer and not decisions.remembers(guess) and is_kept(guess.subject)
+
+
+def _is_about_districts(guess: Guess) -> bool:
+    """A roster's districts have no field, but an offer of their own."""
+    return guess.kind is GuessKind.UNDECIDED_COLUMN and guess.subject.endswith(DISTRICT_HEADINGS)
+
+
+def _is_tried_while_open(guess: Guess) -> bool:
+    """Whether the rows that wait for it are checked as if it were confirmed."""
+    return guess.holds and not guess.answer and guess.kind is not GuessKind.UNFIT_COLUMN
+
+
+def _changes_reading(guess: Guess) -> bool:
+    if guess.kind is GuessKind.DAY:
+        return bool(guess.answer)
+    if guess.kind is GuessKind.OWN_REGISTER:
+        return guess.is_agreed
+    if guess.kind is GuessKind.UNIT:
+        return not _is_tried_while_open(guess)
+    if guess.kind is GuessKind.UNDECIDED_COLUMN:
+        return bool(guess.answer) and not guess.is_agreed
+    return not (guess.is_agreed or _is_tried_while_open(guess) or guess.kind is GuessKind.HELD)
+
+
+def _apply(guess: Guess, plan: TablePlan) -> None:
+    """Change the plan as the answer says; no answer counts as no."""
+    if guess.kind is GuessKind.DAY:
+        plan.constants[guess.subject] = guess.answer
+    elif guess.kind is GuessKind.UNIT and (column := plan.column(guess.subject)):
+        if guess.answer:
+            column.unit = YUAN if guess.answer == YUAN else MYRIAD_YUAN
+        else:
+            column.use = REMARK
+    elif guess.kind is GuessKind.OWN_REGISTER and guess.is_agreed:
+        plan.copies_to = [*plan.copies_to, guess.subject]
+    elif guess.is_agreed:
+        return
+    elif guess.answer in guess.uses:
+        plan.set_uses({guess.subject: guess.uses[guess.answer]})
+    elif guess.kind in _ABOUT_COLUMNS and (column := plan.column(guess.subject)):
+        if guess.answer == REVERSED:
+            column.words = guess.opposites | column.words
+        else:
+            column.use = REMARK
+    elif guess.kind is GuessKind.RELATED:
+        plan.disabled.append(f"related:{guess.subject}")
+    elif guess.kind is GuessKind.CONTINUED:
+        plan.status, plan.reason = "skip", UNWANTED

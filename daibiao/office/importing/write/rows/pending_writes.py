@@ -1,0 +1,76 @@
+"""The pending writes of an import, in dependency order.
+
+Reading and evaluating are slow but need no lock; only the writes run in a transaction.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from django.db.models import Model
+
+from daibiao.office.importing.drafts.context import ImportContext
+from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.models import Did
+from daibiao.office.importing.resolve.builders.final_drafts import FINAL_BUILDERS
+from daibiao.office.importing.write.rows.comparison import Store
+from daibiao.office.importing.write.rows.writer import Writer
+
+
+@dataclass(slots=True)
+class PendingWrites:
+    """Compared drafts, in the groups in which they were evaluated."""
+
+    groups: deque[list[Draft]] = field(default_factory=deque)
+    withdrawn: list[tuple[Model, Source]] = field(default_factory=list)
+
+    @property
+    def rows(self) -> int:
+        """How many are still to be written."""
+        return sum(map(len, self.groups))
+
+    def add(self, drafts: Sequence[Draft]) -> None:
+        if drafts:
+            self.groups.append(list(drafts))
+
+    def write_next(self, writer: Writer) -> bool:
+        """Write the next group, or return False if none is left. Call within a transaction."""
+        while self.withdrawn:  # first: their numbers and names become free
+            writer.withdraw(*self.withdrawn.pop())
+        if not self.groups:
+            return False
+        writer.write(self.groups.popleft())
+        return True
+
+    def settle(self, writer: Writer, context: ImportContext) -> None:
+        """Write the drafts that combine registers, after all groups. Call within a transaction."""
+        for build in FINAL_BUILDERS:
+            drafts = build(context)
+            Store(context).settle(drafts)  # a new one: it sees the rows just written
+            writer.write(drafts)
+
+    def changes(self, table: type[Model], rows: Collection[int]) -> bool:
+        """Whether one of these stored rows is to be written anew."""
+        withdrawn = any(type(row) is table and row.pk in rows for row, _ in self.withdrawn)
+        return withdrawn or any(
+            draft.did is Did.CHANGED and type(draft.row) is table and draft.target.pk in rows
+            for draft in self._drafts()
+        )
+
+    def added(self, table: type[Model]) -> list[Model]:
+        """New rows of a table that other rows point at."""
+        return [
+            draft.row
+            for draft in self._drafts()
+            if draft.did is Did.ADDED and type(draft.row) is table
+        ]
+
+    def marks(self, table: type[Model]) -> set[int]:
+        """Return the key hashes of the table's new rows."""
+        drafts = (draft for draft in self._drafts() if draft.did is Did.ADDED)
+        return {hash(draft.key) for draft in drafts if type(draft.row) is table}
+
+    def _drafts(self) -> Iterator[Draft]:
+        return (draft for group in self.groups for draft in group)

@@ -1,0 +1,336 @@
+"""The rows and papers that prove a checklist's items, and what is missing."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.db.models import Exists, Max, OuterRef, Q, QuerySet
+
+from daibiao.core.files.models import SIGN_IN_SHEET, Attachment
+from daibiao.core.files.rules import FileKind
+from daibiao.core.people.models import Group
+from daibiao.core.places.models import Home, Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.former_values import had_value
+from daibiao.core.registers.past_view import past_day, rows_begun_by
+from daibiao.core.registers.register import Register
+from daibiao.core.registers.standing import Standing
+from daibiao.figures.catalogue.bulletins import NEWS_ITEMS
+from daibiao.figures.written_up import find_written_up
+from daibiao.lib.date_ranges import day_as_known
+from daibiao.lib.periods import Period
+from daibiao.office.dossier.overview import seats_in
+from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, PAPERS, PROOF_NAMES, Item
+from daibiao.papers.binder.loose_news import BULLETINS, loose_notes, texts_by_proof, wholly_struck
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.follow_ups import ledger_of
+from daibiao.records.events.models import Attendance, Event, EventKind, Way
+from daibiao.records.homes.membership import members_of
+
+ACTIVITIES = "activities"
+REPORTS = "deputy-reports"
+OTHER_NEWS = Item("附录", "信息稿", (BULLETINS,))  # for a checklist that has no place for them
+# The activities that are bound with another register: a check with the inspections.
+BOUND_WITH = {
+    NamedKind.HANDOVER: "suggestions",
+    NamedKind.FOLLOW_UP: "suggestions",
+    NamedKind.APPRAISAL: "appraisals",
+    NamedKind.CHECK: "inspections",
+    NamedKind.LIVELIHOOD: "livelihood-projects",
+}
+# The days between which a row of a permanent list holds.
+LIFETIMES = {
+    "deputies": ("started_on", "ended_on"),
+    "homes": ("opened_on", ""),
+    "equipment": ("bought_on", ""),
+    "groups": ("founded_on", "dissolved_on"),
+    "wall-boards": ("put_up_on", "taken_down_on"),
+    "house-rules": ("valid_from", "replaced_on"),
+    "campaigns": ("began_on", "ended_on"),
+    "posts": ("started_on", "ended_on"),
+}
+# These name their deputies in their own columns, and are seldom photographed.
+ROUTINE_EVENTS = (EventKind.RECEPTION, EventKind.DEPUTY_REPORT)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What a volume covers: a town's year up to `today`, or one home's part of it."""
+
+    township: Township
+    year: int
+    today: date
+    home: Home | None = None
+
+    @cached_property
+    def period(self) -> Period:
+        return period_of(self.township, self.year).until(self.today)
+
+    @property
+    def owner(self) -> str:
+        return self.home.name if self.home else f"{self.township.name}人大"
+
+
+@dataclass(frozen=True)
+class Proof:
+    """What there is under one of PROOF_NAMES: the keys of rows, signed reports or deputies.
+
+    Its `meetings` are keys of the activities that belong to it, such as a 述职会 or a 交办会. Rows
+    that are only `written_up` in news items may be fewer than the office held. `texts` are keys of
+    the notes whose news items are bound here without a record sheet.
+    """
+
+    code: str
+    keys: frozenset[int]
+    unsigned: int = 0
+    meetings: frozenset[int] = frozenset()
+    is_written_up: bool = False
+    news: int = 0  # of 简报信息: the items that are counted from their events
+    texts: tuple[int, ...] = ()
+
+    @property
+    def name(self) -> str:
+        return PROOF_NAMES[self.code]
+
+    @property
+    def is_of_deputies(self) -> bool:
+        return self.code == DOSSIERS
+
+    @property
+    def register(self) -> Register | None:
+        return BY_SLUG.get(self.code)
+
+
+@dataclass(frozen=True)
+class Evidence:
+    """An item with its proofs."""
+
+    item: Item
+    proofs: tuple[Proof, ...]
+
+    @property
+    def count(self) -> int:
+        return sum(len(proof.keys) + proof.news for proof in self.proofs)
+
+    @property
+    def gap(self) -> str:
+        """What is missing, or "" if there is enough."""
+        least, unit = self.item.least, self.item.unit
+        if not self.proofs:
+            return "没有指定台账，请另备材料"
+        if self.count >= max(least, 1):
+            return ""
+        if self.count and any(proof.is_written_up for proof in self.proofs):
+            return f"信息稿里只有{self.count}{unit}，要求至少{least}{unit}；没有写信息稿的请补登"
+        if self.count:
+            return f"现有{self.count}{unit}，要求至少{least}{unit}，还差{least - self.count}{unit}"
+        if meetings := sum(len(proof.meetings) for proof in self.proofs):
+            if REPORTS in self.item.proofs:
+                return f"有{meetings}次述职会，没有记谁述职"
+            return f"有{meetings}次活动的记录，没有台账"
+        if texts := sum(len(proof.texts) for proof in self.proofs):
+            return f"有{texts}篇信息稿，没有台账"
+        if any(proof.unsigned for proof in self.proofs):
+            return "只有草稿，定稿后才装订"
+        return f"没有记录，要求至少{least}{unit}" if least else "没有记录"
+
+
+@dataclass(frozen=True)
+class ThinEvent:
+    """An event whose record sheet `lacks` photographs or names."""
+
+    slug: str
+    row: int
+    title: str
+    day: date
+    lacks: tuple[str, ...]
+
+
+def gather_evidence(scope: Scope, items: Sequence[Item]) -> list[Evidence]:
+    """Return each item's evidence, with one query for each register.
+
+    A home has only the items that its records can prove, and the town's least numbers do not apply.
+    """
+    codes = dict.fromkeys(code for item in items for code in item.proofs)
+    proofs = {code: Proof(code, _keys(rows)) for code, rows in _rows_by_code(scope, codes).items()}
+    proofs[DOSSIERS] = deputies_proof(scope)
+    meetings = _meetings_by_proof(scope)
+    written_up = find_written_up(Township.objects.filter(pk=scope.township.pk), scope.period)
+    for code, proof in proofs.items():
+        is_written_up = written_up.covers(proof.register)
+        proofs[code] = replace(
+            proof, meetings=frozenset(meetings[code]), is_written_up=is_written_up
+        )
+    if BULLETINS in proofs:
+        proofs[BULLETINS] = replace(proofs[BULLETINS], news=events_with_news(scope).count())
+    if scope.home:
+        items = [replace(item, least=0) for item in items if proofs.keys() & set(item.proofs)]
+    else:
+        proofs |= _paper_proofs(scope)
+        if FOLLOW_UPS in codes:
+            proofs[FOLLOW_UPS] = follow_ups_proof(scope)
+        for code, texts in texts_by_proof(scope.township, _loose_notes(scope), proofs).items():
+            if code not in proofs:
+                items = [*items, OTHER_NEWS]
+            proofs[code] = replace(proofs.get(code, Proof(code, frozenset())), texts=tuple(texts))
+    return [
+        Evidence(item, tuple(proofs[code] for code in item.proofs if code in proofs))
+        for item in items
+    ]
+
+
+def news_notes(scope: Scope, evidence: Sequence[Evidence]) -> list[RecordNote]:
+    """Return the notes whose news items the volume binds, or would bind once they are read."""
+    of_records = Q(pk__in=[])
+    for proof in (proof for found in evidence for proof in found.proofs):
+        if proof.register and proof.register.event_kind:
+            of_records |= Q(book=proof.code, row__in=proof.keys)
+    notes = RecordNote.objects.filter(of_records, township=scope.township).exclude(material="")
+    loose = [] if scope.home else _loose_notes(scope)
+    return [*notes, *loose]
+
+
+def count_struck_news(scope: Scope) -> int:
+    """Return how many items without a record sheet stay out because every sentence is struck."""
+    return 0 if scope.home else len(wholly_struck(scope.township, _loose_notes(scope)))
+
+
+def _loose_notes(scope: Scope) -> list[RecordNote]:
+    bulletins = rows_in_volume(BY_SLUG[BULLETINS], scope).values("pk")
+    return loose_notes(scope.township, scope.year, bulletins)
+
+
+def _meetings_by_proof(scope: Scope) -> dict[str, set[int]]:
+    activities = rows_in_volume(BY_SLUG[ACTIVITIES], scope).filter(
+        Q(event__title=REPORT_MEETING) | Q(local_kind__in=BOUND_WITH)
+    )
+    meetings: dict[str, set[int]] = defaultdict(set)
+    for key, kind in activities.values_list("pk", "local_kind"):
+        meetings[BOUND_WITH.get(kind, REPORTS)].add(key)
+    return meetings
+
+
+def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEvent]:
+    """Return the bound events without photographs or names, by day."""
+    registers = {
+        proof.code: (proof.register, proof.keys)
+        for found in evidence
+        for proof in found.proofs
+        if proof.keys and proof.register and proof.register.event_kind not in {"", *ROUTINE_EVENTS}
+    }
+    photos = Attachment.objects.filter(
+        table=Event._meta.label, row=OuterRef("event"), kind=FileKind.PICTURE
+    ).exclude(words__contains=SIGN_IN_SHEET)
+    names = Attendance.objects.counted().filter(event=OuterRef("event"))
+    names = names.exclude(way=Way.MENTIONED)
+    thin: dict[int, ThinEvent] = {}
+    for slug, (register, _) in registers.items():
+        rows = rows_in_volume(register, scope).annotate(photos=Exists(photos), names=Exists(names))
+        columns = ("pk", "event", "event__title", "event__held_on", "event__month_only")
+        for key, event, title, held_on, month_only, has_photos, has_names in rows.values_list(
+            *columns, "photos", "names"
+        ):
+            day = day_as_known(held_on, month_only=month_only) or held_on
+            lacks = (*(() if has_photos else ("照片",)), *(() if has_names else ("参加人员名单",)))
+            if lacks:
+                thin.setdefault(event, ThinEvent(slug, key, title, day, lacks))
+    return sorted(thin.values(), key=lambda event: event.day)
+
+
+def deputies_proof(scope: Scope) -> Proof:
+    """The deputies who held a seat in the period; for a home, those of them who belong to it."""
+    persons = {seat.person_id for seat in seats_in(scope.township, scope.period)}
+    if scope.home:
+        members = members_of([scope.home], scope.period.last)[scope.home.pk]
+        persons &= {member.person.pk for member in members}
+    return Proof(DOSSIERS, frozenset(persons))
+
+
+def follow_ups_proof(scope: Scope) -> Proof:
+    """The follow-ups of the town's ledger; a home has none."""
+    ledger = [] if scope.home else ledger_of(scope.township, scope.period)
+    return Proof(FOLLOW_UPS, frozenset(history.item.pk for history, _ in ledger))
+
+
+def _keys(rows: QuerySet[Any]) -> frozenset[int]:
+    return frozenset(rows.order_by().values_list("pk", flat=True))
+
+
+def _rows_by_code(scope: Scope, codes: Iterable[str]) -> dict[str, QuerySet[Any]]:
+    registers = [BY_SLUG[code] for code in codes if code in BY_SLUG]
+    return {
+        register.slug: rows_in_volume(register, scope)
+        for register in registers
+        if scope.home is None or _of_home(register, scope.home, scope.period.last) is not None
+    }
+
+
+def rows_in_volume(register: Register, scope: Scope) -> QuerySet[Any]:
+    conditions = {register.township: scope.township, register.standing: Standing.CONFIRMED}
+    rows = register.model._default_manager.filter(_in_period(register, scope), **conditions)
+    rows = rows.filter(rows_begun_by(register.past_view, past_day(scope.period.last)))
+    if scope.home is None:
+        return rows
+    return rows.filter(_of_home(register, scope.home, scope.period.last) or Q())
+
+
+def _in_period(register: Register, scope: Scope) -> Q:
+    """A dated register's row without a day proves nothing about any year."""
+    first, last = scope.period.first, scope.period.last
+    if register.day:
+        days = (register.day, *register.further_days)
+        return Q(*((f"{day}__range", (first, last)) for day in days), _connector=Q.OR)
+    if _has_field(register, "year"):
+        return Q(year=scope.year)
+    start, end = LIFETIMES.get(register.slug, ("", ""))
+    began = ~Q(**{f"{start}__gt": last}) if start else Q()
+    return began & ~Q(**{f"{end}__lt": first}) if end else began
+
+
+def _of_home(register: Register, home: Home, day: date) -> Q | None:
+    """Return the condition on a home's rows as of `day`, or None if the register knows no homes."""
+    if register.model is Home:
+        return Q(pk=home.pk)
+    groups = Group.objects.filter(had_value(Group, "home", [home.pk], day))
+    if register.model is Group:
+        return Q(pk__in=groups)
+    if register.home_field == "event__home":
+        return Q(event__home=home) | Q(event__home=None, event__group__in=groups)
+    if register.slug == "house-rules":  # a rule without a home holds in all of them
+        return Q(home=home) | Q(home=None)
+    return Q(home=home) if _has_field(register, "home") else None
+
+
+def _has_field(register: Register, name: str) -> bool:
+    return any(field.name == name for field in register.model._meta.concrete_fields)
+
+
+def events_with_news(scope: Scope) -> QuerySet[Event]:
+    """Return the events whose own news item counts in 简报信息."""
+    towns = Township.objects.filter(pk=scope.township.pk)
+    return NEWS_ITEMS.rows(towns, scope.period).order_by("held_on", "pk")
+
+
+def _paper_proofs(scope: Scope) -> dict[str, Proof]:
+    """A report that was renewed from last year's has no form, and is known by its name."""
+    reports = Report.objects.filter(township=scope.township, year=scope.year).order_by()
+    rows = list(
+        reports.annotate(signed=Max("editions__number")).values_list("pk", "form", "name", "signed")
+    )
+    proofs = {}
+    for code, paper in PAPERS.items():
+        is_signed = {
+            key: bool(signed)
+            for key, form, name, signed in rows
+            if (code == f"paper:{form}" if form else paper.removeprefix("主席团") in name)
+        }
+        keys = frozenset(filter(is_signed.__getitem__, is_signed))
+        proofs[code] = Proof(code, keys, unsigned=len(is_signed) - len(keys))
+    return proofs

@@ -1,0 +1,143 @@
+"""An event's story and news item, as they were stored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.core.people.visibility import may_see
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.news_layout import split_headline
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.material import note_of
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.sheet.cleared_news import OMISSION, ClearedNews
+from daibiao.papers.reports.stories.story import story_of
+from daibiao.papers.reports.writing.drafting import news_body
+from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
+from daibiao.records.catalogue.reader import mask_for_outside
+from daibiao.records.events.models import Event
+
+LABELS = {
+    "situation": "基本情况",
+    "problem": "了解的情况",
+    "action": "意见和做法",
+    "result": "结果和打算",
+}
+_BLANK = re.compile("[XxＸ×]{2,}")
+
+SOME_LEFT_OUT = "（涉及个人情况的内容和名单从略。）"
+
+
+@dataclass(frozen=True)
+class Narrative:
+    """`story` has labels and texts; `headline` and the paragraphs of `news` may be empty.
+
+    A pasted item (`is_pasted`) may name residents and their troubles. The news `is_bound` only if
+    a person has passed it: by ticking the pasted item, or by signing the drafted one.
+    """
+
+    story: tuple[tuple[str, str], ...]
+    headline: str
+    news: tuple[str, ...]
+    is_pasted: bool
+    is_bound: bool = False
+
+
+def narrative_of(entry: RegisterRow) -> Narrative:
+    """Return the confirmed story, and the first there is of these news items.
+
+    The cleared text of the clerk's own; a signed one; a complete draft; the text that was pasted.
+    """
+    note = note_of(entry)
+    own_row = getattr(entry.shared, BY_SLUG[note.book].event_relation)
+    confirmed = story_of(own_row, note).confirmed
+    story = tuple((label, confirmed[part]) for part, label in LABELS.items() if confirmed[part])
+    if note.material and note.is_released:
+        news = ClearedNews.of(note, ResidentNames(towns_of(entry.township)))
+        story = tuple(
+            (label, news.clear_excerpt(text))
+            for label, text in story
+            if note.without_withheld(text)
+        )
+        return Narrative(
+            story, *split_headline(news.text), is_pasted=True, is_bound=bool(news.text)
+        )
+    if note.passage_for(entry.shared):
+        story = (("概况", note.passage), *story)
+    reports = Report.objects.filter(
+        township=note.township_id, form="bulletin", book=note.book, row=note.row
+    )
+    if edition := Edition.objects.filter(report__in=reports).order_by("pk").last():
+        signed = from_stored(edition.paragraphs)
+        return Narrative(story, signed.title, news_body(signed), is_pasted=False, is_bound=True)
+    drafted = _drafted_news(reports)
+    return Narrative(story, *(drafted or split_headline(note.material)), is_pasted=not drafted)
+
+
+def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
+    """Return the paragraphs of a pasted text that nobody has passed, with residents masked.
+
+    Nothing if another news item is bound, or if the viewer may not read pasted originals.
+    """
+    note = note_of(entry)
+    if not (note.material and may_see(viewer, PersonalData.WORKBOOK, entry.township.pk)):
+        return ()
+    if narrative_of(entry).is_bound:
+        return ()
+    text = ClearedNews.of(note, ResidentNames(towns_of(entry.township))).text
+    # Marks in the middle would break up the account, so one line at its end stands for all gaps.
+    paragraphs = (one.replace(OMISSION, "") for one in split_headline(text)[1])
+    return (*filter(None, paragraphs), *([SOME_LEFT_OUT] if OMISSION in text else []))
+
+
+def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:
+    """Like `mask_for_outside`, and keep what the events' cleared news masks out of their headings.
+
+    An event's title and place are read from its news item, and so repeat the item's words.
+    """
+    mask = mask_for_outside(town)
+    titles: dict[str, str] = {}
+    places: dict[str, str] = {}
+    for event, news in _released_news(town, events):
+        for changed, words in ((titles, event.title), (places, event.place)):
+            if any(name.is_held and name.text in words for name in news.names):
+                changed[words] = news.mask(changed.get(words, words))
+    longest_first = sorted(titles, key=len, reverse=True)
+
+    def clear(text: str) -> str:
+        for title in longest_first:
+            text = text.replace(title, titles[title])
+        return mask(places.get(text, text))
+
+    return clear
+
+
+def _released_news(town: Township, events: Iterable[int]) -> Iterator[tuple[Event, ClearedNews]]:
+    stored = RecordNote.objects.filter(township=town, book__in=EVENT_REGISTERS).exclude(material="")
+    notes = {(note.book, note.row): note for note in stored if note.is_released}
+    if not notes:
+        return
+    residents = ResidentNames(towns_of(town))
+    for slug in sorted({slug for slug, _ in notes}):
+        rows: Any = BY_SLUG[slug].model._default_manager.filter(event__in=events)
+        for row in rows.select_related("event"):
+            if note := notes.get((slug, row.pk)):
+                yield row.event, ClearedNews.of(note, residents)
+
+
+def _drafted_news(reports: Iterable[Report]) -> tuple[str, tuple[str, ...]] | None:
+    for report in reports:
+        draft = draft_of_report(report)
+        title, body = draft.title, news_body(draft)
+        if body and not any(_BLANK.search(text) or MARKS.search(text) for text in (title, *body)):
+            return title, body
+    return None

@@ -1,0 +1,66 @@
+"""Write the volume or one record sheet as PDF or Word, for a reader outside the office."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
+from daibiao.lib.text_filter import filtering_text
+from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.exports.cell_formatter import CellFormatter
+from daibiao.office.exports.rows import namesakes
+from daibiao.papers.binder.assembly import Progress, assemble_volume
+from daibiao.papers.binder.evidence import Evidence, Scope
+from daibiao.papers.binder.news import mask_for_events, unbound_account
+from daibiao.papers.binder.sheets import build_record_sheet
+from daibiao.papers.binder.story_names import mask_for_stories
+from daibiao.records.events.models import Event
+from daibiao.text.documents import volume_docx, volume_pdf
+from daibiao.text.documents.record_sheet import RecordSheet
+from daibiao.text.documents.volume import Leaf, Volume
+
+WRITERS = {"pdf": volume_pdf.write, "docx": volume_docx.write}
+
+
+class NothingToBind(Refused):
+    def __init__(self, scope: Scope) -> None:
+        super().__init__(f"{scope.owner}{scope.year}年没有可以装订的记录。请先登记，或换一个年度。")
+
+
+def write_volume(
+    scope: Scope, evidence: Sequence[Evidence], ending: str, progress: Progress
+) -> bytes:
+    """Return the file; `ending` is a key of WRITERS. Raises NothingToBind, PdfUnavailable."""
+    if scope.period.first > scope.today:
+        raise NothingToBind(scope)
+    volume = assemble_volume(scope, evidence, progress)
+    if not volume.leaves:
+        raise NothingToBind(scope)
+    years = (scope.period.first.year, scope.period.last.year)
+    events = Event.objects.filter(township=scope.township, held_on__year__range=years)
+    of_events = mask_for_events(scope.township, events.values_list("pk", flat=True))
+    of_stories = mask_for_stories(scope, evidence)
+    return _write(volume, ending, lambda text: of_events(of_stories(text)))
+
+
+def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:
+    """Return an event's sheet as the volume binds it. Raises PdfUnavailable.
+
+    A `viewer` who may read the pasted account gets it too, although nobody has passed it yet.
+    """
+    showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
+    sheet = build_record_sheet(entry, showing, unbound_account(entry, viewer) if viewer else ())
+    volume = Volume(entry.shared.title, (Leaf(sheet),))
+    return _write(volume, ending, mask_for_events(entry.township, [entry.shared.pk]))
+
+
+def write_sheet(sheet: RecordSheet, town: Township, ending: str) -> bytes:
+    """Return any one record sheet as a file. Raises PdfUnavailable."""
+    return _write(Volume(sheet.title, (Leaf(sheet),)), ending, mask_for_events(town, ()))
+
+
+def _write(volume: Volume, ending: str, mask: Callable[[str], str]) -> bytes:
+    with filtering_text(lambda: mask):
+        return WRITERS[ending](volume)

@@ -1,0 +1,105 @@
+"""A register as a printed table: whole, or with only what a bound volume may and need show."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from django.utils import timezone
+
+from daibiao.core.people.visibility import may_see, may_unmask
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.lib.date_text import format_day
+from daibiao.office.exports.printed_rows import PrintedRows, format_printed_rows
+from daibiao.office.exports.sheet import SheetPart
+from daibiao.papers.binder.evidence import Scope
+from daibiao.records.matters.models import Opinion
+from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
+
+READER = Author()  # whoever is handed the volume: nobody of the office
+NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
+FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
+
+
+def build_printout(
+    register: Register, town: Township, year: int | None, printed: PrintedRows
+) -> PrintedRegister:
+    """Add the title, header lines and row numbers to the printed rows."""
+    when = f"年度：{year}年" if year else f"截至：{format_day(timezone.localdate())}"
+    names = (register.day, register.title, register.title.rpartition("__")[0])
+    return PrintedRegister(
+        title=f"{town.name}{f'{year}年' if year else ''}{form_title(town.wording(register.name))}",
+        lines=(f"填报单位：{town.office}", when, f"共{len(printed.rows)}条"),
+        columns=(NUMBERED, *(_column(column, names) for column in printed.columns)),
+        rows=tuple((str(number), *row) for number, row in enumerate(printed.rows, start=1)),
+    )
+
+
+def form_title(name: str) -> str:
+    """Return the form's title: 人代会 becomes 人代会登记表."""
+    return name if name.endswith(FORM_SUFFIXES) else f"{name}登记表"
+
+
+def _column(column: Column, names: tuple[str, ...]) -> PrintedColumn:
+    # A news item gives the hour at which an event began, not when people gathered for it.
+    heading = "开始时间" if column.field == "event__hours" else column.heading
+    return PrintedColumn(
+        heading=f"{heading}（{unit}）" if (unit := unit_of(column)) else heading,
+        is_number=column.kind in {Kind.NUMBER, Kind.MONEY, Kind.DATE},
+        is_key=column.field in names,
+    )
+
+
+def unit_of(column: Column) -> str:
+    return column.unit or ("元" if column.kind is Kind.MONEY else "")
+
+
+def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
+    """Return the rows with the columns that hold something and that READER may see.
+
+    A confidential opinion is only counted: its words and village could give its speaker away.
+    """
+    town = scope.township
+    secret = _confidential_keys(register, town) & keys
+    part = SheetPart(keys=keys - secret, year=scope.year, viewer=READER, cut_off=scope.period.last)
+    printed = format_printed_rows(register, town, part, scope.year)
+    shown = [
+        at
+        for at, column in enumerate(printed.columns)
+        if is_shown(register, column, town) and any(row[at] for row in printed.rows)
+        if not (scope.home and column.running_total)  # a balance is the whole town's
+    ]
+    filled = PrintedRows(
+        tuple(printed.columns[at] for at in shown),
+        tuple(tuple(row[at] for at in shown) for row in printed.rows),
+    )
+    table = build_printout(register, town, scope.year, filled)
+    count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
+    title = (
+        f"{scope.home.name}{scope.year}年{form_title(scope.township.wording(register.name))}"
+        if scope.home
+        else ""
+    )
+    return replace(table, title=title or table.title, lines=(*table.lines[:-1], count), signed=())
+
+
+def is_shown(register: Register, column: Column, town: Township) -> bool:
+    """Whether READER sees the column. Free text about a household is as private as its name."""
+    if column.field == "secret":
+        return False
+    is_about_household = register.personal_data is PersonalData.HOUSEHOLD
+    is_private = column.restricted or (
+        is_about_household and column.kind in {Kind.TEXT, Kind.ITEMS}
+    )
+    return not is_private or may_unmask(READER, register, town.pk)
+
+
+def _confidential_keys(register: Register, town: Township) -> frozenset[int]:
+    if register.model is not Opinion or may_see(READER, PersonalData.CONFIDENTIAL_SPEAKER, town.pk):
+        return frozenset()
+    return frozenset(
+        Opinion.objects.filter(township=town, secret=True).values_list("pk", flat=True)
+    )

@@ -1,0 +1,180 @@
+"""Notices 6 to 9: the candidates, and where people vote."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from daibiao.lib.strokes import stroke_sort_key as by_strokes
+from daibiao.papers.elections.blocks import (
+    FACTS,
+    LAW,
+    common_widths,
+    day,
+    days,
+    describe_nominators,
+    facts,
+    heading,
+    notice,
+    placeholder,
+    table,
+    text_or_placeholder,
+)
+from daibiao.papers.elections.notices_preparation import BRING
+from daibiao.papers.elections.template import PaperContext
+from daibiao.records.elections.candidate_selection import BY_VOTES
+from daibiao.records.elections.checks import ALSO_ILL
+from daibiao.records.elections.models import Candidate, Contest
+from daibiao.records.elections.rules.counting import allowed_candidate_counts
+from daibiao.text.documents.paper import Block, Paper, body
+
+BRING_EITHER = "领取选票时请带选民证或者居民身份证。"
+AWAY = "选举期间外出的选民"
+AWAY_OR_ILL = "选举期间外出的，或者因病、因残疾不能到场的选民"
+
+
+def build_nominees_notice(occasion: PaperContext) -> Paper:
+    """Everybody who was proposed: nobody is left out or exchanged (选举法 32)."""
+    # by strokes: the order on the ballot is settled later, and must not change this list
+    people = {
+        contest: sorted(
+            occasion.records.proposed(contest), key=lambda candidate: by_strokes(candidate.name)
+        )
+        for contest in occasion.contests
+    }
+    return notice(
+        occasion,
+        "关于代表候选人名单的公告",
+        (
+            body(
+                f"依照{LAW}第三十条、第三十二条的规定，现将各选区推荐的{occasion.congress}"
+                "代表候选人名单和基本情况公布如下，请选民小组讨论、协商。"
+            ),
+            *_candidate_tables(people, _describe_proposers),
+        ),
+    )
+
+
+def _candidate_tables(
+    people: Mapping[Contest, Sequence[Candidate]],
+    build_note: Callable[[Sequence[Candidate]], str] = lambda _: "",
+) -> Iterator[Block]:
+    """Yield a table per district, all with equal column widths, each followed by its note."""
+    widths = common_widths(
+        FACTS, [facts(candidate) for rows in people.values() for candidate in rows]
+    )
+    for contest, rows in people.items():
+        yield heading(f"{contest}（应选{contest.seats}名）")
+        yield table(FACTS, map(facts, rows), widths) if rows else body(placeholder("（候选人）"))
+        if note := build_note(rows):
+            yield body(note)
+
+
+def _describe_proposers(people: Sequence[Candidate]) -> str:
+    """Who proposed whom, each party, organisation or group of voters once."""
+    by_proposer: dict[str, list[str]] = {}
+    for candidate in people:
+        proposer = describe_nominators(candidate).removesuffix("推荐")
+        by_proposer.setdefault(proposer, []).append(str(candidate))
+    parts = [
+        f"{'、'.join(names)}由{proposer}推荐" for proposer, names in by_proposer.items() if proposer
+    ]
+    return f"{'；'.join(parts)}。" if parts else ""
+
+
+def build_pre_election_notice(occasion: PaperContext) -> Paper:
+    """Return the notice for districts with a pre-election date or too many nominees."""
+    contests = [
+        contest
+        for contest in occasion.contests
+        if contest.pre_on
+        or len(occasion.records.proposed(contest)) > allowed_candidate_counts(contest.seats)[-1]
+    ]
+    names = "、".join(map(str, contests))
+    turnout = occasion.decided("election.pre_turnout")
+    share = f"有{turnout}的选民参加，预选有效。" if turnout and turnout != "没有要求" else ""
+    return notice(
+        occasion,
+        "关于举行预选的公告",
+        (
+            body(
+                text_or_placeholder(names, "选区"),
+                "推荐的代表候选人超过法定差额，经选民小组讨论、协商，不能形成较为一致的意见。"
+                f"依照{LAW}第三十二条的规定，举行预选，根据得票多少确定正式代表候选人。",
+            ),
+            body("预选的时间和地点："),
+            *(
+                map(_pre_election_paragraph, contests)
+                if contests
+                else [_pre_election_paragraph(None)]
+            ),
+            body(f"本选区选民都可以参加预选，采用无记名投票。{share}"),
+        ),
+    )
+
+
+def _pre_election_paragraph(contest: Contest | None) -> Block:
+    when = day(contest.pre_on) if contest and contest.pre_on else ""
+    where = contest.pre_at if contest else ""
+    name = f"{contest}：" if contest else ""
+    return body(
+        name,
+        text_or_placeholder(when, "预选日期"),
+        "，",
+        text_or_placeholder(where, "预选地点"),
+        "。",
+    )
+
+
+def build_candidates_notice(occasion: PaperContext) -> Paper:
+    people = {contest: occasion.records.final(contest) for contest in occasion.contests}
+    return notice(
+        occasion,
+        "关于正式代表候选人名单的公告",
+        (
+            body(
+                f"依照{LAW}第三十一条、第三十二条的规定，现将{occasion.congress}正式代表候选人名单"
+                f"和基本情况公布如下（{order_of(occasion)}排列）："
+            ),
+            *_candidate_tables(people),
+        ),
+    )
+
+
+def order_of(occasion: PaperContext) -> str:
+    """By strokes; where the province wants it, by votes in districts that had a pre-election."""
+    by_votes = occasion.records.number("election.order") == BY_VOTES
+    has_pre_votes = [
+        candidate.pre_votes is not None
+        for contest in occasion.contests
+        for candidate in occasion.records.final(contest)
+    ]
+    if not by_votes or not any(has_pre_votes):
+        return "按姓名笔画"
+    return "按预选得票多少" if all(has_pre_votes) else "预选过的按得票多少，其他按姓名笔画"
+
+
+def build_polling_places_notice(occasion: PaperContext) -> Paper:
+    rows = [
+        (contest, station.get_kind_display(), station.place, station.hours)
+        for contest in occasion.contests
+        for station in occasion.records.stations_of(contest)
+    ]
+    bring = BRING.get(occasion.decided("election.card_needed"), BRING_EITHER)
+    return notice(
+        occasion,
+        "关于投票时间和地点的公告",
+        (
+            body(f"{occasion.congress}代表选举于{days(*occasion.voting_days)}投票，安排如下："),
+            table(("选区", "形式", "地点或路线", "时间"), rows),
+            body(bring),
+            body(
+                f"{describe_proxy_eligibility(occasion)}，经选举委员会同意，可以书面委托其他选民代为投票；"
+                "每一选民接受的委托不得超过三人，并应当按照委托人的意愿投票。"
+            ),
+        ),
+    )
+
+
+def describe_proxy_eligibility(occasion: PaperContext) -> str:
+    """Who may vote by proxy: the law names those who are away, some provinces the ill as well."""
+    return AWAY_OR_ILL if occasion.records.number("election.proxy_reasons") == ALSO_ILL else AWAY

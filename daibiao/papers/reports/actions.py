@@ -1,0 +1,432 @@
+"""Actions that change the text of a report. `creation.py` creates one.
+
+Each reads and computes first. Only `write_draft` takes the write lock, and checks the version.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, dataclass, replace
+
+from django.db import transaction
+from django.db.models import F
+from django.utils import timezone
+
+from daibiao.core.audit.reading import snapshot, store_if_current
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of
+from daibiao.lib.id_numbers import mask_id_numbers
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
+from daibiao.papers.reports.drafts.chip_values import (
+    ChipChange,
+    current_text,
+    number_of,
+    refresh_chips,
+)
+from daibiao.papers.reports.drafts.conversion import chip_and_unit
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
+from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.review import blank_at
+from daibiao.papers.reports.drafts.sentence_notes import own_spans
+from daibiao.papers.reports.drafts.sentences import written_spans
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
+from daibiao.papers.reports.drafts.template_places import held_starts
+from daibiao.papers.reports.editing.authorship import has_sentences_by_model, is_by_program
+from daibiao.papers.reports.editing.paragraph_edits import (
+    replanned,
+    rewrite_generated,
+    with_added_subjects,
+)
+from daibiao.papers.reports.editing.settling import dismiss, settle
+from daibiao.papers.reports.editing.storage import (
+    Conflict,
+    UndoableAction,
+    log_report_event,
+    store_fields,
+    store_links,
+    write_draft,
+)
+from daibiao.papers.reports.facts.phrase_meanings import remember_figure
+from daibiao.papers.reports.facts.queries import confirmed
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.forms.last_year_marks import with_edits_unmarked
+from daibiao.papers.reports.linking.carrying import carry_links
+from daibiao.papers.reports.links import Link, Linker, Links, Operand, load_links
+from daibiao.papers.reports.models import KeptFinding, Report
+from daibiao.papers.reports.paper.letterhead import Dress
+from daibiao.papers.reports.queries import (
+    chip_values_of,
+    draft_of_report,
+    dress_of,
+    period_of,
+    review_of,
+    wanted,
+    wanted_of,
+)
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.renewing.phrases import phrase_at
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.sentences.catalogue import subjects
+from daibiao.papers.reports.values import FigureValue, format_for_slot
+
+_PROGRAM = Author(name="按台账自动更新", townships=None)
+
+
+class Gone(Refused):
+    """What was pressed is no longer in the text."""
+
+    def __init__(self) -> None:
+        super().__init__("这一处已经不在正文里了，没有改动。请看校对列表里现在的说法。")
+
+
+class NoNumber(Refused):
+    """The figure has nothing to say in this period."""
+
+
+def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Report:
+    """Save an edited draft. Raises Conflict if `version` is stale, NotAllowed or NoDraft."""
+    before = draft_of_report(report)
+    draft = reassign_recipes(with_edits_unmarked(draft, before), before)
+    write_draft(report, version, draft, by, None, is_by_hand=True)
+    return report
+
+
+def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool = False) -> Remark:
+    """Apply a finding's one-click fix and return its remark. Raises Gone or Conflict.
+
+    A marked matter of last year is deleted with its sentence, or only unmarked if `stays`.
+    """
+    remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
+    after = (remark.unmarked if stays else remark.mended) if remark else None
+    if remark is None or after is None:
+        raise Gone
+    write_keeping_links(report, version, after, by, f"改好“{remark.finding.quote[:20]}”")
+    return remark
+
+
+def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
+    """Write a change of a few words, which leaves the other values of its sentence their links."""
+    links = load_links(report.links)
+    if links:
+        reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+        links = carry_links(reader, after, links)
+    write_draft(report, version, after, by, UndoableAction(words=did))
+    if links:
+        store_links(report, links, by, did)
+
+
+@dataclass(frozen=True)
+class VersionedSpan:
+    """A range of characters in one version of a report's text."""
+
+    version: int
+    start: int
+    end: int
+
+
+def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -> Chip:
+    """Put a figure's chip in place of a blank, a typed number or another chip, and return it."""
+    draft, figure = draft_of_report(report), figure_of(code)
+    counted = wanted(report.place, report.year, period_of(report), [code])
+    if figure is None or code not in counted.values:
+        raise Gone
+    existing = draft.chip_at(place.start, place.end)
+    pieces = _pieces_for_slot(report, place, counted.values[code]) if existing is None else None
+    if existing is not None:
+        number = number_of(code, existing.chip.per, counted)
+        pieces = None if number is None else (chip(code, number, existing.chip.per),)
+    if not pieces:
+        raise NoNumber(f"“{figure.name}”在这段时间没有数，没有改动。")
+    end = place.end
+    if draft.text.startswith(UNCHECKED, end):
+        end += len(UNCHECKED)
+    changed = draft.changed(place.start, end, pieces)
+    pressed = UndoableAction(words=f"这里改用“{figure.name}”")
+    phrase = phrase_at(draft.text, place.start)
+    links = _link_of_choice(report, changed, place.start, code)
+    with transaction.atomic():
+        write_draft(report, place.version, changed, by, pressed, is_verified=True)
+        if links:
+            store_links(report, links, by, pressed.words)
+        remember_figure(township=report.township, phrase=phrase, code=code, by=by)
+    return next(piece for piece in pieces if isinstance(piece, Chip))
+
+
+def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Links:
+    """Return the clerk's link for the value at `start`, where a model's might overrule the chip."""
+    if not (report.links or own_spans(draft_of_report(report), stored_notes(report.paragraphs))):
+        return {}
+    places = reader_of(draft, recent_facts(Scope.of_report(report))).places.values()
+    chosen = (one for one in places if start in range(*one.span_in(draft)))
+    return {one.key: Link(Linker.CLERK, (Operand(code),)) for one in chosen}
+
+
+def _pieces_for_slot(
+    report: Report, place: VersionedSpan, counted: FigureValue
+) -> tuple[Piece, ...] | None:
+    """Return the chip with the slot's unit, or None without a value. Raises Gone."""
+    slot = blank_at(draft_of_report(report), place.start, place.end)
+    if slot is None:
+        review = review_of(report)
+        open_or_loose = {(p.start, p.end): p for p in (*review.open, *review.loose)}
+        slot = open_or_loose.get((place.start, place.end))
+    if slot is None or slot.slot is None:
+        raise Gone
+    words = format_for_slot(slot.slot, counted, slot.per)
+    if words and slot.per:
+        return (chip(counted.code, words, slot.per),)
+    return chip_and_unit(counted.code, words) if words else None
+
+
+def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
+    """Turn a chip into plain text; a number is marked 【待核】."""
+    draft = draft_of_report(report)
+    placed = draft.chip_at(place.start, place.end)
+    if placed is None:
+        raise Gone
+    shown = next(s for s in review_of(report).chips if s.placed == placed)
+    is_name = placed.chip.cites_record and not placed.chip.is_quantity
+    pieces = (placed.chip.text, shown.unit, "" if is_name else UNCHECKED)
+    changed = draft.changed(placed.start, placed.end + len(shown.unit), pieces)
+    write_draft(
+        report,
+        place.version,
+        changed,
+        by,
+        UndoableAction(words=f"“{placed.chip.text}”不再取自台账"),
+        is_by_hand=shown.is_prose,  # or a case would be signed that nobody has confirmed
+    )
+
+
+def refresh(*, report: Report, version: int, by: Author) -> int:
+    """Correct a text by today's records, and return how many chips, or else paragraphs, changed.
+
+    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed,
+    and adds sentences on new records.
+    """
+    report.must_be_written_by(by)
+    if _record_is_gone(report):
+        raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
+    draft, changes, reworded = _by_todays_records(report, is_asked=True)
+    if changes or reworded:
+        action = UndoableAction(words=_describe_update(len(changes), reworded), changes=changes)
+        write_draft(report, version, draft, by, action, is_verified=True)
+    return len(changes) or reworded
+
+
+def follow_records(report: Report) -> None:
+    """Bring a draft up to date before anybody reads it. A text that is signed stays as it is.
+
+    What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
+    """
+    followed = recent_facts(Scope.of_report(report)).derived.setdefault("followed drafts", {})
+    if followed.get(report.pk) == report.paragraphs:
+        return
+    if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
+        return
+    draft, changes, reworded = _by_todays_records(report, is_asked=False)
+    if changes or reworded:
+        moved = _with_earlier_moves(report, changes)
+        words = _describe_update(len(changes), reworded)
+        action = UndoableAction(words=words, changes=moved, is_automatic=True)
+        try:
+            write_draft(report, report.version, draft, _PROGRAM, action, is_verified=True)
+        except Conflict:
+            report.refresh_from_db()
+            if report.deleted_at is None:
+                follow_records(report)
+    followed[report.pk] = report.paragraphs
+
+
+def _record_is_gone(report: Report) -> bool:
+    scope = Scope.of_report(report)
+    return scope.is_of_event and not confirmed(report.book, scope).filter(pk=report.row).exists()
+
+
+def _by_todays_records(
+    report: Report, *, is_asked: bool
+) -> tuple[Draft, tuple[ChipChange, ...], int]:
+    """Return the draft, its changed chips, and how many paragraphs were written again.
+
+    Sentences written from the records are written again. In those of a person or a model, only
+    numbers and figures change. Unless it `is_asked` for, that happens only once a value has moved,
+    so that a release with other wordings leaves a draft alone.
+    """
+    with snapshot():
+        facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
+        own = own_spans(old, stored_notes(report.paragraphs))
+        counted, held = (
+            chip_values_of(report, facts),
+            () if is_asked else held_starts(report.places),
+        )
+        recounted, changes = refresh_chips(old, counted, own, held)
+        if not (is_asked or changes or _quotes_changed_record(old, counted)):
+            return old, (), 0
+        may_grow = is_asked and not has_sentences_by_model(report)
+        draft = rewrite_generated(recounted, facts, may_grow=may_grow)
+    texts = {paragraph.text for paragraph in draft.paragraphs}
+    return draft, changes, sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
+
+
+def _quotes_changed_record(draft: Draft, counted: ReportContext) -> bool:
+    """Whether a sentence that the program wrote quotes a record that is corrected or gone."""
+    quoted = (
+        one for span in written_spans(draft) for one in draft.chips if one.start in range(*span)
+    )
+    return any(
+        one.chip.cites_record and current_text(draft, one, counted) != one.chip.text
+        for one in quoted
+    )
+
+
+def _describe_update(values: int, paragraphs: int) -> str:
+    done = (f"更新了{values}处" if values else "", f"重写了{paragraphs}段" if paragraphs else "")
+    return "已按台账" + "，".join(filter(None, done))
+
+
+def _with_earlier_moves(report: Report, changes: Sequence[ChipChange]) -> tuple[ChipChange, ...]:
+    """Return the figures that moved since the last edit, each with the value that it had then.
+
+    A record's former words are left out: they may have been corrected because they named somebody.
+    """
+    earlier = report.moved.get("changes", ())
+    moves = {(one["code"], one["paragraph"]): ChipChange(**one) for one in earlier}
+    for change in (one for one in changes if figure_of(one.code) or one.code == COLUMN_SUM):
+        first = moves.get((change.code, change.paragraph), change)
+        moves[change.code, change.paragraph] = replace(change, old=first.old)
+    return tuple(one for one in moves.values() if one.old != one.new)
+
+
+def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
+    """Bring newly stated facts, or its event's story, into the report with their paragraphs.
+
+    In a text that a person or a model wrote, only what is linked to the records follows them.
+    """
+    if not is_by_program(report):
+        refresh(report=report, version=report.version, by=by)
+        return
+    facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
+    # An answer that the text has already needs no paragraph, and brings back no deleted one.
+    new = {c for c in codes if not c.startswith("year.") or facts.answer(c) not in old.text}
+    keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & new]
+    keys = [key for key in keys if not subjects()[key].direction]  # the clerk ticks those
+    draft = replanned(old, report.form, facts) if any(c.startswith("year.") for c in codes) else old
+    if report.book:  # each paragraph of a paper on one record follows its story or its answers
+        keys = BY_SLUG[report.form].subjects if report.form in BY_SLUG else []
+    draft = with_added_subjects(rewrite_generated(draft, facts), report.form, keys, facts)
+    if draft != old:
+        write_draft(
+            report,
+            report.version,
+            draft,
+            by,
+            UndoableAction(words="写入了补充的内容"),
+            is_verified=True,
+        )
+
+
+def take_back(*, report: Report, version: int, by: Author) -> str:
+    """Undo the last action if nothing was written since. Raises Gone or Conflict."""
+    pressed = report.pressed
+    if not pressed or pressed["version"] != version or report.moved:
+        raise Gone
+    own = None
+    if pressed.get("has_notes"):
+        own = stored_notes(pressed["before"])
+    before = from_stored(pressed["before"])
+    write_draft(report, version, before, by, None, is_verified=True, holds_numbers=True, own=own)
+    return str(pressed["words"])
+
+
+def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> KeptFinding:
+    """Dismiss a finding. Raises Gone, or ValidationError without a reason."""
+    report.must_be_written_by(by)
+    review = review_of(report)
+    remark = next((r for r in (*review.remarks, *review.errors) if r.identity == identity), None)
+    if remark is None:
+        raise Gone
+    with transaction.atomic():
+        return dismiss(report, remark, reason, by)
+
+
+def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> int:
+    """Confirm edited sentences and cases, or mark comments as dealt with; return how many.
+
+    Raises Gone. `heed_finding` takes back an edit or a comment.
+    """
+    report.must_be_written_by(by)
+    settled = store_if_current(
+        lambda: review_of(report),
+        lambda review: settle(report, review, identities, by),
+        report.township_id,
+    )
+    if not settled:
+        raise Gone
+    return settled
+
+
+@transaction.atomic
+def heed_finding(*, report: Report, identity: str, by: Author) -> None:
+    """Restore a dismissed finding."""
+    report.must_be_written_by(by)
+    for dismissal in KeptFinding.objects.filter(report=report, identity=identity):
+        dismissal.delete()
+        log_report_event(report, "heed", by, {"quote": dismissal.quote})
+
+
+def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author) -> None:
+    """Insert a chart at the end of a section. Raises NoNumber, Gone or Conflict."""
+    chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
+    if chart is None:
+        raise Gone
+    if not nonzero_bars(chart, counted):
+        raise NoNumber(f"“{chart.name}”在这段时间没有数，没有加图。")
+    changed = with_chart(draft_of_report(report), chart, after, counted)
+    write_draft(report, version, changed, by, UndoableAction(words=f"加了图“{chart.name}”"))
+
+
+@transaction.atomic
+def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
+    """Save the letterhead and closing used for exports, without changing the text.
+
+    A signed edition keeps its own, so with another the report can be signed again.
+    """
+    report.must_be_written_by(by)
+    is_new = dress != dress_of(report)
+    report.dress = asdict(dress)
+    report.full_clean()
+    own = Report.objects.filter(pk=report.pk)
+    own.update(dress=report.dress)
+    if is_new and own.filter(editions__version=F("version")).update(version=F("version") + 1):
+        report.refresh_from_db(fields=["version"])
+    log_report_event(report, "change", by, {"dress": report.dress})
+
+
+def rename_report(*, report: Report, name: str, by: Author) -> None:
+    """Give it a name that holds until its title is changed. Raises NotAllowed."""
+    store_fields(report, by, "改名", name=mask_id_numbers(" ".join(name.split())))
+
+
+@transaction.atomic
+def set_report_deleted(*, report: Report, is_deleted: bool, by: Author) -> None:
+    """Take a report off every list, or bring it back. Raises NotAllowed, Refused if signed."""
+    report.must_be_written_by(by)
+    if report.editions.exists():
+        raise Refused(f"《{report.name}》定过稿，不能删除。")
+    report.deleted_at = timezone.now() if is_deleted else None
+    Report.with_deleted.filter(pk=report.pk).update(deleted_at=report.deleted_at)
+    log_report_event(report, "change", by, {"did": "删除" if is_deleted else "恢复"})
+
+
+def note_export(*, report: Report, ending: str, by: Author) -> None:
+    """Log an export. Anyone who may read the report may export it."""
+    log_report_event(
+        report, "export", by, {"file": report.name + ending, "version": report.version}
+    )

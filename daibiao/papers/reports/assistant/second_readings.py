@@ -1,0 +1,119 @@
+"""请大模型复核 for a stored report: word the request, and take in the answer."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.assistant.fact_sheets import outgoing_of
+from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
+from daibiao.papers.reports.drafts.sentence_notes import own_notes, own_spans
+from daibiao.papers.reports.drafts.sentences import DraftSentence
+from daibiao.papers.reports.drafts.template_places import load_places
+from daibiao.papers.reports.editing.storage import UndoableAction, store_links, write_draft
+from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.linking.answer import read_link_answer
+from daibiao.papers.reports.linking.filling import fill_from_links
+from daibiao.papers.reports.linking.remarks import UNPLACED
+from daibiao.papers.reports.linking.request import (
+    LinkQuestions,
+    LinkRequest,
+    cited_keys,
+    link_request,
+    whole_paper,
+)
+from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.links import load_links, merge_links
+from daibiao.papers.reports.models import Report, SecondReading
+from daibiao.papers.reports.queries import draft_of_report
+
+
+def request_for_links(
+    report: Report, *, only_sheet: bool = False, choice: LinkChoice = NO_CHOICE
+) -> LinkRequest | None:
+    """Return all that would leave the office; None if the program wrote every value itself."""
+    notes = stored_notes(report.paragraphs)
+    reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+    sentences = _sentences_to_read(report, reader, notes)
+    if not sentences:
+        return None
+    return link_request(
+        reader,
+        sentences,
+        outgoing_of(report),
+        cited_keys(notes),
+        only_sheet=only_sheet,
+        choice=choice,
+    )
+
+
+def _sentences_to_read(
+    report: Report, reader: PaperReader, notes: Sequence[MarginNote]
+) -> list[DraftSentence]:
+    """In a paper drafted from the records, the program's own headings and tables need no link."""
+    draft, sentences = reader.draft, whole_paper(reader.draft)
+    if not report.form:
+        return sentences
+    own = own_notes(draft, notes)
+    asked = {one for one in sentences if one.identity in own or _has_open_number(one, reader)}
+    return [one for one in sentences if one in asked or (asked and reader.layout.is_heading(one))]
+
+
+def _has_open_number(sentence: DraftSentence, reader: PaperReader) -> bool:
+    draft = reader.draft
+    amounts = (place.span_in(draft) for place in reader.places_in(sentence) if place.mention.amount)
+    return any(
+        not any(p.start < end and start < p.end for p in draft.chips) for start, end in amounts
+    )
+
+
+def take_answer(
+    *,
+    report: Report,
+    questions: LinkQuestions,
+    answer: str,
+    by: Author,
+    is_unattended: bool = False,
+) -> list[str]:
+    """Store the answer's links and remarks, and fill the open places that it links.
+
+    Return what was done, and then what was not used. If nobody is there to read that
+    (`is_unattended`), it is kept for the signer. Raises NotAllowed, UnusableAnswer, Conflict.
+    """
+    report.must_be_written_by(by)
+    draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
+    with snapshot():
+        reader = reader_of(draft, recent_facts(Scope.of_report(report)))
+        read = read_link_answer(answer, questions, reader)
+        links = merge_links(load_links(report.links), read.links)
+        guessed = () if report.form else _guessed_chips(report, draft, notes)
+        filled = fill_from_links(reader, notes, links, guessed, load_places(report.places))
+    with transaction.atomic():
+        # Chips alone are not worth a new version of a text that the chairperson has read.
+        is_read = bool(report.approval) and report.approval_version == report.version
+        if filled.fillings or (filled.draft != draft and not is_read):
+            action = UndoableAction(words=filled.summary or "按大模型的对应关联了数字")
+            write_draft(
+                report, report.version, filled.draft, by, action, is_verified=True, own=filled.notes
+            )
+        store_links(report, {**read.links, **filled.marked(links)}, by, "记下大模型的对应")
+        remarks = read.remarks
+        if is_unattended and read.notices:
+            remarks[UNPLACED] = "；".join(read.notices)
+        SecondReading.objects.create(
+            report=report, sentences=[*questions.sentences], remarks=remarks
+        )
+    return ["，".join(filter(None, (str(read), filled.summary))) + "。", *read.notices]
+
+
+def _guessed_chips(report: Report, draft: Draft, notes: Sequence[MarginNote]) -> set[int]:
+    written = own_spans(draft, notes)
+    guessed = guessed_chips(draft, report.township)
+    return {start for start in guessed if not any(start in span for span in written)}

@@ -1,0 +1,265 @@
+"""What the check of a text works with and finds: facts, and sentences with their problems."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from enum import StrEnum
+from hashlib import sha256
+
+from daibiao.papers.reports.links import IN_BULK, Linker
+
+DIGEST_LENGTH = 8
+NEWS_LABEL = "当天的信息稿（“将”是当时的打算）："
+OTHER_WORDS = "｜"  # in a column, before words that help to find it and are not shown
+_NEWS_LABEL_IN_DIGESTS = "信息稿原文："  # stored digests were taken of these words
+
+
+@dataclass(frozen=True, kw_only=True)
+class Total:
+    """The number of a fact that counts records. `name` is the fact's words, with # for it.
+
+    `code` is what a chip can follow, and is empty for a remainder. `said` and `per` are that chip's
+    words and their 万. A stock is taken on the cut-off day; any other is of the paper's period.
+    Over several years, the `note` names those that it lacks or takes as stated.
+    """
+
+    code: str
+    name: str
+    value: Decimal
+    unit: str
+    said: str
+    per: str = ""
+    is_lower_bound: bool = False
+    is_stock: bool = False
+    note: str = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Fact:
+    """One line that a sentence may rest on. `key` is the code of a figure, or cites a record.
+
+    `story` is the part of `text` that tells a case in somebody's words; `sheet/outgoing.py` says
+    what leaves the office. `source` is the text before a news item in it was cleared.
+    One that `is_unsolved` is a matter that was not carried out. `address` is the register and the
+    row of its record, and in a county's paper `town` is the code of that record's town.
+
+    `columns` say what else the check knows of it: a record's other values, each with its heading,
+    or a total's other names. They are on no sheet.
+    """
+
+    key: str
+    text: str
+    story: str = ""
+    source: str = field(default="", repr=False)
+    is_unsolved: bool = False
+    total: Total | None = None
+    address: tuple[str, int] | None = None
+    town: str = ""
+    columns: tuple[str, ...] = field(default=(), compare=False)
+
+    @property
+    def digest(self) -> str:
+        """Changes with the text. Empty for a total, whose number is compared instead."""
+        if self.total:
+            return ""
+        return _digest_of(self.source or self.text)
+
+    @property
+    def is_news(self) -> bool:
+        return NEWS_LABEL in self.text
+
+    def is_unchanged_since(self, digest: str) -> bool:
+        """Whether it had this digest. A news item keeps its words when it gets a record."""
+        _, label, item = (self.source or self.text).partition(NEWS_LABEL)
+        return digest in {self.digest, _digest_of(label + item)}
+
+
+def _digest_of(text: str) -> str:
+    words = text.replace(NEWS_LABEL, _NEWS_LABEL_IN_DIGESTS, 1)
+    return sha256(words.encode()).hexdigest()[:DIGEST_LENGTH]
+
+
+class ValueKind(StrEnum):
+    AMOUNT = "amount"
+    ALL = "all"  # 全部, 件件
+    ORDINAL = "ordinal"
+    TIME = "time"
+    VILLAGE = "village"
+    UNIT = "unit"
+    PERSON = "person"
+
+
+class Verdict(StrEnum):
+    AGREES = "agrees"
+    DIFFERS = "differs"
+    NOT_COMPARED = "not_compared"
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckedValue:
+    """A number, time or name with its verdict. `start` and `end` are offsets in its sentence.
+
+    `counterpart` is the fact that it was compared with, and `correction` the words that would make
+    it agree. One that was not compared has the `likely` facts instead. `linker` made its link, and
+    `recorded` words what that stands for. A calculated one has all its facts in `operands`.
+
+    One that differs `is_question` if its link is only a guess. `rival` is the program's own verdict
+    where a model named another fact. One that `is_filled` was written by its link, and one
+    that `is_in_bulk` got its link from one press for several places.
+    """
+
+    kind: ValueKind
+    start: int
+    end: int
+    words: str
+    verdict: Verdict
+    counterpart: Fact | None = None
+    message: str = ""
+    correction: str = ""
+    likely: tuple[Fact, ...] = ()
+    linker: Linker = Linker.PROGRAM
+    recorded: str = ""
+    operands: tuple[Fact, ...] = ()
+    is_question: bool = False
+    is_filled: bool = False
+    is_in_bulk: bool = False
+    rival: CheckedValue | None = None
+
+    @property
+    def linked_by(self) -> str:
+        """Who made its link, in words."""
+        return IN_BULK if self.is_in_bulk else self.linker.label
+
+    @property
+    def is_error(self) -> bool:
+        return self.verdict is Verdict.DIFFERS and not self.is_question
+
+    def as_question(self) -> CheckedValue:
+        """Return it as a guess, which asks and corrects nothing."""
+        return replace(self, verdict=Verdict.DIFFERS, is_question=True, correction="")
+
+    @property
+    def facts(self) -> tuple[Fact, ...]:
+        return (self.counterpart,) if self.counterpart else self.operands
+
+    @property
+    def correction_key(self) -> str:
+        return f"{self.start}:{self.correction}"
+
+
+class Level(StrEnum):
+    ERROR = "error"  # blocks the sign-off until it is mended, or kept with a reason
+    LOOK = "look"  # takes a tick
+
+
+class Cause(StrEnum):
+    NUMBER = "number"
+    DATE = "date"
+    NAME = "name"
+    RESIDENT = "resident"
+    LOST_FACT = "lost_fact"
+    CHANGED_FACT = "changed_fact"
+    CHANGED_CHIP = "changed_chip"
+    WORDS = "words"
+    NO_SOURCE = "no_source"
+    UNSOLVED = "unsolved"
+    NEGATION = "negation"
+    QUESTION = "question"
+    SECOND_READER = "second_reader"
+
+
+@dataclass(frozen=True)
+class Problem:
+    """`start` and `end` are offsets in the sentence; they are equal if no words are to blame."""
+
+    level: Level
+    cause: Cause
+    message: str
+    start: int = 0
+    end: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckedSentence:
+    """A sentence that a person or a model wrote, with its facts and what the check found.
+
+    `start` and `end` are offsets in the draft's text. `model` names the model that drafted it.
+    `found` are the keys of those facts that nobody cited, and the program found by their words.
+    """
+
+    identity: str
+    text: str
+    paragraph: int
+    start: int
+    end: int
+    facts: tuple[Fact, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    values: tuple[CheckedValue, ...] = ()
+    found: frozenset[str] = frozenset()
+    model: str = ""
+    is_by_person: bool = True
+    has_second_reading: bool = False
+
+    @property
+    def level(self) -> Level | None:
+        levels = {problem.level for problem in self.problems}
+        return next((level for level in Level if level in levels), None)
+
+    @property
+    def uncompared(self) -> tuple[CheckedValue, ...]:
+        return tuple(value for value in self.values if value.verdict is Verdict.NOT_COMPARED)
+
+    @property
+    def has_question(self) -> bool:
+        return any(value.is_question for value in self.values)
+
+    @property
+    def unproved(self) -> tuple[range, ...]:
+        """The offsets, in the draft, of the numbers that do not agree with a fact."""
+        shift = self.end - len(self.text)  # review marks take room in the draft, but are no text
+        return tuple(
+            range(self.start + value.start, shift + value.end)
+            for value in self.values
+            if value.kind is ValueKind.AMOUNT and value.verdict is not Verdict.AGREES
+        )
+
+    @property
+    def lacks_only_source(self) -> bool:
+        return {problem.cause for problem in self.problems} == {Cause.NO_SOURCE}
+
+    def words_of(self, problem: Problem) -> str:
+        return self.text[problem.start : problem.end]
+
+    def proves(self, start: int, end: int) -> bool:
+        """Whether these offsets of the draft lie in this sentence, and in no unproved number."""
+        if not self.start <= start < self.end:
+            return False
+        return not any(span.start < end and start < span.stop for span in self.unproved)
+
+
+@dataclass(frozen=True)
+class VerdictCounts:
+    agreeing: int = 0
+    differing: int = 0
+    not_compared: int = 0
+    questions: int = 0
+    filled: int = 0  # these are not among the agreeing
+
+    @classmethod
+    def of(cls, sentences: Iterable[CheckedSentence]) -> VerdictCounts:
+        values = [value for sentence in sentences for value in sentence.values]
+        counts = Counter(value.verdict for value in values if not value.is_question)
+        agreeing, differing, not_compared = (counts[verdict] for verdict in Verdict)
+        filled = sum(value.is_filled and value.verdict is Verdict.AGREES for value in values)
+        return cls(agreeing - filled, differing, not_compared, len(values) - counts.total(), filled)
+
+    def __str__(self) -> str:
+        asked = f"{self.questions}处待确认，" if self.questions else ""
+        filled = f"{self.filled}处照台账填上，" if self.filled else ""
+        return (
+            f"{filled}{self.agreeing}处数字、日期和名称与台账一致，"
+            f"{self.differing}处不符，{asked}{self.not_compared}处没能核对"
+        )

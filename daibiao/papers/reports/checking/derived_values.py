@@ -1,0 +1,98 @@
+"""Check shares and remainders against the whole that the text states and a record confirms."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.links import Linker
+from daibiao.text.proofreading.arithmetic import rates, sums
+from daibiao.text.proofreading.arithmetic.check import explain, holds, holds_as_read
+from daibiao.text.proofreading.arithmetic.relation import Operation, Relation
+from daibiao.text.proofreading.rule import Level
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.quantities.values import Quantity
+
+Placed = Mapping[int, CheckedValue]  # amounts, by their offsets in the paper
+
+
+def derived_verdicts(text: str, amounts: Placed) -> dict[int, CheckedValue]:
+    """Return new verdicts for those of the amounts that the program had not compared."""
+    if not any(map(_is_open, amounts.values())):
+        return {}
+    document, known = parse(text), dict(amounts)
+    found: dict[int, CheckedValue] = {}
+    for relation in (*sums.breakdowns(document), *rates.percentages(document)):
+        if not all(one.is_exact and one.start in known for one in _quantities(relation)):
+            continue
+        judge = _judge_sum if relation.formula.operation is Operation.SUM else _judge_share
+        verdicts = judge(relation, known)
+        known |= verdicts
+        found |= verdicts
+    return found
+
+
+def _judge_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
+    """The share may be true where its part is the wrong number, so that must not be in doubt."""
+    if relation.formula.operation is not Operation.PERCENT:
+        return {}
+    share, part, whole = (amounts[quantity.start] for quantity in _quantities(relation))
+    if (
+        not _is_open(share)
+        or whole.verdict is not Verdict.AGREES
+        or part.verdict is Verdict.DIFFERS
+    ):
+        return {}
+    at, calculation = relation.stated.start, explain(relation)
+    derived = replace(
+        _unlinked(share), recorded=calculation, operands=(*part.facts, *whole.facts), likely=()
+    )
+    if holds_as_read(relation):
+        return {at: replace(derived, verdict=Verdict.AGREES, message="")}
+    is_its_whole = bool(part.facts) and _register(part) == _register(whole)
+    if not is_its_whole and (relation.level is Level.HINT or holds(relation)):
+        return {}
+    right = calculation.rpartition("=")[2] if is_its_whole else ""
+    message = f"照前文算是{calculation}，不是“{share.words}”"
+    return {at: replace(derived, verdict=Verdict.DIFFERS, message=message, correction=right)}
+
+
+def _judge_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
+    """One part that no record has is what the others leave of the whole."""
+    whole, *parts = (quantity.start for quantity in _quantities(relation))
+    if amounts[whole].verdict is not Verdict.AGREES:
+        return {}
+    unproved = [at for at in parts if amounts[at].verdict is not Verdict.AGREES]
+    if not unproved or not all(_is_open(amounts[at]) for at in unproved):
+        return {}
+    at, calculation = unproved[-1], explain(relation)
+    derived = replace(
+        _unlinked(amounts[at]), recorded=calculation, operands=amounts[whole].facts, likely=()
+    )
+    if holds_as_read(relation):
+        agreeing = replace(derived, verdict=Verdict.AGREES, message="")
+        return {at: agreeing} if len(unproved) == 1 else {}
+    if relation.level is Level.HINT or holds(relation):
+        return {}
+    message = f"各项相加是{calculation}，与总数“{amounts[whole].words}”不符，其中有一项写错了"
+    return {at: replace(derived, verdict=Verdict.DIFFERS, message=message)}
+
+
+def _unlinked(value: CheckedValue) -> CheckedValue:
+    """Arithmetic takes the place of a guess."""
+    return replace(value, counterpart=None, is_question=False, rival=None)
+
+
+def _quantities(relation: Relation) -> tuple[Quantity, ...]:
+    return (relation.stated, *relation.formula.left, *relation.formula.right)
+
+
+def _is_open(value: CheckedValue) -> bool:
+    """The clerk's word that no record has a value stands; a model's leaves arithmetic to do."""
+    is_guess = value.is_question and value.linker is Linker.PROGRAM
+    return is_guess or (value.verdict is Verdict.NOT_COMPARED and value.linker is not Linker.CLERK)
+
+
+def _register(value: CheckedValue) -> str:
+    return next((fact.key.partition(".")[0] for fact in value.facts if fact.total), "")

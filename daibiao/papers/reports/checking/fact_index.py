@@ -1,0 +1,196 @@
+"""Index the facts of a period by their terms, and list the values that each records."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from math import fsum, log
+
+from daibiao.papers.reports.check_results import NEWS_LABEL, OTHER_WORDS, Fact, Total
+from daibiao.papers.reports.checking.mentions import MentionReader, ValueMention, amount_mention
+from daibiao.papers.reports.checking.terms import Closeness, ReadText, Terms, strength, terms_of
+from daibiao.papers.reports.sheet.contents import NUMBER
+from daibiao.text.prose.quantities.amounts import Amount, Bound
+from daibiao.text.prose.segmentation import SENTENCE
+
+NEWS_WEIGHT = 0.55  # a long item shares words with any sentence
+COLUMN_WEIGHT = 0.8
+MIN_FACTS = 100  # rarity is taken among at least so many, or nothing is rare in a small town
+
+
+@dataclass(frozen=True, eq=False)
+class RecordedValue:
+    """A value of a fact. `label` are the terms of its `name`, and `sentence` those of the
+    sentence of a news item in which it stands. The first of its family `is_main`.
+    """
+
+    fact: Fact
+    mention: ValueMention
+    name: str
+    label: Terms
+    sentence: Terms = frozenset()
+    is_main: bool = False
+
+
+class IndexedFact:
+    """`weights` say how much each term tells of the fact, from 0 to 1."""
+
+    def __init__(self, fact: Fact, reader: MentionReader) -> None:
+        self.fact = fact
+        self.weights: Closeness = {}
+        self._texts: list[tuple[ReadText, bool]] = []
+        if fact.total:
+            name = fact.total.name.replace(NUMBER, fact.total.said + fact.total.per)
+            self._add(" ".join((name, *fact.columns)), 1.0, reader)
+            return
+        line, _, news = fact.text.partition(NEWS_LABEL)
+        self._add(line, 1.0, reader)
+        self._add("。".join(fact.columns), COLUMN_WEIGHT, reader)
+        days = (m.time.days for m in self._texts[0][0].mentions if m.time and m.time.days)
+        written_in = next((period.first.year for period in days), None)
+        for sentence in SENTENCE.findall(news):
+            self._add(sentence, NEWS_WEIGHT, reader, written_in)
+
+    def _add(
+        self, words: str, weight: float, reader: MentionReader, year: int | None = None
+    ) -> None:
+        text = ReadText(words, reader.read(words, year))
+        self.weights = dict.fromkeys(text.terms, weight) | self.weights
+        self._texts.append((text, weight == NEWS_WEIGHT))
+
+    @cached_property
+    def values(self) -> list[RecordedValue]:
+        if self.fact.total:
+            return [*self._total_values(self.fact.total)]
+        values: list[RecordedValue] = []
+        families: set[str] = set()
+        for text, is_news in self._texts:
+            sentence = text.terms if is_news else frozenset()
+            for mention in text.mentions:
+                name = text.text[slice(*text.label_span(mention))].strip("，。；：、")
+                name = name.partition(OTHER_WORDS)[0]
+                label, is_main = text.label(mention), mention.family not in families
+                values.append(RecordedValue(self.fact, mention, name, label, sentence, is_main))
+                families.add(mention.family)
+        return values
+
+    @cached_property
+    def families(self) -> frozenset[str]:
+        if self.fact.total:
+            return frozenset(value.mention.family for value in self.values)
+        return frozenset(m.family for text, _ in self._texts for m in text.mentions)
+
+    def column_for(self, told: RecordedValue) -> RecordedValue | None:
+        """Return the record's own value for one of its news item: an equal one, or else the one
+        that the item tells otherwise.
+        """
+        if not told.sentence:
+            return None
+        alike = [value for value in self.values if value.mention.family == told.mention.family]
+        own, in_item = (
+            [v for v in alike if bool(v.sentence) is is_news] for is_news in (False, True)
+        )
+        if equal := next((one for one in own if one.mention.term == told.mention.term), None):
+            return equal
+        label = {term for term in told.label if len(term) > 1}
+        untold = (one for one in own if not any(v.mention.says(one.mention) for v in in_item))
+        is_only = told.mention.amount is not None and in_item == [told]
+        return next((one for one in untold if is_only and label & one.label), None)
+
+    def _total_values(self, total: Total) -> Iterator[RecordedValue]:
+        """Yield the number once for each of its names; what precedes a stop is only the subject."""
+        words, bound = total.said + total.per + total.unit, Bound.EXACT
+        if total.is_lower_bound:
+            words, bound = f"至少{words}", Bound.AT_LEAST
+        mention = amount_mention(Amount(0, 0, (0, 0), total.value, total.unit, bound), words)
+        shown = total.name.replace(NUMBER + total.unit, words, 1)
+        for name in (total.name, *self.fact.columns):
+            own = name.partition(NUMBER)[0].rpartition("，")[2].rpartition("：")[2]
+            yield RecordedValue(self.fact, mention, shown, terms_of(own))
+        for other in self._texts[0][0].mentions:  # the village or the months of a filtered figure
+            if not other.amount:
+                yield RecordedValue(self.fact, other, shown, frozenset())
+
+
+class _Rarity(dict[str, float]):
+    """The weight of each term, from the number of texts that have it."""
+
+    def __init__(self, counts: Mapping[str, int], texts: int) -> None:
+        size = max(MIN_FACTS, texts)
+        super().__init__({t: strength(t) * log(1 + size / n, size) for t, n in counts.items()})
+
+    def __missing__(self, term: str) -> float:
+        return strength(term)
+
+
+class FactIndex:
+    """Nothing in it changes what a later search finds, so requests may share it."""
+
+    def __init__(
+        self, facts: Iterable[Fact], reader: MentionReader, earlier: FactIndex | None = None
+    ) -> None:
+        """What is in an `earlier` index, whose reader knew the same names, is not read again."""
+        self.reader = reader
+        self._entries = {
+            fact: (earlier and earlier.unchanged_entry(fact)) or IndexedFact(fact, reader)
+            for fact in facts
+        }
+        self._others: dict[Fact, IndexedFact] = {}
+        self._postings: dict[str, list[tuple[IndexedFact, float]]] = defaultdict(list)
+        for entry in self._entries.values():
+            for term, weight in entry.weights.items():
+                self._postings[term].append((entry, weight))
+        totals = (entry for entry in self._entries.values() if entry.fact.total)
+        labels = {value.label for entry in totals for value in entry.values}
+        self._label_rarity = _Rarity(Counter(t for label in labels for t in label), len(labels))
+        self._rarity = _Rarity(
+            {t: len(own) for t, own in self._postings.items()}, len(self._entries)
+        )
+
+    @property
+    def facts(self) -> list[Fact]:
+        return [*self._entries]
+
+    def unchanged_entry(self, fact: Fact) -> IndexedFact | None:
+        entry = self._entries.get(fact)
+        return entry if entry and entry.fact.columns == fact.columns else None
+
+    def entry(self, fact: Fact) -> IndexedFact:
+        """Return the fact as indexed; one that is not in the index is read now."""
+        if fact in self._entries:
+            return self._entries[fact]
+        if fact not in self._others:
+            self._others[fact] = IndexedFact(fact, self.reader)
+        return self._others[fact]
+
+    def facts_on(self, day: ValueMention) -> Iterator[Fact]:
+        """Yield the records whose own day it is."""
+        for entry, _ in self._postings.get(day.term, ()):
+            days = (value for value in entry.values if value.mention.family == "day")
+            if (own := next(days, None)) and day.says(own.mention):
+                yield entry.fact
+
+    def rarity(self, term: str) -> float:
+        """Return how well the term tells facts apart: about 1 for a pair that only one has."""
+        return self._rarity[term]
+
+    def label_weight(self, terms: Iterable[str]) -> float:
+        """Return how well the terms tell labels apart; 答复 does, though many records have it."""
+        return fsum(map(self._label_rarity.__getitem__, terms))
+
+    def search(
+        self, closeness: Mapping[str, float], also: Iterable[Fact] = ()
+    ) -> dict[IndexedFact, float]:
+        """Return how much each fact shares with the terms; the facts `also` are always there."""
+        extra = [*map(self.entry, also)]
+        scores: dict[IndexedFact, float] = defaultdict(float, dict.fromkeys(extra, 0.0))
+        unindexed = [entry for entry in scores if entry.fact not in self._entries]
+        for term in sorted(closeness):  # ties must fall the same way in every process
+            weight = closeness[term] * self.rarity(term)
+            for entry, own in self._postings.get(term, ()):
+                scores[entry] += weight * own
+            for entry in unindexed:
+                scores[entry] += weight * entry.weights.get(term, 0)
+        return scores

@@ -1,0 +1,75 @@
+"""Make a chip of each number that agrees with a total, so that it follows the records."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from daibiao.lib.round_numbers import QUANTITY
+from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, ValueKind, Verdict
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
+from daibiao.papers.reports.drafts.rounding import says_truly
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.links import NO_LINKS, Links
+from daibiao.papers.reports.sheet.fact_book import FactBook
+
+
+def link_numbers(
+    draft: Draft,
+    notes: Sequence[MarginNote],
+    book: FactBook,
+    skipped: Collection[str] = (),
+    links: Links = NO_LINKS,
+) -> tuple[Draft, list[MarginNote]]:
+    """Return the draft with the chips, and its notes. No word changes.
+
+    Sentences with the identities `skipped` stay as they are.
+    """
+    linked = draft
+    for sentence in check_draft(draft, notes, book, links=links):
+        if sentence.identity in skipped:
+            continue
+        for start, chip in _chips_for(sentence):
+            end = start + len(chip.text)
+            if draft.text[start:end] != chip.text or draft.chips_in(start, end):
+                continue
+            try:
+                linked = linked.changed(start, end, [chip])
+            except CutsAChip:
+                continue
+    return linked, carry_notes(notes, draft, linked)
+
+
+def carry_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> list[MarginNote]:
+    """Return the notes for a draft that has the same sentences with other chips or values."""
+    pairs = zip(sentences_of(before), sentences_of(after), strict=True)
+    identities = {old.identity: new.identity for old, new in pairs}
+    return [
+        replace(note, identity=identities.get(note.identity, note.identity))
+        if note.kind == NoteKind.OWN
+        else note
+        for note in notes
+    ]
+
+
+def _chips_for(sentence: CheckedSentence) -> Iterator[tuple[int, Chip]]:
+    for value in sentence.values:
+        if chip := _chip_for(value):
+            yield sentence.start + value.start, chip
+
+
+def _chip_for(value: CheckedValue) -> Chip | None:
+    """Return the number with the 近 or 余 that make it true; None if it cannot be a chip."""
+    total = value.counterpart.total if value.counterpart else None
+    if value.kind is not ValueKind.AMOUNT or value.verdict is not Verdict.AGREES:
+        return None
+    number = QUANTITY.match(value.words)
+    if total is None or not total.code or number is None or number[0] == "一":
+        return None
+    exact = Chip(total.code, total.said, total.per)
+    is_scaled = any(sign in value.words[number.end() :] for sign in "千万亿")
+    if is_scaled != bool(total.per) or not says_truly(number[0], exact):
+        return None
+    return replace(exact, text=number[0])

@@ -1,0 +1,33 @@
+"""Find the recorded value whose words are most like those of a blank. It is only ever offered."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.papers.reports.checking.counterparts import MIN_CLEAR_FIT, Statement, rank_counterparts
+from daibiao.papers.reports.checking.linked_values import operands_of
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.terms import ReadText
+from daibiao.papers.reports.links import Operand
+
+
+def offered_by_words(place: ValueSpan, reader: PaperReader) -> Iterator[Operand]:
+    """Yield the likeliest value, if any is likely. A record's column goes before its news item."""
+    sentence, index = place.sentence, reader.period.records.index
+    mentions = [one.mention for one in reader.places_in(sentence)]
+    statement = Statement(text=ReadText(sentence.text, mentions))
+    figure = reader.figure_at(place)
+    has_total = not (figure.is_out_of_scope or figure.is_of_a_part or figure.is_anothers)
+    ranked = [
+        candidate
+        for candidate in rank_counterparts(place.mention, statement, index)
+        if candidate.value.mention.family == place.mention.family
+        and (has_total or not candidate.value.fact.total)
+    ]
+    likely = [candidate.value for candidate in ranked if candidate.score >= MIN_CLEAR_FIT]
+    if statement.occasion_of(place.mention):  # behind a day or a village, a record comes first
+        likely.sort(key=lambda value: value.fact.total is not None)
+    for best in likely[:1]:
+        value = index.entry(best.fact).column_for(best) or best
+        operands = operands_of(value.fact, index).items()
+        yield from (operand for operand, own in operands if own.mention is value.mention)

@@ -1,0 +1,360 @@
+"""Read the values and blanks of a paper's sentences, and give each the key of its place.
+
+A key covers the sentence's words without its numbers and days. So a link stays when a blank is
+filled, a value is corrected or another sentence is edited, and lapses when its own words change.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from functools import cached_property
+
+from django.utils import timezone
+
+from daibiao.figures.codes import subject_of, without_subject
+from daibiao.figures.register_queries.query import is_query
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.check_results import Fact, ValueKind
+from daibiao.papers.reports.checking.mentions import ValueMention, amount_mention
+from daibiao.papers.reports.checking.named_events import AS_OF
+from daibiao.papers.reports.checking.named_figures import NamedFigure
+from daibiao.papers.reports.checking.paper_layout import PaperLayout
+from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.terms import ReadText
+from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Draft
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.facts.town_setting import town_setting
+from daibiao.papers.reports.figure_matching.matching.result import register_of
+from daibiao.papers.reports.figure_matching.naming import TownSetting
+from daibiao.papers.reports.figure_matching.narrowing.one_session import (
+    IN_SESSION,
+    SUGGESTIONS,
+    are_same_rows,
+    rows_of_named_session,
+)
+from daibiao.papers.reports.figure_matching.tables.form_cells import cells_without_count
+from daibiao.papers.reports.renewing.phrases import phrases_of
+from daibiao.papers.reports.sheet.incoming import MAX_SENTENCE_CHARS
+from daibiao.text.documents.outline import parse_numbering
+from daibiao.text.prose.cells import is_blank_cell
+from daibiao.text.prose.clauses import blanked
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.lexicon.relative_years import (
+    is_written_next_year,
+    with_last_year_as_this,
+    with_years_shifted,
+)
+from daibiao.text.prose.quantities.amounts import Amount, Bound, find_amounts
+from daibiao.text.prose.quantities.blanks import BLANK_DAY
+from daibiao.text.prose.quantities.slots import find_slots
+from daibiao.text.prose.time_mentions import TimeMention
+
+KEY_LENGTH = 12
+_UNIT_IN_HEADING = lazy_re(r"[（(]([^（()）]{1,4})[）)]$")
+_LEADING_NUMBER = lazy_re(r"\d{1,3}(?![\d.年月日])")
+_ANNEX_NUMBER = lazy_re(r"附[件表] ?\d{1,2}")
+_DATELINES = frozenset({"subtitle", "issued_on"})
+_CELL = lazy_re(r"[^\t]+")
+# A sentence with a sign for each value, and each mention's offset in it and whether it is a blank.
+_Wording = tuple[str, Sequence[tuple[int, ValueMention, bool]]]
+
+
+@dataclass(frozen=True)
+class ValueSpan:
+    """A value of a sentence. The `mention` of one that `is_blank` has only its kind and unit."""
+
+    key: str
+    sentence: DraftSentence
+    mention: ValueMention
+    is_blank: bool = False
+
+    def span_in(self, draft: Draft) -> tuple[int, int]:
+        """Return its offsets in the draft, where review marks take room too."""
+        start, end = (
+            self.sentence.start + self.mention.start,
+            self.sentence.start + self.mention.end,
+        )
+        for mark in MARKS.finditer(draft.text, self.sentence.start, self.sentence.end):
+            if mark.start() <= start:
+                start += len(mark[0])
+            if mark.start() < end:
+                end += len(mark[0])
+        return start, end
+
+
+class PaperReader:
+    def __init__(self, draft: Draft, period: PeriodRecords) -> None:
+        self.draft, self.period, self.layout = draft, period, PaperLayout(draft)
+        self._read: dict[DraftSentence, ReadText] = {}
+
+    def read(self, sentence: DraftSentence) -> ReadText:
+        if sentence not in self._read:
+            reader, text = self.period.records.index.reader, self._with_own_years(sentence.text)
+            mentions = [
+                replace(one, words=sentence.text[one.start : one.end]) if one.time else one
+                for one in reader.read(blanked(text, [*self._skipped(sentence)]))
+            ]
+            headings = {
+                one.start: self._heading(sentence, one.start) for one in mentions if one.amount
+            }
+            in_cells = [_in_its_cell(one, headings.get(one.start, "")) for one in mentions]
+            self._read[sentence] = ReadText(text, in_cells, headings)
+        return self._read[sentence]
+
+    def figures_in(self, sentence: DraftSentence) -> dict[int, NamedFigure]:
+        """Return what the reader of figures finds in a sentence, by offsets in its text."""
+        text = self.draft.text
+        return {
+            len(MARKS.sub("", text[sentence.start : at])): figure
+            for at, figure in self._figures.get(sentence.paragraph, ())
+            if sentence.start <= at < sentence.end
+        }
+
+    def figure_at(self, place: ValueSpan) -> NamedFigure:
+        """Return what it finds in one number or blank."""
+        said = place.mention
+        if said.amount is None or self.layout.is_plan(place.sentence):
+            return NamedFigure()
+        figures = self.figures_in(place.sentence).items()
+        return next((one for at, one in figures if said.start <= at < said.end), NamedFigure())
+
+    def fact_named_at(self, place: ValueSpan) -> Fact | None:
+        """Return the total that the program's rules read in a number or a blank."""
+        return next(iter(self.figure_at(place).names), None)
+
+    def phrase_of(self, place: ValueSpan) -> str:
+        """Return the words around a number, by which another paper knows it; "" if too few."""
+        start, end = place.span_in(self.draft)
+        return next((self._phrases[at] for at in range(start, end) if at in self._phrases), "")
+
+    @cached_property
+    def _phrases(self) -> dict[int, str]:
+        slots = parse(self.draft.text).slots
+        starts = (slot.start for slot in slots)
+        return dict(zip(starts, phrases_of(self.draft.text, slots), strict=True))
+
+    def is_wider_than_meant(self, fact: Fact, place: ValueSpan) -> bool:
+        """Whether it is the paper's own total, where other years, people or sessions are meant."""
+        if subject_of(fact.key) and self.figure_at(place).is_anothers:
+            return True
+        is_whole = fact.total is not None and "@" not in without_subject(fact.key)
+        if not is_whole or fact.key == IN_SESSION:
+            return False
+        if register_of(fact.key) == SUGGESTIONS and self._is_of_some_suggestions(place):
+            return True
+        return self.figure_at(place).is_out_of_scope and not is_query(fact.key)
+
+    def _is_of_some_suggestions(self, place: ValueSpan) -> bool:
+        """Whether it speaks of one session's suggestions, while the year has others."""
+        town, book, (at, _) = self._town, self.period.book, place.span_in(self.draft)
+        codes = rows_of_named_session(
+            self.draft.text, at, town.sittings, town.session_months, town.cut_off
+        )
+        book.load(codes)
+        counted = {fact.key: fact.total.value for fact in book.facts_of(codes) if fact.total}
+        return bool(codes) and not are_same_rows(codes, counted)
+
+    @cached_property
+    def _town(self) -> TownSetting:
+        return town_setting(self.period.book.facts.scope, {}, self.draft.text)
+
+    @cached_property
+    def _figures(self) -> dict[int, list[tuple[int, NamedFigure]]]:
+        """By paragraph. The whole paper is read, as when it is filled: its title and its headings
+        bear on every number. Only paragraphs that the program wrote are left out, for speed.
+        """
+        draft, typed = self.draft, {one.paragraph for one in self._wordings}
+        signs = list(draft.text)
+        for index, paragraph in enumerate(draft.paragraphs):
+            if paragraph.kind == BODY and paragraph.text and typed.isdisjoint({index, index + 1}):
+                at, size = draft.starts[index], len(paragraph.text)
+                signs[at : at + size] = "。".rjust(size, "…")
+        by_paragraph = defaultdict(list)
+        for at, figure in self.period.namer.figures_in("".join(signs)).items():
+            by_paragraph[draft.paragraph_at(at)].append((at, figure))
+        return by_paragraph
+
+    @cached_property
+    def _with_own_years(self) -> Callable[[str], str]:
+        """Rewrites 去年 and 今年 as of the reported year. An undated paper is of today."""
+        text, year = self.draft.text, self.period.records.period.book_year
+        if is_written_next_year(text):
+            return with_years_shifted
+        lines = (one.text for one in self.draft.paragraphs if one.kind in _DATELINES)
+        if dates := [day for line in lines for day in parse(line).dates]:
+            is_later = dates[-1].year == year + 1
+        else:
+            # 今年 hints at a paper of the reported year, unless its title names the next one.
+            may_be_later = "今年" not in text or f"{year + 1}年" in text.partition("\n")[0]
+            is_later = timezone.localdate().year == year + 1 and may_be_later
+        return with_last_year_as_this if is_later else str
+
+    @cached_property
+    def sentence_keys(self) -> Mapping[DraftSentence, str]:
+        """The key of each sentence that the program did not write."""
+        twins = defaultdict(list)
+        for sentence, (wording, _) in self._wordings.items():
+            twins[wording].append(sentence)
+        # Sentences of the same words tell different things. If one comes or goes, all lapse.
+        return {
+            sentence: identity_of(wording, str(len(same)), str(position))[:KEY_LENGTH]
+            for wording, same in twins.items()
+            for position, sentence in enumerate(same)
+        }
+
+    def places_in(self, sentence: DraftSentence) -> list[ValueSpan]:
+        """Return its values and blanks in order; none if the program wrote it."""
+        _, found = self._wordings.get(sentence, ("", ()))
+        return [
+            ValueSpan(f"{self.sentence_keys[sentence]}.{offset}", sentence, mention, is_blank)
+            for offset, mention, is_blank in found
+        ]
+
+    @cached_property
+    def places(self) -> Mapping[str, ValueSpan]:
+        return {one.key: one for sentence in self._wordings for one in self.places_in(sentence)}
+
+    @cached_property
+    def _wordings(self) -> dict[DraftSentence, _Wording]:
+        sentences = (one for one in sentences_of(self.draft) if not one.is_written)
+        return {one: _without_values(one.text, self._values_and_blanks(one)) for one in sentences}
+
+    def _values_and_blanks(self, sentence: DraftSentence) -> list[tuple[ValueMention, bool]]:
+        blanks = [*self._blanks(sentence)] if self.layout.states_facts(sentence) else []
+        values = (
+            one
+            for one in self.read(sentence).mentions
+            if not any(blank.start < one.end and one.start < blank.end for blank in blanks)
+        )
+        both = [*((one, False) for one in values), *((one, True) for one in blanks)]
+        return sorted(both, key=lambda pair: pair[0].start)
+
+    def _blanks(self, sentence: DraftSentence) -> Iterator[ValueMention]:
+        text = sentence.text
+        days = [*BLANK_DAY.finditer(text)]
+        for day in days:
+            time = TimeMention(*day.span(), None)
+            yield ValueMention(ValueKind.TIME, "day", *day.span(), day[0], time=time)
+        rest = blanked(text, [day.span() for day in days])
+        slots = [slot for slot in find_slots(rest) if slot.is_placeholder]
+        for slot in slots:
+            mark = str(slot.value)
+            at = text.index(mark, slot.start)
+            amount = _amount_in(slot.unit, slot.start, slot.end, (at, at + len(mark)))
+            yield amount_mention(amount, slot.text)
+        if self.draft.paragraphs[sentence.paragraph].kind not in ROWS:
+            return
+        for cell in _CELL.finditer(blanked(rest, [(slot.start, slot.end) for slot in slots])):
+            is_for_words = sentence.start + cell.start() in cells_without_count(self.draft.text)
+            if is_blank_cell(cell[0]) and not is_for_words:
+                bare = amount_mention(_amount_in("", *cell.span(), cell.span()), cell[0])
+                yield _with_unit(bare, self._heading(sentence, bare.start))
+
+    def _skipped(self, sentence: DraftSentence) -> Iterator[tuple[int, int]]:
+        """Yield what states no value: a resident's name, numbering, and the paper's own date."""
+        text = sentence.text
+        yield from self.period.resident_spans(text)
+        if len(text) > MAX_SENTENCE_CHARS or not self.layout.states_facts(sentence):
+            yield 0, len(text)
+        if sentence.start != self.draft.starts[sentence.paragraph]:
+            return
+        if label := parse_numbering(text):
+            yield 0, label[1]
+        if annex := _ANNEX_NUMBER.match(text):
+            yield annex.span()
+        is_row = self.draft.paragraphs[sentence.paragraph].kind in ROWS
+        if is_row and self._begins_with_a_value(sentence):
+            return
+        if is_row and (serial := text.partition("\t")[0]).isdecimal():
+            yield 0, len(serial)
+        elif sentence.paragraph in self._numbered_lines:
+            yield 0, len(text) - len(text.lstrip("0123456789"))
+
+    def _begins_with_a_value(self, row: DraftSentence) -> bool:
+        """Whether its first cell is no serial number: it was filled, or its column has a unit."""
+        has_chip = any(placed.start == row.start for placed in self.draft.chips)
+        return has_chip or bool(_UNIT_IN_HEADING.search(self._heading(row, 0)))
+
+    @cached_property
+    def _numbered_lines(self) -> set[int]:
+        """The lines that begin 1, 2, 3 in a row: a PDF gives a table's rows without their cells."""
+        numbers = [_leading_number(one.text) for one in self.draft.paragraphs]
+        steps = (n for n in range(1, len(numbers)) if numbers[n] == numbers[n - 1] + 1 > 1)
+        return {line for n in steps for line in (n - 1, n)}
+
+    def _heading(self, sentence: DraftSentence, offset: int) -> str:
+        """Return the heading of the column at the offset; nothing outside a table."""
+        start, end = self.layout.block_of(sentence)
+        first_row, is_table, _ = self.draft.text[start:end].partition("\n")
+        row_start = self.draft.starts[sentence.paragraph]
+        if not is_table or row_start == start:
+            return ""
+        column = self.draft.text.count("\t", row_start, sentence.start)
+        column += sentence.text.count("\t", 0, offset)
+        heading = "".join(first_row.split("\t")[column : column + 1])
+        return "" if find_amounts(heading) else heading  # a table may have no row of headings
+
+
+def reader_of(draft: Draft, facts: Facts) -> PaperReader:
+    """Return a reader of the draft. Asking, taking an answer and checking share the last one."""
+    reader: PaperReader | None = facts.derived.get("last reader")
+    if reader is None or reader.draft != draft:
+        reader = facts.derived["last reader"] = PaperReader(draft, PeriodRecords.of(facts))
+    return reader
+
+
+def _leading_number(line: str) -> int:
+    """Return the number without a measure word that begins the line, or else -1."""
+    digits = _LEADING_NUMBER.match(line)
+    return int(digits[0]) if digits and not find_amounts(line)[0].unit else -1
+
+
+def _in_its_cell(mention: ValueMention, heading: str) -> ValueMention:
+    if not (mention.amount and mention.is_bare):
+        return mention
+    if mention.start == 0 and not heading:  # a footnote's number, or a cell that lost its row
+        return replace(mention, may_be_a_word=True)
+    return _with_unit(mention, heading)
+
+
+def _with_unit(mention: ValueMention, heading: str) -> ValueMention:
+    """Return a bare number with the unit of its heading: 68 below 计划投资（万元）."""
+    unit, amount = _UNIT_IN_HEADING.search(heading), mention.amount
+    if unit is None or amount is None:
+        return mention
+    measured = _amount_in(unit[1], amount.start, amount.end, amount.number)
+    return amount_mention(replace(measured, value=amount.value * measured.scale), mention.words)
+
+
+def _amount_in(unit: str, start: int, end: int, number: tuple[int, int]) -> Amount:
+    """Return an amount of 0 with the measure word and the scale that `unit` gives."""
+    one = find_amounts(f"1{unit}")[0]
+    return Amount(start, end, number, Decimal(0), one.unit, scale=one.scale)
+
+
+def _without_values(text: str, mentions: list[tuple[ValueMention, bool]]) -> _Wording:
+    wording, found, done = "", [], 0
+    for mention, is_blank in mentions:
+        wording += text[done : mention.start]
+        found.append((len(wording), mention, is_blank))
+        wording += "□" if is_blank or is_comparable(mention, text) else mention.words
+        done = mention.end
+    return wording + text[done:], found
+
+
+def is_comparable(mention: ValueMention, text: str) -> bool:
+    """Whether it is a number or a day that a record may hold.
+
+    上半年 and 截至6月底 are not: they say of which time the other values are.
+    """
+    if mention.amount:
+        return mention.amount.bound is not Bound.VAGUE
+    time = mention.time
+    if time is None or time.is_rough or text.endswith(AS_OF, 0, mention.start):
+        return False
+    return time.days is None or time.is_within_month

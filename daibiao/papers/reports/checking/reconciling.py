@@ -1,0 +1,63 @@
+"""Revise the verdicts of a sentence's values in the light of each other."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.checking.agreement import contradicts, question_message
+from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.checking.fact_index import FactIndex
+from daibiao.papers.reports.links import Linker
+
+_CONVENES = lazy_re("召开|举行|开幕")
+
+
+def reconcile(
+    values: Sequence[CheckedValue], statement: Statement, index: FactIndex
+) -> list[CheckedValue]:
+    """Return the values in order, some with another verdict."""
+    return [
+        _against_session(_unless_told(value, values), values, statement, index) for value in values
+    ]
+
+
+def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> CheckedValue:
+    """In 补选代表3名，现有代表50名 the roster's 50 is told, so it says nothing against the 3."""
+    fact = value.counterpart
+    if not (value.verdict is Verdict.DIFFERS and value.linker is Linker.PROGRAM):
+        return value
+    told = (one.counterpart for one in values if one.verdict is Verdict.AGREES)
+    if fact is None or fact.total is None or fact not in told:
+        return value
+    return CheckedValue(
+        kind=value.kind,
+        start=value.start,
+        end=value.end,
+        words=value.words,
+        verdict=Verdict.NOT_COMPARED,
+        message=f"“{value.words}”没能核对",
+    )
+
+
+def _against_session(
+    value: CheckedValue, values: Sequence[CheckedValue], statement: Statement, index: FactIndex
+) -> CheckedValue:
+    """Compare the day on which a sentence convenes a numbered session with that session's."""
+    mentions = statement.text.mentions
+    days = [one for one in mentions if one.family == "day"]
+    numbers = {one.start for one in mentions if one.family == "session"}
+    is_open = value.verdict is Verdict.NOT_COMPARED and value.linker is Linker.PROGRAM
+    if not is_open or [one.start for one in days] != [value.start] or len(numbers) != 1:
+        return value
+    named = (one for one in values if one.start in numbers and one.verdict is Verdict.AGREES)
+    sessions = [f for one in named for f in one.facts if f.address and f.address[0] == "sessions"]
+    if not sessions or statement.is_plan or not _CONVENES.search(statement.text.text):
+        return value
+    recorded = [one for one in index.entry(sessions[0]).values if one.mention.family == "day"]
+    if not recorded or not all(contradicts(days[0], one) for one in recorded):
+        return value
+    asked = replace(value, counterpart=sessions[0], recorded=recorded[0].name, likely=())
+    return replace(asked, message=question_message(days[0], recorded[0])).as_question()

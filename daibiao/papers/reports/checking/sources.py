@@ -1,0 +1,61 @@
+"""Find the facts that the clauses of a sentence tell, where no value has led to them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.checking.fact_index import FactIndex
+from daibiao.papers.reports.checking.terms import Terms
+from daibiao.papers.reports.checking.wording import WITH_A_STATE, says_done, unknown_words
+
+REST_OF_SENTENCE = 0.3  # how close its other terms are to a clause
+MIN_EXPLAINED = 0.6  # of the characters of the words that need a fact
+MAX_WORD_CHARS = 3
+MIN_SCORE = 2.0
+_ITEM = lazy_re(r"[^，。；：！？,;:!?、\t]+")
+
+
+def find_sources(statement: Statement, known: Sequence[Fact], index: FactIndex) -> list[Fact]:
+    """Return the `known` facts, then one for each clause that they leave unexplained."""
+    text, facts = statement.text, [*known]
+    around = {**statement.context, **dict.fromkeys(text.terms, REST_OF_SENTENCE)}
+    for item in _ITEM.finditer(text.words):
+        if says_done(item[0]):
+            facts += (f for f in _open_matter(text.terms_in(*item.span()), index) if f not in facts)
+        unknown = "".join(unknown_words(item[0], all_words(facts, index))[0])
+        if not unknown:
+            continue
+        closeness = around | dict.fromkeys(text.terms_in(*item.span()), 1.0)
+        found = index.search(closeness, (*statement.cited, *statement.nearby))
+        scores = {e.fact: statement.with_hints(e.fact, score) for e, score in found.items()}
+        others = (fact for fact in scores if fact not in facts and not _is_zero(fact))
+        best = max(others, key=scores.__getitem__, default=None)
+        if best is None or scores[best] < MIN_SCORE:
+            continue
+        left = "".join(unknown_words(item[0], all_words([*facts, best], index))[0])
+        # Without a value to lead to it, a fact must leave no more than one word unexplained.
+        allowed = len(unknown) * (1 - MIN_EXPLAINED)
+        if len(left) <= (allowed if known else min(allowed, MAX_WORD_CHARS)):
+            facts.append(best)
+    return facts
+
+
+def _open_matter(terms: Terms, index: FactIndex) -> list[Fact]:
+    """Return the matter that a clause calls done, if it is one that is not."""
+    found = index.search({term: 1.0 for term in terms if len(term) > 1})
+    matters = [e for e in found if e.fact.address and e.fact.address[0] in WITH_A_STATE]
+    best = max(matters, key=lambda entry: (found[entry], not entry.fact.is_unsolved), default=None)
+    return [best.fact] if best and best.fact.is_unsolved and found[best] >= MIN_SCORE else []
+
+
+def _is_zero(fact: Fact) -> bool:
+    return fact.total is not None and not fact.total.value
+
+
+def all_words(facts: Sequence[Fact], index: FactIndex) -> str:
+    """Return the texts of the facts, with their other columns."""
+    indexed = (index.entry(fact).fact for fact in facts)
+    return "。".join(words for fact in indexed for words in (fact.text, *fact.columns))

@@ -1,0 +1,225 @@
+"""Create a report and count its numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.files.actions import attach_picture, copy_attachments
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.pictures import Picture
+from daibiao.core.places.models import County, Township
+from daibiao.core.registers.author import Author, NotAllowed
+from daibiao.lib.id_numbers import mask_id_numbers
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
+from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.margin_notes import with_notes
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.template_places import dump_places
+from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_event
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.filling.template_blanks import places_of_template
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.forms.carry_over import carry_over
+from daibiao.papers.reports.forms.described import OTHER, described_form
+from daibiao.papers.reports.forms.last_year_marks import with_shortcomings_marked
+from daibiao.papers.reports.forms.outline import with_current_occasion
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.masking import hide_in_draft
+from daibiao.papers.reports.paper.pictures import picture_files
+from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.queries import draft_of_report, earlier_of
+from daibiao.papers.reports.renewing.compose import Job, is_template
+from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.sheet.past_report import digest_of
+from daibiao.papers.reports.uploads.structure import SourceStructure
+from daibiao.papers.reports.writing.drafting import DraftedPaper, draft_paper, period_for
+from daibiao.papers.reports.writing.stored_items import with_stored_items
+from daibiao.text.prose.cells import is_blank_cell, tables_in
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.reported_year import Basis
+
+
+@dataclass(frozen=True, kw_only=True)
+class Start:
+    """The request for a new report of a town or county.
+
+    It starts from an `earlier` report of the same place, the `words` of a file or a built-in
+    `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
+    `pictures` are stored attachments, as is its `word_file`, and `brought` an upload's pictures by
+    digest. `book` and `row` name the event, deputy, group or home that it is about.
+
+    A paper that is already `written` for the period is taken as it stands, and each of its
+    sentences is checked. One that the clerk describes has that line in `about`. What is `for_model`
+    to write quotes no news item itself. 填一份模板 `only_fills` the blanks, unless the words are an
+    earlier year's or `is_renewal_asked`. `pattern` is the kept template's text, which a model may
+    follow; another office's `is_borrowed`.
+    """
+
+    township: Township | None = None
+    county: County | None = None
+    year: int
+    period: Period
+    earlier: Report | None = None
+    words: str = ""
+    carried: SourceStructure = NO_STRUCTURE
+    pictures: Iterable[Attachment] = ()
+    brought: Mapping[str, Picture] = field(default_factory=dict)
+    word_file: Attachment | None = None
+    form: str = ""
+    span: Span | None = None
+    name: str = ""
+    length: Length = Length.USUAL
+    book: str = ""
+    row: int | None = None
+    written: Draft | None = None
+    about: str = ""
+    requirement: str = ""
+    for_model: bool = False
+    only_fills: bool = False
+    is_renewal_asked: bool = False
+    is_borrowed: bool = False
+    pattern: str = ""
+
+    @property
+    def source(self) -> PaperSource:
+        text = draft_of_report(self.earlier).text if self.earlier else self.words
+        source = PaperSource.of_text(text or self.pattern, is_borrowed=self.is_borrowed)
+        return replace(source, template=digest_of(self.pattern) if self.pattern else "")
+
+    @property
+    def job(self) -> Job:
+        is_own_file = self.word_file is not None
+        if not self.only_fills:
+            return Job(is_own_file=is_own_file)
+        is_asked = self.is_renewal_asked
+        return template_job(self.words, self.year, is_own_file=is_own_file, is_asked=is_asked)
+
+    @property
+    def is_of_this_year(self) -> bool:
+        """Whether the `words` are a finished paper on the report's own year, and no template."""
+        document = parse(self.words)
+        has_blanks = any(slot.is_placeholder for slot in document.slots) or any(
+            is_blank_cell(cell.text)
+            for table in tables_in(self.words)
+            for row in table
+            for cell in row
+        )
+        return document.reported_year(Basis.STATED) == self.year and not has_blanks
+
+
+def start_report(*, start: Start, by: Author) -> Report:
+    """A new report with its numbers counted. Raises NotAllowed, Refused, ValidationError."""
+    report = Report(
+        township=start.township,
+        county=start.county,
+        year=start.year,
+        first=start.period.first,
+        last=start.period.last,
+        form=start.earlier.form if start.earlier else start.form,
+        about=" ".join(start.about.split()),
+        requirement=start.requirement.strip(),
+        made_by=by.name,
+        edited_by=by.name,
+        edited_at=timezone.now(),
+    )
+    report.must_be_written_by(by)
+    if start.earlier and start.earlier.place != report.place:
+        raise NotAllowed(NotAllowed.__doc__)
+    with snapshot():
+        drafted = _initial_draft(start, report.place, by)
+        generated = {sentence.identity for sentence in sentences_of(drafted.draft)}
+        if start.form in BY_SLUG and not (start.earlier or start.for_model):
+            drafted = with_stored_items(BY_SLUG[start.form], drafted)
+        draft, scope = drafted.draft, drafted.facts.scope
+        is_checked = start.written or (start.words and start.is_of_this_year)
+        quoted = (s for s in sentences_of(draft) if s.identity not in generated and "。" in s.text)
+        notes = unmarked_notes(sentences_of(draft) if is_checked else quoted)
+        if start.written:
+            draft, notes = link_numbers(draft, notes, FactBook(drafted.facts))
+    report.first, report.last = scope.period.first, scope.period.last
+    report.book, report.row = scope.register_slug, scope.row
+    name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
+    report.name, report.paragraphs = name[:MAX_NAME_CHARS], with_notes(as_stored(draft), notes)
+    if start.words:
+        report.places = dump_places(places_of_template(start.words, draft))
+    report.source = start.source.dump()
+    report.full_clean()
+    _store(report, start, drafted, by)
+    return report
+
+
+@transaction.atomic
+def _store(report: Report, start: Start, drafted: DraftedPaper, by: Author) -> None:
+    report.save()
+    log_report_event(
+        report, "add", by, {"name": report.name, "first": report.first, "last": report.last}
+    )
+    shown = picture_files(start.earlier).items() if start.earlier else ()
+    pictures = [
+        *start.pictures,
+        *drafted.pictures,
+        *filter(None, [start.word_file]),
+        *(file for key, file in shown if key in drafted.draft.pictures),
+    ]
+    copy_attachments(files=pictures, row=report, township=report.township_id, by=by)
+    for digest, picture in start.brought.items():
+        attach_picture(
+            row=report, township=report.township_id, brought=digest, picture=picture, by=by
+        )
+
+
+def _initial_draft(start: Start, place: Township | County, by: Author) -> DraftedPaper:
+    scope = Scope(place, start.period, start.book, start.row)
+    if start.written:
+        return DraftedPaper(hide_in_draft(start.written, mask_id_numbers), recent_facts(scope))
+    facts = Facts(scope)
+    if start.earlier:
+        return _from_earlier(start.earlier, start.year, scope)
+    if start.words:
+        job = replace(start.job, labelled=SubjectColumns(facts, by).edits)
+        composed, _ = renew_for(scope, start.year, start.words, start.carried.pictures, job)
+        draft = draft_of(composed, start.carried)
+        reported = parse(composed.template).reported_year() or start.year
+        is_past = (reported < start.year and not scope.is_several_years) or MARK in draft.text
+        if is_past and job.renews is not False and not is_template(composed.template):
+            draft = with_shortcomings_marked(with_current_occasion(draft, facts))
+        return DraftedPaper(draft, facts)
+    if start.form == OTHER.slug:
+        sheet = Sheet.of_paper(described_form(start.about, start.book, start.requirement), scope)
+        sheet.require_records()
+        return sheet.paper
+    if start.form in BY_SLUG:
+        return draft_paper(BY_SLUG[start.form], scope, start.length)
+    span = start.span or custom_span(start.period.first, start.period.last)
+    title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
+    return DraftedPaper(Draft((Paragraph("title", title),)), facts)
+
+
+def _from_earlier(report: Report, year: int, scope: Scope) -> DraftedPaper:
+    form, earlier = BY_SLUG.get(report.form), earlier_of(report)
+    if form and report.book:
+        # Nothing of a paper on one record holds for another time.
+        return draft_paper(form, replace(scope, row=report.row))
+    scope = replace(scope, register_slug=report.book, row=report.row)
+    facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
+    draft = renew_report(facts.scope, year, earlier)
+    draft = carry_over(earlier, draft, facts, None if form and form.books else form)
+    return DraftedPaper(with_shortcomings_marked(draft) if report.year < year else draft, facts)

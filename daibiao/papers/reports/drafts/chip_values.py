@@ -1,0 +1,180 @@
+"""Recount the chips of a draft."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from daibiao.figures.rounding import scale_amount
+from daibiao.papers.reports.drafts.draft import (
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    Piece,
+    Placed,
+    chip,
+    piece_text,
+)
+from daibiao.papers.reports.drafts.rounding import following, says_truly
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM, column_sums
+from daibiao.papers.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.values import MULTIPLES, format_number
+
+_MULTIPLIERS = dict(MULTIPLES)
+_HOME_LOOKBACK = 12
+
+
+@dataclass(frozen=True)
+class ChipChange:
+    """One chip that was counted anew."""
+
+    code: str
+    name: str
+    old: str
+    new: str
+    unit: str
+    paragraph: int
+
+
+def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+    """Return the chip's text by today's registers, or None if they have no value.
+
+    A true form of the figure, such as 近300 for 298, is returned as it stands.
+    """
+    if placed.chip.code == TOWN_FIGURE:
+        return context.known.town
+    if placed.chip.code == HOMES_FIGURE:
+        return _home_names(draft, placed, context)
+    if placed.chip.code == COLUMN_SUM:
+        return _column_sum(draft, placed, context)
+    if _is_exact_amount(placed.chip, context):
+        return placed.chip.text
+    exact = number_of(placed.chip.code, placed.chip.per, context)
+    is_true = exact is not None and says_truly(placed.chip.text, Chip(placed.chip.code, exact))
+    return placed.chip.text if is_true else exact
+
+
+def _column_sum(draft: Draft, total: Placed, context: ReportContext) -> str | None:
+    """Return the sum of its column, with each chip there as it is counted today."""
+    numbers = (one for one in draft.chips if one.chip.is_number and one.chip.code != COLUMN_SUM)
+    now = {one.start: current_text(draft, one, context) or one.chip.text for one in numbers}
+    sums = (words for cell, words in column_sums(draft.text, now) if cell.start == total.start)
+    return next(sums, "") or None
+
+
+def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
+    """A stored 3.031万 is still right, and must not be flagged as changed."""
+    counted = context.values.get(stored.code)
+    if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
+        return False
+    return stored.text == format_number(Decimal(counted.value) / _MULTIPLIERS[stored.per])
+
+
+def number_of(code: str, per: str, context: ReportContext) -> str | None:
+    """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
+    if code in context.lists:
+        return context.lists[code]
+    counted = context.values.get(code)
+    if counted is None or counted.value is None:
+        return None
+    return format_number(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
+
+
+def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+    """As many names as before; the town-level home is left out where the words name it."""
+    before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
+    homes = list(context.known.homes)
+    if "机关" in before or "政府" in before:
+        homes = homes[1:]
+    names = homes[: placed.chip.text.count("、") + 1]
+    return chip(HOMES_FIGURE, "、".join(names)).text or None
+
+
+def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[Placed, str]]:
+    """Yield each number that today's records give otherwise, with what they give."""
+    for placed in (one for one in draft.chips if one.chip.is_quantity):
+        now = current_text(draft, placed, context)
+        if now not in {None, placed.chip.text}:
+            yield placed, now or ""
+
+
+def refresh_chips(
+    draft: Draft, context: ReportContext, own: Sequence[range] = (), held: Collection[int] = ()
+) -> tuple[Draft, tuple[ChipChange, ...]]:
+    """Return the draft with current numbers, dates and names in its chips, and the changes.
+
+    Quoted wording is left alone: other words would not fit the sentence around it. At the
+    offsets `own` stand the sentences of a person or a model, in which what quotes a record's
+    words stays too: only numbers and figures change. The chips at the offsets `held` stay.
+    """
+
+    def is_quoted_by_author(placed: Placed) -> bool:
+        is_quotation = placed.chip.cites_record and not placed.chip.is_quantity
+        return is_quotation and any(placed.start in span for span in own)
+
+    current = {
+        placed.start: current_text(draft, placed, context)
+        for placed in draft.chips
+        if placed.chip.code not in context.prose and not is_quoted_by_author(placed)
+        if placed.start not in held
+    }
+    changes: list[ChipChange] = []
+    paragraphs = []
+    for number, paragraph in enumerate(draft.paragraphs):
+        pieces = tuple(_refresh_pieces(draft.starts[number], paragraph, current))
+        changes += _changes(paragraph.pieces, pieces, number, context)
+        paragraphs.append(Paragraph(paragraph.kind, pieces, paragraph.recipe))
+    return Draft(tuple(paragraphs)), tuple(changes)
+
+
+def _refresh_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
+    for piece in paragraph.pieces:
+        if isinstance(piece, str):
+            at += len(piece)
+            yield piece
+        elif isinstance(piece, Inset):
+            yield piece
+        else:
+            text = current.get(at)
+            at += len(piece.text)
+            yield piece if text is None else following(piece, text)
+
+
+def _changes(
+    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, context: ReportContext
+) -> Iterator[ChipChange]:
+    for before, after in zip(old, new, strict=True):
+        if isinstance(before, Chip) and isinstance(after, Chip) and before != after:
+            counted = context.values.get(before.code)
+            name = counted.name if counted else "台账记录"
+            unit = before.per + (counted.unit if counted and counted.unit != "—" else "")
+            yield ChipChange(before.code, name, before.text, after.text, unit, paragraph)
+
+
+def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
+    """Recount each chip that is not in `known`, so that a page cannot forge a value."""
+    before = {p.chip for p in known.chips}
+    texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}
+    paragraphs = [
+        Paragraph(p.kind, tuple(_verify_pieces(at, p, texts)), p.recipe)
+        for at, p in zip(draft.starts, draft.paragraphs, strict=True)
+    ]
+    return Draft(tuple(paragraphs))
+
+
+def _verify_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
+    """Yield the pieces with recounted chips; one without a value becomes a blank."""
+    for piece in paragraph.pieces:
+        start, at = at, at + len(piece_text(piece))
+        if not isinstance(piece, Chip) or start not in current:
+            yield piece
+        else:
+            text = current[start]
+            yield "XX" if text is None else following(piece, text)

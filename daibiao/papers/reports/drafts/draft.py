@@ -1,0 +1,321 @@
+"""The data model of a draft: paragraphs of text and chips (values linked to the records).
+
+A chip is one counted number, or one list of names or days, and is never cut. Between page
+and server a text travels as plain lines in which a chip is a token:
+举办培训【14#training.sessions】场次. A backslash escapes these signs inside a chip.
+Pictures, and the numbers of notes, stand between the words and take none: 【图片#4f0c…/120】,
+【注#】. So does the sign of a merged cell: 【并左#】.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import accumulate
+from typing import ClassVar
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.refusal import Refused
+from daibiao.lib.round_numbers import QUANTITY
+from daibiao.papers.reports.drafts.recipe import Recipe
+
+# A code may carry filters: opinions.received@village=清水村
+_SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]++)*"
+CODE = rf"{_SINGLE_CODE}(?:\+{_SINGLE_CODE})*"  # a sum of figures
+TOKEN = lazy_re(rf"【((?:\\.|[^【】#\\\n])*)#({CODE})(?:/([万亿]))?】")
+_INSET = lazy_re(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
+_JOINS = {"left": "左", "up": "上"}
+_NUMBER = lazy_re(r"\d+(?:\.\d+)?")
+MARKS = lazy_re(r"【(?:去年的事，请核|待核)】")
+_MARKUP = lazy_re(r"[【】#\\]")
+_ESCAPED = lazy_re(r"\\([【】#\\])")
+_BREAKS = lazy_re(r"[\t\n\r\u2028\u2029]+")
+_CONTROL = lazy_re(r"[\x00-\x08\x0b-\x1f\x7f\u200b\u2028\u2029\ufeff\ufffe\uffff\ud800-\udfff]")
+RECORD_PREFIX = "record."
+BODY = "body"
+NOTE = "note"
+MARGIN = "margin"
+ROWS = frozenset({"row", "bar"})
+KINDS = {
+    "title": "标题",
+    "subtitle": "副标题、署名",
+    "addressee": "主送机关",
+    "heading1": "一级标题　一、",
+    "heading2": "二级标题（一）",
+    "heading3": "三级标题　1.",
+    "heading4": "四级标题（1）",
+    BODY: "正文",
+    NOTE: "脚注",
+    "row": "表格的一行",
+    "bar": "图的一行",
+    "attachment": "附件说明",
+    "issuer": "落款单位",
+    "issued_on": "成文日期",
+    "postscript": "附注",
+    "annex": "附件序号（另起一页）",
+    "annex_title": "附件标题",
+    "corner": "左上角标注",
+    "mark": "发文机关标志",
+    "number": "发文字号",
+    "imprint": "版记",
+    MARGIN: "原文件的页眉页脚",
+}
+
+
+class CutsAChip(Refused):
+    """The change would break a number that was counted."""
+
+    def __init__(self) -> None:
+        super().__init__("这一处跨着台账数字或者跨着两段，不能一次改好，请到正文里改。")
+
+
+@dataclass(frozen=True)
+class Chip:
+    """`text` is what the paper says; it is the figure divided by `per` (万, 亿)."""
+
+    code: str
+    text: str
+    per: str = ""
+
+    @property
+    def token(self) -> str:
+        per = f"/{self.per}" if self.per else ""
+        escaped = _MARKUP.sub(r"\\\g<0>", self.text)
+        return f"【{escaped}#{self.code}{per}】"
+
+    @property
+    def cites_record(self) -> bool:
+        """Whether it quotes a record (`facts/citations.py`) instead of counting a figure."""
+        return self.code.startswith(RECORD_PREFIX)
+
+    @property
+    def is_number(self) -> bool:
+        return _NUMBER.fullmatch(self.text) is not None
+
+    @property
+    def is_quantity(self) -> bool:
+        """Whether it is a number, be it rounded or in words: 298, 近300, 两."""
+        return QUANTITY.fullmatch(self.text) is not None
+
+
+@dataclass(frozen=True)
+class Inset:
+    """A zero-length piece: a picture (`key`, `width` in mm) or, without a key, a footnote mark.
+
+    With `joins` it merges its empty cell with the neighbour to the "left" or "up".
+    """
+
+    key: str = ""
+    width: int = 0
+    joins: str = ""
+    text: ClassVar[str] = ""
+
+    @property
+    def token(self) -> str:
+        if self.joins:
+            return f"【并{_JOINS[self.joins]}#】"
+        return f"【图片#{self.key}/{self.width}】" if self.key else "【注#】"
+
+
+Piece = str | Chip | Inset
+
+
+def chip(code: str, text: str, per: str = "") -> Chip:
+    """Build a chip. A line break or tab would end its paragraph or cell, so it becomes a space."""
+    return Chip(code, _CONTROL.sub("", _BREAKS.sub(" ", text)).strip(), per)
+
+
+def piece_text(piece: Piece) -> str:
+    return piece if isinstance(piece, str) else piece.text
+
+
+@dataclass(frozen=True)
+class Paragraph:
+    """`recipe` is set on a paragraph that was written from the records."""
+
+    kind: str
+    pieces: tuple[Piece, ...]
+    recipe: Recipe | None = None
+
+    @cached_property
+    def text(self) -> str:
+        return "".join(piece_text(piece) for piece in self.pieces)
+
+    @property
+    def tokens(self) -> str:
+        return "".join(p if isinstance(p, str) else p.token for p in self.pieces)
+
+    @property
+    def pictures(self) -> list[str]:
+        """The keys of its pictures."""
+        return [piece.key for piece in self.pieces if isinstance(piece, Inset) and piece.key]
+
+    @property
+    def is_pictured(self) -> bool:
+        """Whether it holds only pictures and review marks."""
+        return bool(self.pictures) and not MARKS.sub("", self.text).strip()
+
+    @property
+    def level(self) -> int | None:
+        """The level of a heading, 1 to 4; None for other paragraphs."""
+        return int(self.kind[-1]) if self.kind.startswith("heading") else None
+
+
+@dataclass(frozen=True)
+class Placed:
+    """A chip with its offsets in the draft's text."""
+
+    chip: Chip
+    start: int
+    end: int
+    paragraph: int
+
+
+@dataclass(frozen=True)
+class Draft:
+    """Offsets count characters of `text`, in which paragraphs are lines."""
+
+    paragraphs: tuple[Paragraph, ...]
+
+    @cached_property
+    def text(self) -> str:
+        return "\n".join(paragraph.text for paragraph in self.paragraphs)
+
+    @cached_property
+    def starts(self) -> tuple[int, ...]:
+        lengths = (len(paragraph.text) + 1 for paragraph in self.paragraphs)
+        return tuple(accumulate(lengths, initial=0))[:-1]
+
+    @cached_property
+    def chips(self) -> tuple[Placed, ...]:
+        return tuple(self._locate_chips())
+
+    def _locate_chips(self) -> Iterator[Placed]:
+        for number, paragraph in enumerate(self.paragraphs):
+            at = self.starts[number]
+            for piece in paragraph.pieces:
+                start, at = at, at + len(piece_text(piece))
+                if isinstance(piece, Chip):
+                    yield Placed(piece, start, at, number)
+
+    @property
+    def pictures(self) -> frozenset[str]:
+        return frozenset(key for paragraph in self.paragraphs for key in paragraph.pictures)
+
+    @cached_property
+    def insets(self) -> tuple[tuple[int, Inset], ...]:
+        """Each inset with its offset in the text."""
+        insets: list[tuple[int, Inset]] = []
+        for at, paragraph in zip(self.starts, self.paragraphs, strict=True):
+            for piece in paragraph.pieces:
+                if isinstance(piece, Inset):
+                    insets.append((at, piece))
+                at += len(piece_text(piece))  # noqa: PLW2901
+        return tuple(insets)
+
+    @property
+    def title(self) -> str:
+        return "".join(p.text for p in self.paragraphs if p.kind == "title")
+
+    def paragraph_at(self, place: int) -> int:
+        return max(0, sum(start <= place for start in self.starts) - 1)
+
+    def chip_at(self, start: int, end: int) -> Placed | None:
+        return next((p for p in self.chips if (p.start, p.end) == (start, end)), None)
+
+    def changed(self, start: int, end: int, pieces: Sequence[Piece]) -> Draft:
+        """Replace a range, keeping insets and dropping an emptied paragraph. Raises CutsAChip."""
+        number = self.paragraph_at(start)
+        paragraph, at = self.paragraphs[number], self.starts[number]
+        if not at <= start <= end <= at + len(paragraph.text):
+            raise CutsAChip
+        before, inside, after = _split_pieces(paragraph.pieces, start - at, end - at)
+        insets = [piece for piece in inside if isinstance(piece, Inset)]
+        return self._replace_pieces(number, [*before, *pieces, *insets, *after])
+
+    def without(self, start: int, end: int) -> Draft:
+        """Delete a range together with its pictures and footnotes."""
+        number = self.paragraph_at(start)
+        at, pieces = self.starts[number], self.paragraphs[number].pieces
+        before, _, after = _split_pieces(pieces, start - at, end - at)
+        while before and isinstance(before[-1], Inset) and before[-1].key:
+            before.pop()
+        while after and isinstance(after[0], Inset):
+            after.pop(0)
+        shortened = self._replace_pieces(number, [*before, *after])
+        marks = [piece for piece in pieces if piece == Inset()]
+        first = sum(piece == Inset() for piece in before)
+        removed_notes = range(first, len(marks) - sum(piece == Inset() for piece in after))
+        first_note = number + 1 + len(shortened.paragraphs) - len(self.paragraphs)
+        remaining = (
+            paragraph
+            for n, paragraph in enumerate(shortened.paragraphs)
+            if paragraph.kind != NOTE or n - first_note not in removed_notes
+        )
+        return Draft(tuple(remaining))
+
+    def _replace_pieces(self, number: int, pieces: Iterable[Piece]) -> Draft:
+        """Replace a paragraph's pieces; drop it if no text or picture is left."""
+        paragraph = replace(self.paragraphs[number], pieces=merge_text(pieces))
+        replacement = (paragraph,) if paragraph.text.strip() or paragraph.pictures else ()
+        return Draft((*self.paragraphs[:number], *replacement, *self.paragraphs[number + 1 :]))
+
+    def spliced(self, start: int, end: int, paragraphs: Iterable[Paragraph]) -> Draft:
+        """Return the draft with the paragraphs from `start` up to `end` replaced."""
+        return Draft((*self.paragraphs[:start], *paragraphs, *self.paragraphs[end:]))
+
+    def chips_in(self, start: int, end: int) -> tuple[Chip, ...]:
+        return tuple(p.chip for p in self.chips if start <= p.start and p.end <= end)
+
+
+def _split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
+    """Return the pieces before, inside and after a range. Raises CutsAChip."""
+    parts: tuple[list[Piece], ...] = ([], [], [])
+    at = 0
+    for piece in pieces:
+        first, at = at, at + len(piece_text(piece))
+        if isinstance(piece, Chip):
+            if first < start < at or first < end < at:
+                raise CutsAChip
+            parts[0 if at <= start else 1 if at <= end else 2].append(piece)
+            continue
+        if isinstance(piece, Inset):
+            parts[0 if at <= start else 1 if at < end else 2].append(piece)
+            continue
+        low, high = max(0, start - first), max(0, end - first)
+        for part, text in zip(parts, (piece[:low], piece[low:high], piece[high:]), strict=True):
+            part.extend([text] if text else [])
+    return parts
+
+
+def merge_text(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
+    """Join adjacent strings and drop empty ones."""
+    merged: list[Piece] = []
+    for piece in pieces:
+        if isinstance(piece, str) and merged and isinstance(merged[-1], str):
+            merged[-1] += piece
+        elif piece != "":
+            merged.append(piece)
+    return tuple(merged)
+
+
+def read_line(line: str) -> tuple[Piece, ...]:
+    """Parse a line with tokens into pieces. Figure codes are not validated."""
+    plain, at = _CONTROL.sub("", line), 0
+    pieces: list[Piece] = []
+    for token in TOKEN.finditer(plain):
+        pieces += _with_insets(plain[at : token.start()])
+        pieces.append(Chip(token[2], _ESCAPED.sub(r"\1", token[1]).strip(), token[3] or ""))
+        at = token.end()
+    return merge_text([*pieces, *_with_insets(plain[at:])])
+
+
+def _with_insets(text: str) -> Iterator[Piece]:
+    at = 0
+    for token in _INSET.finditer(text):
+        yield text[at : token.start()]
+        joins = next((side for side, sign in _JOINS.items() if sign == token[3]), "")
+        yield Inset(token[1] or "", int(token[2] or 0), joins)
+        at = token.end()
+    yield text[at:]

@@ -1,0 +1,229 @@
+"""Remember which sentences a person or a model wrote, and on which facts each rests.
+
+The number 2 of 另有2项尚未完工 is still right in 其余2项也已全部完工, and the sentence is false.
+So an edited sentence keeps the facts of those that it replaces, and is checked against them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from difflib import SequenceMatcher
+
+from rapidfuzz import fuzz
+
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
+from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.text.prose.clauses import character_pairs
+
+MIN_SAME_SENTENCE_RATIO = 60
+# A sentence replaces another if they share so many pairs of characters, and such a part of one.
+MIN_SHARED_PAIRS = 2
+MIN_SHARE = 0.2
+# A name has too few pairs to bring a second sentence's facts along, or a swap would be hidden.
+MIN_FURTHER_PAIRS = 5
+MIN_FURTHER_SHARE = 0.15
+MAX_ORIGINALS = 400
+
+
+@dataclass(frozen=True)
+class Original:
+    """A sentence that has left the text, with the note that it had there."""
+
+    sentence: DraftSentence
+    note: MarginNote
+
+    @property
+    def keys(self) -> list[str]:
+        cited = (key for key, _ in self.note.facts or ())
+        # In somebody's own sentence, the check made the chips of totals and will find them again.
+        chips = (c for c in self.sentence.chips if c.cites_record or self.note.facts is None)
+        return [*cited, *(chip.code for chip in chips)]
+
+
+def own_notes(draft: Draft, notes: Sequence[MarginNote]) -> dict[str, MarginNote]:
+    """Return the note of each sentence that a person or a model wrote, by its identity.
+
+    Earlier releases noted no facts, so their sentences take them from the originals now.
+    """
+    noted = {note.identity: note for note in notes if note.kind == NoteKind.OWN}
+    reworded = [note for note in notes if note.kind == NoteKind.REWORDED]
+    if not (noted or reworded):
+        return {}
+    sentences = sentences_of(draft)
+    noted = dict(_with_reworded_clause(sentences, reworded)) | noted
+    present = {sentence.identity for sentence in sentences}
+    own = {}
+    for sentence in sentences:
+        note = noted.get(sentence.identity)
+        if note is None or sentence.is_written:
+            continue
+        if note.facts is None:
+            gone = [old for old in _originals(notes) if old.note.identity not in present]
+            note = _inherited_note(sentence, replaced_by(sentence.text, gone))
+        own[sentence.identity] = replace(note, paragraph=sentence.paragraph)
+    return own
+
+
+def unmarked_notes(sentences: Iterable[DraftSentence]) -> list[MarginNote]:
+    """Return the notes that have these sentences checked, with no hint at their facts."""
+    return [_inherited_note(sentence, []) for sentence in sentences]
+
+
+def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
+    """Return the offsets of the sentences that a person or a model wrote."""
+    own = own_notes(draft, notes)
+    return [range(s.start, s.end) for s in sentences_of(draft) if s.identity in own]
+
+
+def _with_reworded_clause(
+    sentences: Sequence[DraftSentence], notes: Sequence[MarginNote]
+) -> Iterator[tuple[str, MarginNote]]:
+    """Yield each sentence in which an earlier release noted a reworded clause."""
+    for note in notes:
+        nearby = (s for s in sentences if s.paragraph == note.paragraph and not s.is_written)
+        linked = [sentence for sentence in nearby if sentence.chips]
+        if linked and not any(note.text in sentence.text for sentence in linked):
+            sentence = max(linked, key=lambda s: fuzz.partial_ratio(note.text, s.text))
+            yield sentence.identity, _inherited_note(sentence, [])
+
+
+def _originals(notes: Sequence[MarginNote]) -> list[Original]:
+    return [
+        Original(DraftSentence(read_line(note.text), note.paragraph), note)
+        for note in notes
+        if note.kind == NoteKind.ORIGINAL
+    ]
+
+
+def as_original(sentence: DraftSentence, own: MarginNote | None = None) -> Original:
+    note = own or MarginNote(NoteKind.ORIGINAL, "", sentence.paragraph, "")
+    tokens = Paragraph(BODY, sentence.pieces).tokens
+    return Original(
+        sentence, replace(note, kind=NoteKind.ORIGINAL, identity=sentence.fingerprint, text=tokens)
+    )
+
+
+def replaced_by(text: str, gone: Sequence[Original]) -> list[Original]:
+    """Return the sentences that this one rewords or joins, the most alike first."""
+    whole = character_pairs(text)
+    left = {old: character_pairs(old.sentence.text) for old in gone}
+    unexplained = set(whole)
+    found: list[Original] = []
+    while left:
+        best = max(left, key=lambda old: (len(left[old] & unexplained), -len(left[old])))
+        pairs = left.pop(best)
+        shared = len(pairs & unexplained)
+        if found:
+            is_most = shared >= max(MIN_SHARED_PAIRS + 1, len(pairs) / 2)
+            is_kin = is_most or shared >= max(MIN_FURTHER_PAIRS, len(pairs) * MIN_FURTHER_SHARE)
+        else:
+            is_kin = shared >= max(MIN_SHARED_PAIRS, min(len(pairs), len(whole)) * MIN_SHARE)
+        if not is_kin:
+            break
+        found.append(best)
+        unexplained -= pairs
+    return found
+
+
+def _inherited_note(sentence: DraftSentence, originals: Sequence[Original]) -> MarginNote:
+    """Its writer has seen the facts as they are now, so no digest is kept."""
+    keys = dict.fromkeys(key for old in originals for key in old.keys)
+    model = next((old.note.model for old in originals if old.note.model), "")
+    return MarginNote(
+        NoteKind.OWN,
+        sentence.identity,
+        sentence.paragraph,
+        "",
+        facts=tuple((key, "") for key in keys),
+        model=model,
+        is_edited=bool(model),
+    )
+
+
+def sentence_notes_after(
+    before: Draft, after: Draft, notes: Sequence[MarginNote], *, is_by_hand: bool
+) -> list[MarginNote]:
+    """Return the notes of own sentences and originals as they stand beside `after`.
+
+    Where the program changed the words, only a sentence that was somebody's own stays so.
+    """
+    own = own_notes(before, notes)
+    old, new = sentences_of(before), sentences_of(after)
+    stayed, in_place = _pair(old, new)
+    staying = set(stayed.values())
+    just_gone = {s: as_original(s, own.get(s.identity)) for s in old if s not in staying}
+    if not is_by_hand:
+        just_gone = {s: gone for s, gone in just_gone.items() if s.identity in own}
+    present = {sentence.fingerprint for sentence in stayed}
+    earlier = [gone for gone in _originals(notes) if gone.note.identity not in present]
+    pool = {gone.note.identity: gone for gone in (*earlier, *just_gone.values())}
+    written: list[MarginNote] = []
+    heirs: set[str] = set()
+    for sentence in (s for s in new if not s.is_written):
+        if sentence in stayed:
+            note = own.get(stayed[sentence].identity)
+        elif sentence.fingerprint in pool:  # moved, or brought back
+            note = pool[sentence.fingerprint].note
+            note = None if note.facts is None else note
+        else:
+            originals = _originals_of(sentence, just_gone, earlier, in_place, is_by_hand=is_by_hand)
+            note = _inherited_note(sentence, originals) if originals or is_by_hand else None
+            heirs |= {original.note.identity for original in originals}
+        if note:
+            placed = replace(note, identity=sentence.identity, paragraph=sentence.paragraph)
+            written.append(replace(placed, kind=NoteKind.OWN, text=""))
+    return [*written, *_originals_to_keep(pool, heirs, after)]
+
+
+def _pair(
+    old: Sequence[DraftSentence], new: Sequence[DraftSentence]
+) -> tuple[dict[DraftSentence, DraftSentence], dict[DraftSentence, DraftSentence]]:
+    """Return the new sentences that stayed, and those that alone took another's place."""
+    matcher = SequenceMatcher(
+        None, [s.fingerprint for s in old], [s.fingerprint for s in new], autojunk=False
+    )
+    stayed: dict[DraftSentence, DraftSentence] = {}
+    in_place = {}
+    for tag, a, b, c, d in matcher.get_opcodes():
+        if tag == "equal":
+            stayed |= zip(new[c:d], old[a:b], strict=True)
+        elif tag == "replace" and b - a == d - c == 1:
+            in_place[new[c]] = old[a]
+    return stayed, in_place
+
+
+def _originals_of(
+    sentence: DraftSentence,
+    just_gone: Mapping[DraftSentence, Original],
+    earlier: Sequence[Original],
+    in_place: Mapping[DraftSentence, DraftSentence],
+    *,
+    is_by_hand: bool,
+) -> list[Original]:
+    if not is_by_hand:
+        ratios = {gone: fuzz.ratio(old.text, sentence.text) for old, gone in just_gone.items()}
+        best = max(ratios, key=ratios.__getitem__, default=None)
+        return [best] if best and ratios[best] >= MIN_SAME_SENTENCE_RATIO else []
+    # The clerk may have deleted a sentence, and typed its successor after the next save.
+    deleted = (gone for gone in earlier if gone.keys)
+    found = replaced_by(sentence.text, [*just_gone.values(), *deleted])
+    if not found and sentence in in_place:
+        return [just_gone[in_place[sentence]]]
+    return found
+
+
+def _originals_to_keep(
+    pool: Mapping[str, Original], heirs: set[str], after: Draft
+) -> list[MarginNote]:
+    """Somebody's own words are kept only while they have facts to hand on."""
+    present = {sentence.fingerprint for sentence in sentences_of(after)}
+    last = len(after.paragraphs) - 1
+    kept = [
+        replace(gone.note, paragraph=min(gone.note.paragraph, last))
+        for identity, gone in pool.items()
+        if identity not in present
+        and (gone.note.facts is None or (gone.keys and identity not in heirs))
+    ]
+    return kept[-MAX_ORIGINALS:]

@@ -1,0 +1,123 @@
+"""Split a paragraph into sentences without cutting a chip."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from hashlib import sha256
+
+from daibiao.lib.numerals import ONE_TO_TEN
+from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, merge_text, piece_text
+
+Pieces = tuple[Piece, ...]
+FINGERPRINT_LENGTH = 10
+_SENTENCE_END = re.compile("([。！？]+[”’」]?)")
+_ITEM = re.compile(f"(?:^|[：；])[{ONE_TO_TEN}]是")
+
+
+def split_sentences(pieces: Iterable[Piece]) -> list[Pieces]:
+    """Return the sentences, each with its full stop; joined again they are the paragraph."""
+    sentences: list[list[Piece]] = [[]]
+    for piece in pieces:
+        parts = _SENTENCE_END.split(piece) if isinstance(piece, str) else [piece]
+        for number, part in enumerate(parts):
+            sentences[-1].append(part)
+            if number % 2:
+                sentences.append([])
+    return [sentence for sentence in map(merge_text, sentences) if sentence]
+
+
+def plain_text(pieces: Iterable[Piece]) -> str:
+    return "".join(map(piece_text, pieces))
+
+
+def opens_item(sentence: Pieces) -> bool:
+    """Whether 一是, 二是 or the like begins in it."""
+    return bool(_ITEM.search(plain_text(sentence)))
+
+
+def chips_of(pieces: Iterable[Piece]) -> list[Chip]:
+    return [piece for piece in pieces if isinstance(piece, Chip)]
+
+
+def fingerprint(sentence: Pieces) -> str:
+    """Return a digest of the wording and the links; the values of chips do not change it."""
+    parts = (
+        piece if isinstance(piece, str) else piece.code if isinstance(piece, Chip) else piece.token
+        for piece in sentence
+    )
+    return sha256("\x1f".join(parts).encode()).hexdigest()[:FINGERPRINT_LENGTH]
+
+
+@lru_cache(maxsize=8)
+def written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
+    """Return the offsets of the sentences that stand as they were written from the records."""
+    spans = []
+    for paragraph, start in zip(draft.paragraphs, draft.starts, strict=True):
+        marks = {mark for _, mark in paragraph.recipe.written} if paragraph.recipe else set()
+        end = start
+        if not marks:
+            continue
+        for sentence in split_sentences(paragraph.pieces):
+            begin, end = end, end + len(plain_text(sentence))
+            if fingerprint(sentence) in marks:
+                spans.append((begin, end))
+    return tuple(spans)
+
+
+@dataclass(frozen=True)
+class DraftSentence:
+    """A sentence or table row. One that `is_written` stands as the program wrote it.
+
+    `repeat` counts the sentences before it that have the same words.
+    """
+
+    pieces: Pieces
+    paragraph: int
+    start: int = 0
+    end: int = 0
+    is_written: bool = False
+    repeat: int = 0
+
+    @cached_property
+    def text(self) -> str:
+        return plain_text(self.pieces)
+
+    @cached_property
+    def fingerprint(self) -> str:
+        return fingerprint(self.pieces)
+
+    @property
+    def identity(self) -> str:
+        """A recount leaves it alone: it covers the wording and the links, not the chips' values."""
+        return f"{self.fingerprint}-{self.repeat}" if self.repeat else self.fingerprint
+
+    @property
+    def chips(self) -> list[Chip]:
+        return chips_of(self.pieces)
+
+
+@lru_cache(maxsize=8)
+def sentences_of(draft: Draft) -> tuple[DraftSentence, ...]:
+    """Return the draft's sentences in order, without review marks and pictures."""
+    written = set(written_spans(draft))
+    seen: Counter[str] = Counter()
+    sentences = []
+    for index, paragraph in enumerate(draft.paragraphs):
+        end = draft.starts[index]
+        for pieces in split_sentences(paragraph.pieces):
+            start, end = end, end + len(plain_text(pieces))
+            words = _without_marks(pieces)
+            if plain_text(words).strip():
+                mark, is_written = fingerprint(words), (start, end) in written
+                sentences.append(DraftSentence(words, index, start, end, is_written, seen[mark]))
+                seen[mark] += 1
+    return tuple(sentences)
+
+
+def _without_marks(pieces: Pieces) -> Pieces:
+    words = (piece for piece in pieces if isinstance(piece, str | Chip))
+    return merge_text(MARKS.sub("", piece) if isinstance(piece, str) else piece for piece in words)

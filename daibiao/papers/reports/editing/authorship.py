@@ -1,0 +1,28 @@
+"""Say who wrote a report. Only the program's own text may gain paragraphs by itself."""
+
+from __future__ import annotations
+
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.sentence_notes import own_notes
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import Report
+
+
+def has_sentences_by_model(report: Report) -> bool:
+    notes = own_notes(from_stored(report.paragraphs), stored_notes(report.paragraphs))
+    return any(note.model for note in notes.values())
+
+
+def is_by_program(report: Report) -> bool:
+    """Whether the report was drafted from the records, and at most touched up by a person.
+
+    A blank page is nobody's text yet. One that was begun from a file is a person's.
+    """
+    draft = from_stored(report.paragraphs)
+    if report.form not in BY_SLUG:
+        return len(draft.paragraphs) <= 1 and not report.is_described
+    own = own_notes(draft, stored_notes(report.paragraphs))
+    generated = sum(sentence.is_written for sentence in sentences_of(draft))
+    return len(own) <= generated and not any(note.model for note in own.values())

@@ -1,0 +1,52 @@
+"""An advisory lock that shows who is editing a report.
+
+It changes no register or text, so it is not audited. Concurrent writes are detected by the report's
+version, not by this lock.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import Q
+from django.utils import timezone
+
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.models import Report
+
+LOCK_TIMEOUT = timedelta(seconds=100)  # the page renews the lock every 40 s
+
+
+@dataclass(frozen=True)
+class Holder:
+    """The user who holds the lock, and when their page last renewed it."""
+
+    name: str
+    seen: datetime
+
+
+def holder_of(report: Report, by: Author) -> Holder | None:
+    """Return the other user who holds the lock, or None."""
+    is_others = report.held_user is not None and report.held_user != by.user
+    if report.held_at is None or not is_others or timezone.now() - report.held_at > LOCK_TIMEOUT:
+        return None
+    return Holder(report.held_by, report.held_at)
+
+
+def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> Holder | None:
+    """Take the lock, or return its holder. `is_taken` overrides them. Raises NotAllowed."""
+    report.must_be_written_by(by)
+    now = timezone.now()
+    free = Q(held_user=None) | Q(held_user=by.user) | Q(held_at__lt=now - LOCK_TIMEOUT)
+    rows = Report.objects.filter(pk=report.pk)
+    rows = rows if is_taken else rows.filter(free)
+    if rows.update(held_user=by.user, held_by=by.name, held_at=now):
+        return None
+    report.refresh_from_db(fields=["held_user", "held_by", "held_at"])
+    return holder_of(report, by)
+
+
+def release_lock(*, report: Report, by: Author) -> None:
+    """Release the lock if this user holds it."""
+    Report.objects.filter(pk=report.pk, held_user=by.user).update(held_user=None, held_at=None)

@@ -1,0 +1,187 @@
+"""Choose the facts of a sentence and the link of a value, and put a recorded value into it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from heapq import nlargest
+
+from django.db import transaction
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
+from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.terms import ReadText
+from daibiao.papers.reports.drafts.draft import Chip, Draft, merge_text
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
+from daibiao.papers.reports.drafts.sentence_notes import own_notes
+from daibiao.papers.reports.drafts.sentences import (
+    DraftSentence,
+    Pieces,
+    plain_text,
+    sentences_of,
+    split_sentences,
+)
+from daibiao.papers.reports.drafts.template_places import load_places
+from daibiao.papers.reports.editing.storage import (
+    Conflict,
+    UndoableAction,
+    store_links,
+    write_draft,
+)
+from daibiao.papers.reports.facts.phrase_meanings import remember_link
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.linking.filling import fill_as_chosen
+from daibiao.papers.reports.links import Link, load_links, merge_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import check_report, draft_of_report
+from daibiao.papers.reports.sheet.fact_book import FactBook
+
+MAX_OFFERED = 8
+
+
+class NoSuchSentence(Refused):
+    def __init__(self) -> None:
+        super().__init__("这句话已经变了，没有改动。请重新点选。")
+
+
+def find_sentence(report: Report, identity: str) -> DraftSentence:
+    """Raises NoSuchSentence."""
+    for sentence in sentences_of(draft_of_report(report)):
+        if sentence.identity == identity:
+            return sentence
+    raise NoSuchSentence
+
+
+def likely_facts(report: Report, words: str) -> list[Fact]:
+    """Return the facts of the paper that have most in common with the words."""
+    index = PeriodRecords.of(recent_facts(Scope.of_report(report))).records.index
+    scores = index.search(dict.fromkeys(ReadText(words, index.reader.read(words)).terms, 1.0))
+    return [entry.fact for entry in nlargest(MAX_OFFERED, scores, key=scores.__getitem__)]
+
+
+def set_fact(
+    *, report: Report, version: int, by: Author, identity: str, key: str, is_cited: bool
+) -> None:
+    """Let a sentence rest on the fact, or no longer. Raises Refused, NotAllowed, Conflict.
+
+    No word changes. Facts that do not exist go, and the others count as read as they are now.
+    """
+    report.must_be_written_by(by)
+    draft, sentence = draft_of_report(report), find_sentence(report, identity)
+    if sentence.is_written:
+        raise Refused("这句话是照台账写成的，依据不用改。")
+    own = own_notes(draft, stored_notes(report.paragraphs))
+    old = own.get(identity) or MarginNote(NoteKind.OWN, identity, sentence.paragraph, "")
+    with snapshot():
+        book = FactBook(recent_facts(Scope.of_report(report)))
+        chosen = book.fact(key)
+        if chosen is None:
+            raise Refused("这条依据已经没有了，没有改动。请另选一条。")
+        keys = [*(cited for cited, _ in old.facts or ()), *(c.code for c in sentence.chips), key]
+        facts = [fact for fact in book.facts_of(keys) if is_cited or fact.key != chosen.key]
+        changed = _with_pieces(draft, sentence, facts, book)
+        own[identity] = replace(old, facts=tuple((fact.key, fact.digest) for fact in facts))
+        notes = carry_notes([*own.values()], draft, changed)
+        if is_cited:
+            changed, notes = link_numbers(
+                changed, notes, book, own.keys() - {identity}, load_links(report.links)
+            )
+    action = UndoableAction(words="加了一条依据" if is_cited else "去掉了一条依据")
+    write_draft(report, version, changed, by, action, is_verified=True, own=notes)
+
+
+def correct_value(*, report: Report, version: int, by: Author, identity: str, wanted: str) -> str:
+    """Replace a value that differs by the recorded one, and return what was done.
+
+    `wanted` is the value's `correction_key`, so that only what the page offered is written.
+    Raises Refused, NotAllowed, Conflict.
+    """
+    report.must_be_written_by(by)
+    draft = draft_of_report(report)
+    own = own_notes(draft, stored_notes(report.paragraphs))
+    with snapshot():
+        facts = recent_facts(Scope.of_report(report))
+        offered = [
+            (sentence.start + value.start, value)
+            for sentence in check_report(report, facts)
+            for value in sentence.values
+            if sentence.identity == identity and value.correction and value.correction_key == wanted
+        ]
+        if not offered or not draft.text.startswith(offered[0][1].words, offered[0][0]):
+            raise NoSuchSentence
+        start, value = offered[0]
+        changed = draft.changed(start, start + len(value.words), [value.correction])
+        notes = carry_notes([*own.values()], draft, changed)
+        changed, notes = link_numbers(
+            changed, notes, FactBook(facts), own.keys() - {identity}, load_links(report.links)
+        )
+    action = UndoableAction(words=f"把“{value.words}”改成了“{value.correction}”")
+    write_draft(report, version, changed, by, action, is_verified=True, own=notes)
+    return action.words
+
+
+def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, PaperReader]:
+    """Return the value or blank at this offset of a sentence. Raises NoSuchSentence."""
+    reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+    for place in reader.places_in(find_sentence(report, identity)):
+        if place.mention.start == start:
+            return place, reader
+    raise NoSuchSentence
+
+
+def choose_link(
+    *, report: Report, version: int, by: Author, value: tuple[str, int], link: Link
+) -> None:
+    """Store the clerk's link for a value, which is given by its sentence's identity and its offset.
+
+    A link of the program's takes the stored one away. Raises Refused, NotAllowed, Conflict.
+    """
+    report.must_be_written_by(by)
+    if report.version != version:
+        raise Conflict(report)
+    with snapshot():
+        place, reader = find_place(report, *value)
+        if link.operands and resolve(link, place.mention, reader.period.records) is None:
+            raise Refused("这条依据已经没有这个数了，没有改动。请另选一条。")
+        notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
+        links = merge_links(earlier, {place.key: link})
+        template = load_places(report.places)
+        filled = fill_as_chosen(reader, notes, earlier, {place.key: link}, template=template)
+    with transaction.atomic():
+        if filled.draft != reader.draft:
+            action = UndoableAction(words=f"改了“{place.mention.words}”的依据")
+            write_draft(
+                report, version, filled.draft, by, action, is_verified=True, own=filled.notes
+            )
+        chosen = {place.key: link, **filled.marked(links)}
+        store_links(report, chosen, by, f"改了“{place.mention.words}”的依据")
+        remember_link(report, reader.draft.text, place.span_in(reader.draft)[0], link, by)
+
+
+def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book: FactBook) -> Draft:
+    """Return the draft in which the sentence has no chips but those of these facts."""
+    paragraph = draft.paragraphs[sentence.paragraph]
+    at = draft.starts[sentence.paragraph]
+    rebuilt: list[Pieces] = []
+    for pieces in split_sentences(paragraph.pieces):
+        is_hers, at = at == sentence.start, at + len(plain_text(pieces))
+        rebuilt.append(_relinked(pieces, facts, book) if is_hers else pieces)
+    new = replace(paragraph, pieces=merge_text(piece for pieces in rebuilt for piece in pieces))
+    return draft.spliced(sentence.paragraph, sentence.paragraph + 1, [new])
+
+
+def _relinked(pieces: Pieces, facts: list[Fact], book: FactBook) -> Pieces:
+    cited = {fact.address or fact.key for fact in facts}
+
+    def is_dropped(chip: Chip) -> bool:
+        fact = book.fact(chip.code)
+        return fact is not None and (fact.address or fact.key) not in cited
+
+    plain = (p.text if isinstance(p, Chip) and is_dropped(p) else p for p in pieces)
+    return merge_text(plain)

@@ -1,0 +1,33 @@
+"""The link from words in a paper to a record: `record.inspection.topic@id=12`."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from daibiao.papers.reports.drafts.draft import RECORD_PREFIX
+
+COUNT = "count"
+_CODE = re.compile(rf"{re.escape(RECORD_PREFIX)}([a-z_]+)\.([a-z_]+)(?:@id=(-?[0-9]{{1,15}}))?")
+
+
+@dataclass(frozen=True)
+class Citation:
+    """`key` counts from `Scope.key_origin`. The detail COUNT has none: it cites the whole kind."""
+
+    kind: str
+    detail: str
+    key: int | None = None
+
+    @classmethod
+    def parse(cls, code: str) -> Citation | None:
+        """Return the citation in a chip's code, or None for any other code."""
+        match = _CODE.fullmatch(code)
+        if match is None or (match[2] == COUNT) != (match[3] is None):
+            return None
+        return cls(match[1], match[2], None if match[3] is None else int(match[3]))
+
+    @property
+    def code(self) -> str:
+        key = "" if self.key is None else f"@id={self.key}"
+        return f"{RECORD_PREFIX}{self.kind}.{self.detail}{key}"

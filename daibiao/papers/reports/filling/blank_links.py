@@ -1,0 +1,138 @@
+"""Link a blank, or a whole column or row of a table, to a figure or to a column of a record."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from daibiao.figures.subjects import Subject
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
+from daibiao.papers.reports.drafts.template_places import TemplatePlace
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
+from daibiao.papers.reports.figure_matching.tables.form_cells import CellKind, missing_percent_sign
+from daibiao.papers.reports.filling.row_owners import Owner, code_for, figures_countable_for
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.filling.template_blanks import (
+    COLUMN,
+    FIGURE,
+    FOR_ALL,
+    FOR_ONE,
+    Blank,
+    TemplateBlanks,
+    counted_chip,
+)
+from daibiao.papers.reports.linking.filling import Filling
+from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.values import with_typed_number
+
+Choices = list[tuple[str, str]]  # links with their labels
+_NOUNS = {
+    f"{COLUMN}village": lazy_re("村(?![民干委两组])|社区"),
+    f"{COLUMN}group": lazy_re("(?:代表)?小组"),
+    f"{COLUMN}district": lazy_re("选区"),
+}
+
+
+class LinkGone(Refused):
+    def __init__(self) -> None:
+        super().__init__("所选的内容不能填在这里，没有改动。请看过现在的表再选一次。")
+
+
+@dataclass(frozen=True)
+class GridAnswers:
+    """By the spans of blanks: the words that replace theirs, and the links that were chosen."""
+
+    retyped: Mapping[str, str] = field(default_factory=dict)
+    linked: Mapping[str, str] = field(default_factory=dict)
+
+
+class BlankLinker:
+    def __init__(self, template: TemplateBlanks, columns: SubjectColumns) -> None:
+        self.template, self.columns, self.scope = template, columns, columns.scope
+
+    def owner_of(self, blank: Blank) -> Owner | None:
+        """Return whom its row or its column names, or else the subject of a card or a sentence."""
+        cell = self.template.cells.get(blank)
+        if cell is None:
+            return self.scope.subject
+        return self.columns.named_at(cell) or self.columns.owner_of(cell)
+
+    def column_choices(self, owner: Owner | None) -> Choices:
+        has_record = isinstance(owner, Subject) and owner.kind in SUBJECT_MODELS
+        columns = (
+            self.columns.columns(owner.kind) if isinstance(owner, Subject) and has_record else {}
+        )
+        return [(COLUMN + name, column.labels[0]) for name, column in columns.items()]
+
+    def figure_choices(self, blanks: Sequence[Blank], offered: Iterable[str]) -> Choices:
+        """Return the figures that can be counted for these cells, the `offered` codes first."""
+        owner, cells = self.owner_of(blanks[0]), self.template.cells
+        if owner is None or any(cells[one].kind is not CellKind.NUMBER for one in blanks):
+            return []
+        figures = figures_countable_for(owner, offered)
+        return [(FIGURE + one.code, f"{one.name}（{one.unit}）") for one in figures]
+
+    def fillings(self, answers: GridAnswers) -> list[Filling]:
+        """Return what the answers write into the paper. Raises LinkGone."""
+        blanks = {blank.span: blank for blank in self.template.blanks}
+        if not blanks.keys() >= {*answers.retyped, *answers.linked}:
+            raise LinkGone
+        linked = {self._widened(blanks[span], link): link for span, link in answers.linked.items()}
+        written: dict[Blank, Sequence[Piece]] = dict(self._linked(linked))
+        for span, typed in answers.retyped.items():
+            blank, words = blanks[span], " ".join(typed.split())
+            written[blank] = (with_typed_number(blank.mark, words) if words else blank.mark,)
+        return [Filling(one.start, one.end, tuple(pieces)) for one, pieces in written.items()]
+
+    def _widened(self, blank: Blank, link: str) -> Blank:
+        """Take in the noun that the column's value brings along: 河湾村 fills all of XXX村."""
+        noun = _NOUNS.get(link)
+        match = noun.match(self.template.paper.text, blank.end) if noun and not blank.chip else None
+        if match is None:
+            return blank
+        return replace(
+            blank, end=match.end(), words=blank.words + match[0], mark=blank.mark + match[0]
+        )
+
+    def _linked(self, linked: Mapping[Blank, str]) -> Iterator[tuple[Blank, Sequence[Piece]]]:
+        """Yield the new words of each blank; without a value it is empty again."""
+        codes = {
+            blank: code_for(self.owner_of(blank), link.removeprefix(FIGURE))
+            for blank, link in linked.items()
+            if link.startswith(FIGURE)
+        }
+        if not all(codes.values()):
+            raise LinkGone
+        context = wanted_in(self.scope, self.scope.year, codes.values()) if codes else None
+        for blank, link in linked.items():
+            owner, cell = self.owner_of(blank), self.template.cells.get(blank)
+            value: Chip | None = None
+            if context and blank in codes:
+                per = "万" if cell and "万元" in cell.name else ""
+                value = counted_chip(codes[blank], per, context)
+                if cell and value:
+                    unit = context.values[value.code].unit
+                    sign = missing_percent_sign(self.template.draft.text, cell.start, unit)
+                    yield blank, merge_text([value, sign])
+                    continue
+            elif isinstance(owner, Subject) and link in dict(self.column_choices(owner)):
+                value = self.columns.chip(owner, link.removeprefix(COLUMN))
+            elif link not in {FOR_ONE, FOR_ALL}:
+                raise LinkGone
+            elif blank.chip is None:
+                continue
+            yield blank, blank.filled_with(value) or (blank.mark,)
+
+    def places(self, places: Iterable[TemplatePlace], answers: GridAnswers) -> set[TemplatePlace]:
+        """Return the report's places with the chosen links. A chip holds a figure's itself."""
+        kept = set(places)
+        for given in (one for one in self.template.blanks if one.span in answers.linked):
+            link = answers.linked[given.span]
+            blank = self._widened(given, link)
+            own = {one for one in kept if one.start < blank.end and blank.start < one.end}
+            kept -= {one for one in own if one.link or one.is_left or blank != given}
+            said = "" if link.startswith(FIGURE) else link
+            kept.add(TemplatePlace(blank.start, blank.end, blank=blank.mark, link=said))
+        return kept

@@ -1,0 +1,262 @@
+"""Make a paper for each deputy, group or home from a template and the links of its blanks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from django.db.models import Q
+
+from daibiao.core.people.models import Group
+from daibiao.core.places.models import Home, HomeState, Township
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of, of_subject, subject_of
+from daibiao.figures.subjects import Subject, SubjectKind
+from daibiao.lib.file_names import safe_file_name
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.lib.text_alignment import Alignment
+from daibiao.office.dossier.overview import seats_in
+from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
+from daibiao.papers.reports.drafts.conversion import chip_and_unit
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
+from daibiao.papers.reports.drafts.review import OpenPlace, open_places
+from daibiao.papers.reports.drafts.table_totals import with_column_sums
+from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit
+from daibiao.papers.reports.facts.own_columns import NAME
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.tables.column_sums import COLUMN_SUM
+from daibiao.papers.reports.figure_matching.tables.form_cells import form_cells
+from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
+from daibiao.papers.reports.filling.rescoping import links_for
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
+from daibiao.papers.reports.filling.template_blanks import (
+    COLUMN,
+    FOR_ALL,
+    FOR_ONE,
+    Blank,
+    TemplateBlanks,
+    counted_chip,
+)
+from daibiao.papers.reports.links import NO_LINKS, Links
+from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.renewing.numbers import bindings_of, number_edit
+from daibiao.papers.reports.renewing.prior_bindings import NO_PRIOR_BINDINGS
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
+
+SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only so many columns
+CHARS_BEFORE = 10
+_CLAUSE_END = lazy_re("[，。；\t\n]")
+Change = tuple[int, int, Sequence[Piece]]
+
+
+@dataclass(frozen=True)
+class PaperForOne:
+    subject: PaperSubject
+    draft: Draft
+    open: Sequence[OpenPlace]
+    template: Draft
+
+    @property
+    def file_name(self) -> str:
+        """Without its ending."""
+        return safe_file_name(self.subject.label)
+
+    def open_words(self, hide: Callable[[str], str] = str) -> list[str]:
+        """Name each open blank by its headings or its clause. `hide` keeps a text's length."""
+        text = hide(self.draft.text) if self.open else ""
+        # Once a card is filled, its values cannot be told from headings.
+        cells = (cell for table in form_cells(self.template.text) for cell in table)
+        labels = {cell.start: hide(cell.name) for cell in cells}
+        alignment = Alignment(self.draft.text, self.template.text) if labels and text else None
+        return [
+            (alignment and labels.get(alignment.span(one.start, one.end)[0]))
+            or _CLAUSE_END.split(text[: one.start])[-1][-CHARS_BEFORE:] + one.text
+            for one in self.open
+        ]
+
+
+def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[PaperSubject]:
+    """Return those of a kind that the town had in the period. Raises Refused if it had none."""
+    if kind is SubjectKind.DEPUTY:
+        rows = [seat.person_id for seat in seats_in(town, period)]
+    elif kind is SubjectKind.GROUP:
+        groups = Group.objects.filter(township=town).exclude(founded_on__gt=period.last)
+        rows = [*groups.exclude(dissolved_on__lt=period.first).values_list("pk", flat=True)]
+    else:
+        is_gone = Q(closed_on__lt=period.first) | Q(closed_on=None, state=HomeState.CLOSED)
+        rows = [*Home.objects.filter(township=town).exclude(is_gone).values_list("pk", flat=True)]
+    known = {one.row: one for one in subjects_of(town) if one.kind is kind}
+    if subjects := [known[row] for row in rows if row in known]:
+        return subjects
+    raise Refused(f"{town.name}这段时间还没有登记{kind.label}，没有可填的。")
+
+
+class SettledPaper:
+    """A template with the links that its blanks have in the paper on one subject.
+
+    Each other paper is that template, filled from those links. A blank without one stays open.
+    """
+
+    def __init__(
+        self,
+        draft: Draft,
+        facts: Facts,
+        links: Links = NO_LINKS,
+        places: Sequence[TemplatePlace] = (),
+        by: Author | None = None,
+    ) -> None:
+        town, subject = facts.scope.town, facts.scope.subject
+        if town is None or subject is None or subject.kind not in SUBJECT_MODELS:
+            raise Refused("请先在“写谁”里选一位代表、一个小组或代表之家，把那一份办好。")
+        self.draft, self.facts, self.links, self.places = draft, facts, links, places
+        self.town, self.scope, self.subject = town, facts.scope, subject
+        self.columns = SubjectColumns(facts, by)
+        self.template = TemplateBlanks(draft, places, open_places(draft))
+
+    def papers(self) -> Iterator[PaperForOne]:
+        """Yield one for each subject of its kind, in the order of their register."""
+        subjects = subjects_in(self.town, self.scope.period, self.subject.kind)
+        for start in range(0, len(subjects), SUBJECTS_AT_ONCE):
+            batch = subjects[start : start + SUBJECTS_AT_ONCE]
+            codes = (self._moved(code, one) for one in batch for code in self._codes)
+            context = wanted_in(self.scope, self.scope.year, [*filter(None, codes)])
+            yield from (self._paper_for(one, context) for one in batch)
+
+    def _paper_for(self, one: PaperSubject, context: ReportContext) -> PaperForOne:
+        changes = [(start, end, (one.name,)) for start, end in self._names]
+        fillings = ((blank, self._filling(blank, one, context)) for blank in self.template.blanks)
+        written = [(*blank.in_template, pieces) for blank, pieces in fillings if pieces]
+        draft = self.template.draft
+        for start, end, pieces in sorted(
+            _without_overlaps([*changes, *written]), key=lambda c: -c[0]
+        ):
+            draft = draft.changed(start, end, pieces)
+        draft = with_column_sums(draft)
+        left = [TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left]
+        followed = follow_edit(left, self.template.draft.text, draft.text)
+        still_open = open_places(draft, {(p.start, p.end) for p in followed})
+        return PaperForOne(one, draft, still_open, self.template.draft)
+
+    def _filling(self, blank: Blank, one: PaperSubject, context: ReportContext) -> Sequence[Piece]:
+        """Return what the blank's link gives for this subject; nothing leaves it a blank."""
+        code = blank.chip.code if blank.chip else ""
+        if one.row == self.scope.row or blank.link == FOR_ALL:
+            return blank.pieces
+        if blank.link == FOR_ONE or code == COLUMN_SUM:
+            return ()
+        if column := self._column_of(blank):
+            return blank.filled_with(self.columns.chip(self._subject(one), column))
+        if blank.is_left:
+            return ()
+        if blank.chip:
+            return self._recounted(blank, blank.chip, one, context)
+        if place := self._linked.get(blank):
+            return self._linked_value(blank, place, one)
+        return self._counted(blank, one, context)
+
+    def _subject(self, one: PaperSubject) -> Subject:
+        return Subject(one.kind, one.row - self.scope.key_origin)
+
+    def _moved(self, code: str, one: PaperSubject) -> str:
+        """Return the code for another subject; one that is the town's stays."""
+        return of_subject(code, self._subject(one)) if subject_of(code) == self.subject else code
+
+    @cached_property
+    def _codes(self) -> list[str]:
+        codes = [placed.chip.code for placed in self.draft.chips]
+        codes += (
+            code for one in self._bindings.values() for code in (one.code, one.second_reading)
+        )
+        return [code for code in dict.fromkeys(codes) if figure_of(code)]
+
+    @cached_property
+    def _bindings(self) -> dict[int, Binding]:
+        """The figures that the program is sure of in the template's blanks, by their offsets."""
+        text = self.template.draft.text
+        context = wanted_in(self.scope, self.scope.year, text=text)
+        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
+        return {one.slot.start: one for one in bindings if one.figure and one.slot.is_placeholder}
+
+    @cached_property
+    def _names(self) -> list[tuple[int, int]]:
+        """The template's blanks for the subject's name, unless the clerk has said otherwise."""
+        said = [one.in_template for one in self.template.blanks if one.link or one.is_left]
+        names = find_subject_blanks(self.template.draft.text, self.subject.kind)
+        return [(at, to) for at, to in names if not any(a < to and at < b for a, b in said)]
+
+    @cached_property
+    def _labelled(self) -> dict[int, str]:
+        labelled = self.columns.labelled_blanks(self.template.draft.text)
+        return {start: column for start, _, whose, column in labelled if whose == self.subject}
+
+    @cached_property
+    def _linked(self) -> dict[Blank, ValueSpan]:
+        """The blanks that the clerk or a model linked to a calculation, a record or nothing."""
+        places = reader_of(self.draft, self.facts).places if self.links else {}
+        spans = [
+            (*one.span_in(self.draft), one) for key, one in places.items() if key in self.links
+        ]
+        return {
+            blank: place
+            for blank in self.template.blanks
+            for start, end, place in spans
+            if start < blank.end and blank.start < end
+        }
+
+    def _column_of(self, blank: Blank) -> str:
+        if blank.chip:
+            whose, column = cited_column(blank.chip.code) or (None, "")
+            return column if whose == self.subject else ""
+        if blank.link.startswith(COLUMN):
+            return blank.link.removeprefix(COLUMN)
+        if blank.words == self.scope.subject_name:
+            return NAME
+        return self._labelled.get(blank.in_template[0], "")
+
+    def _recounted(
+        self, blank: Blank, own: Chip, one: PaperSubject, context: ReportContext
+    ) -> Sequence[Piece]:
+        """Return nothing where the number is unknown, or known only as a lower bound."""
+        if own.cites_record and not cited_column(own.code):
+            return ()
+        if subject_of(own.code) != self.subject:
+            return blank.pieces
+        return blank.filled_with(counted_chip(self._moved(own.code, one), own.per, context))
+
+    def _counted(self, blank: Blank, one: PaperSubject, context: ReportContext) -> Sequence[Piece]:
+        """Fill it as the template would be filled for this subject alone."""
+        binding = self._bindings.get(blank.in_template[0])
+        if binding is None:
+            return ()
+        codes = (self._moved(code, one) for code in (binding.code, binding.second_reading))
+        moved = replace(binding, figure=next(codes) or None, second_reading=next(codes))
+        edit = number_edit(moved, context, self.template.draft.text)
+        if not edit.figure or edit.is_open:
+            return ()
+        number, *unit = chip_and_unit(edit.figure, edit.text)
+        return (number, *unit) if edit.end == blank.in_template[1] else (number,)
+
+    def _linked_value(self, blank: Blank, place: ValueSpan, one: PaperSubject) -> Sequence[Piece]:
+        """Return what a link filled in as plain words: a calculation, or a record's day."""
+        scope, records = self.scope, reader_of(self.draft, self.facts).period.records
+        link = links_for(self.links, scope, scope_of(self.town, scope.period, one)).get(place.key)
+        linked = resolve(link, place.mention, records) if link and link.has_filled else None
+        words = linked.words_like(place.mention, scope.year) if linked else ""
+        unit = self.draft.text[blank.end : place.span_in(self.draft)[1]]
+        return (words.removesuffix(unit),) if words else ()
+
+
+def _without_overlaps(changes: Sequence[Change]) -> Iterator[Change]:
+    """Of two changes to one place, the earlier in the list is made."""
+    taken: set[int] = set()
+    for start, end, pieces in changes:
+        if taken.isdisjoint(range(start, end)):
+            taken.update(range(start, end))
+            yield start, end, pieces

@@ -1,0 +1,129 @@
+"""Renew a past report with this year's registers. Every interface goes through here."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from daibiao.core.places.models import County, Township
+from daibiao.lib.periods import Period
+from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.checking.linked_values import LinkedValue
+from daibiao.papers.reports.drafts.charts import redraw_charts
+from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_sentences
+from daibiao.papers.reports.drafts.template_places import replaced_values
+from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.linking.answer import LinkAnswer
+from daibiao.papers.reports.linking.filling import fill_from_links
+from daibiao.papers.reports.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.links import Links
+from daibiao.papers.reports.queries import signed_texts, wanted_in
+from daibiao.papers.reports.renewing.compose import (
+    ANY_TEXT,
+    Composed,
+    Job,
+    UnfilledPlace,
+    compose,
+    is_of_another_year,
+    is_of_earlier_year,
+)
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.quantities.blanks import find_name_blanks
+
+Place = Township | County
+NO_FACT = "大模型认为台账里没有这个数，请核对后填写"
+
+
+def renew_text(
+    place: Place, year: int, period: Period, text: str, pictures: Sequence[int] = ()
+) -> tuple[Composed, ReportContext]:
+    """Renew an uploaded text on a whole town or county."""
+    return renew_for(Scope(place, period), year, text, pictures)
+
+
+def renew_for(
+    scope: Scope, year: int, text: str, pictures: Sequence[int] = (), job: Job = ANY_TEXT
+) -> tuple[Composed, ReportContext]:
+    """Renew an uploaded text. Sentences from the town's signed editions keep their figures."""
+    signed = [] if scope.subject else signed_texts(scope.place, year)
+    settled = recognize_sentences(text, signed, scope.period)
+    may_be_past = job.renews is not False and not scope.is_several_years
+    is_past = may_be_past and is_of_another_year(text, year)
+    codes = (chosen.code for chosen in settled.chosen)
+    counted = wanted_in(scope, year, codes, text, is_past=is_past)
+    return compose(text, counted, pictures, settled, job), counted
+
+
+def template_job(text: str, year: int, *, is_own_file: bool, is_asked: bool) -> Job:
+    """Return what filling a template does: it renews only an earlier year's, or if `is_asked`.
+
+    A plain text without any blank can have been given for nothing but renewal.
+    """
+    has_blanks = find_name_blanks(text) or any(one.is_placeholder for one in parse(text).slots)
+    if is_asked or is_of_earlier_year(text, year):
+        return Job(renews=True, is_own_file=is_own_file)
+    return Job(renews=False if is_own_file or has_blanks else None, is_own_file=is_own_file)
+
+
+def renew_report(scope: Scope, year: int, earlier: EarlierReport) -> Draft:
+    """Renew a report that was written here, for another period."""
+    text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
+    codes = (chosen.code for chosen in settled.chosen)
+    counted = wanted_in(scope, year, codes, text, is_past=not scope.is_several_years)
+    composed = compose(text, counted, structure.pictures, settled)
+    return redraw_charts(earlier.restore_layout(draft_of(composed, structure)), counted)
+
+
+@dataclass(frozen=True)
+class LinkedRenewal:
+    """A renewed text after a model's answer.
+
+    `filled` has what the links filled, by its offsets in the template as it was given. `rest` is
+    the renewal without those places. `remarks` quote each sentence that the model remarked on.
+    """
+
+    answer: LinkAnswer
+    draft: Draft
+    filled: dict[tuple[int, int], LinkedValue]
+    rest: Composed
+    remarks: list[str]
+    links: Links = field(default_factory=dict)  # those that filled a place
+
+
+def with_links(
+    composed: Composed, linking: UnstoredLinking, answer: LinkAnswer, town: Township
+) -> LinkedRenewal:
+    """Fill the draft of a renewal from the answer's links, as a stored report is filled."""
+    reader = linking.reader
+    template = replaced_values(composed.template, reader.draft.text)
+    result = fill_from_links(reader, [], answer.links, guessed_chips(reader.draft, town), template)
+    alignment = Alignment(reader.draft.text, composed.text)
+    spans = {
+        composed.edited.back(*alignment.span(one.start, one.end)): one for one in result.fillings
+    }
+
+    def is_kept(start: int, end: int) -> bool:
+        return not any(first < end and start < last for first, last in spans)
+
+    opened = (
+        UnfilledPlace(start, end, composed.template[start:end], one.why or NO_FACT)
+        for (start, end), one in spans.items()
+        if one.linked is None
+    )
+    still_open = (place for place in composed.open if is_kept(place.start, place.end))
+    rest = replace(
+        composed,
+        bindings=tuple(one for one in composed.bindings if is_kept(one.slot.start, one.slot.end)),
+        open=tuple(sorted([*still_open, *opened], key=lambda place: place.start)),
+    )
+    filled = {composed.tidy.back(*span): one.linked for span, one in spans.items() if one.linked}
+    remarks = [
+        f"复核意见：{sentence.text}  {answer.remarks[key]}"
+        for sentence, key in reader.sentence_keys.items()
+        if key in answer.remarks
+    ]
+    return LinkedRenewal(answer, result.draft, filled, rest, remarks, result.marked(answer.links))

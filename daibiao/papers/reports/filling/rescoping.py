@@ -1,0 +1,326 @@
+"""Count a stored paper for another subject or period, and fill it again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from django.db import transaction
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.registers.actions import delete, save
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of, of_subject, require_figure, subject_of, without_subject
+from daibiao.figures.figure import Figure, Kind
+from daibiao.lib.periods import HALF_A_YEAR, Period
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.number_links import carry_notes
+from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
+from daibiao.papers.reports.drafts.template_places import follow_edit, load_places
+from daibiao.papers.reports.editing.storage import Conflict, store_fields, store_links, write_draft
+from daibiao.papers.reports.facts.own_columns import NAME, PHONE
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, dump_scopes, load_scopes
+from daibiao.papers.reports.filling.ranked_counts import CountRanker
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
+from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
+from daibiao.papers.reports.filling.value_table import RowGone
+from daibiao.papers.reports.linking.carrying import carry_links
+from daibiao.papers.reports.linking.filling import fill_as_chosen, fill_from_links, without_fillings
+from daibiao.papers.reports.links import Link, Linker, Links, Operand, dump_links, load_links
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.totals.term_totals import (
+    NOTHING_ELSE,
+    YearOfTotal,
+    adds_up_by_year,
+    statement_of,
+    years_in,
+)
+from daibiao.papers.reports.values import format_number
+
+_NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代表之家"}
+
+
+def may_rescope(report: Report) -> bool:
+    """A paper drafted from the records was worded for its scope, and a signed one keeps it."""
+    scope = Scope.of_report(report)
+    return bool(scope.town) and not (report.form or scope.is_of_event or report.editions.exists())
+
+
+def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) -> None:
+    """Let the paper be about this subject and period. What somebody wrote stays as it is.
+
+    What was filled in is filled anew, or is a blank again. What was typed into a blank for the
+    former subject is marked, to be confirmed. Raises Refused, NotAllowed, Conflict.
+    """
+    report.must_be_written_by(by)
+    if report.version != version:
+        raise Conflict(report)
+    if not may_rescope(report):
+        raise Refused("照台账起草的和定过稿的，不能再改写谁和统计期间，请另填一份。")
+    before = Scope.of_report(report)
+    with snapshot():
+        reader = reader_of(draft_of_report(report), recent_facts(before))
+        earlier, template = load_links(report.links), load_places(report.places)
+        draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier, template)
+        typed = _typed_for_one(draft, report) if before.subject else {}
+        links, facts = links_for(earlier, before, scope), Facts(scope)
+        if before.subject != scope.subject:
+            # First, since a blank behind the former's name would get the former's number.
+            unnamed = _without_name(draft, before.subject_name, report)
+            links |= carry_links(reader_of(draft, facts), unnamed, links)
+            draft, notes = unnamed, carry_notes(notes, draft, unnamed)
+        draft, notes, links = _filled(reader_of(draft, facts), notes, links)
+        if before.subject != scope.subject:
+            own = _with_columns_of(draft, report, SubjectColumns(facts, by))
+            own = _with_typed_marked(own, report, typed)
+            draft, notes = own, carry_notes(notes, draft, own)
+    with transaction.atomic():
+        store_fields(
+            report,
+            by,
+            "改了写谁和统计期间",
+            book=scope.register_slug,
+            row=scope.row,
+            first=scope.period.first,
+            last=scope.period.last,
+            year=report.year if scope.period == before.period else scope.year,
+            links=dump_links(links),
+            paragraph_scopes={},
+        )
+        # No undo: it would bring back the numbers without their scope.
+        write_draft(report, version, draft, by, None, is_verified=True, own=notes)
+
+
+def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
+    """Let a paragraph count these rows. Raises Refused, NotAllowed, Conflict.
+
+    Each of its numbers that has a figure is filled anew or compared for them. One whose figure
+    cannot be counted so is a blank again or, if somebody wrote it, is no longer compared.
+    """
+    report.must_be_written_by(by)
+    paper = Scope.of_report(report)
+    with snapshot():
+        reader = reader_of(draft_of_report(report), recent_facts(paper))
+        earlier, scopes = load_links(report.links), load_scopes(report.paragraph_scopes, reader)
+        ranker = CountRanker(reader, earlier, scopes)
+        places = [one for one in reader.places.values() if one.sentence.paragraph == index]
+        if not places:
+            raise RowGone
+        chosen = {}
+        for place in (one for one in places if not one.is_blank):
+            if link := ranker.whole_link_at(place):
+                narrowed = scope.narrow_link(link, paper.period)
+                if narrowed and resolve(narrowed, place.mention, reader.period.records):
+                    chosen[place.key] = replace(narrowed, linker=Linker.CLERK, is_in_bulk=True)
+                else:
+                    chosen[place.key] = Link(Linker.CLERK, is_in_bulk=True)
+        notes, template = stored_notes(report.paragraphs), load_places(report.places)
+        filled = fill_as_chosen(reader, notes, earlier, chosen, template=template)
+        # A blank with her "no record" would get no offers.
+        after = reader_of(filled.draft, reader.period.book.facts).places.values()
+        offered = {
+            one.key: Link(Linker.PROGRAM) for one in after if one.is_blank and one.key in chosen
+        }
+    words = "改了一段的统计范围"
+    with transaction.atomic():
+        store_fields(
+            report, by, words, paragraph_scopes=dump_scopes(scopes | {index: scope}, reader)
+        )
+        if filled.draft != reader.draft:
+            write_draft(
+                report, report.version, filled.draft, by, None, is_verified=True, own=filled.notes
+            )
+        store_links(report, chosen | filled.marked(chosen) | offered, by, words)
+
+
+def _without_name(draft: Draft, name: str, report: Report) -> Draft:
+    """Return the draft with a blank again where the former subject's name had filled one."""
+    if report.book not in _NAME_BLANKS:
+        return draft
+    own_name = (Scope.of_report(report).subject, NAME)
+    for blank in reversed(_template_of(draft, report).blanks):
+        if blank.chip and cited_column(blank.chip.code) == own_name:
+            draft = draft.changed(blank.start, blank.end, [blank.mark])
+    places = follow_edit(load_places(report.places), draft_of_report(report).text, draft.text)
+    blanks = (place for place in sorted(places, reverse=True) if place.blank and name)
+    for place in blanks:
+        start = draft.text.find(
+            name, max(0, place.start - len(name) + 1), place.end + len(name) - 1
+        )
+        if start >= 0 and not draft.chips_in(start, start + len(name)):
+            draft = draft.changed(start, start + len(name), [_NAME_BLANKS[report.book]])
+    return draft
+
+
+def _template_of(draft: Draft, report: Report) -> TemplateBlanks:
+    """Return the blanks of a draft that was made from the report's."""
+    places = follow_edit(load_places(report.places), draft_of_report(report).text, draft.text)
+    return TemplateBlanks(draft, places, ())
+
+
+def _typed_for_one(unfilled: Draft, report: Report) -> dict[tuple[int, int], str]:
+    """Return the words that were typed for this copy alone, by their place in the template."""
+    blanks = (one for one in _template_of(unfilled, report).blanks if one.link != FOR_ALL)
+    return {one.in_template: one.words for one in blanks if not (one.chip or one.is_empty)}
+
+
+def _with_typed_marked(draft: Draft, report: Report, typed: Mapping[tuple[int, int], str]) -> Draft:
+    for blank in reversed(_template_of(draft, report).blanks):
+        is_marked = UNCHECKED in blank.words or draft.text.startswith(UNCHECKED, blank.end)
+        if typed.get(blank.in_template) == blank.words and not is_marked:
+            draft = draft.changed(blank.end, blank.end, [UNCHECKED])
+    return draft
+
+
+def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> Draft:
+    """Return the draft with the new subject's columns in place of the former's."""
+    former, subject = Scope.of_report(report).subject, columns.scope.subject
+    template = _template_of(draft, report)
+    readers = (SubjectColumns(recent_facts(Scope.of_report(report))), columns)
+    found = (one for reader in readers for one in reader.labelled_blanks(template.draft.text))
+    labelled = {one[0]: one[2:] for one in found}
+    for blank in reversed(template.blanks):
+        cited = cited_column(blank.chip.code) if blank.chip else None
+        whose, column = cited or labelled.get(blank.in_template[0]) or (None, "")
+        if blank.link.startswith(COLUMN):
+            column = blank.link.removeprefix(COLUMN)
+        was_copied = whose in {former, subject, None} and column == PHONE
+        is_due = was_copied or (blank.is_empty and column and whose in {subject, None})
+        if (cited and whose == former) or is_due:
+            value = columns.chip(subject, column) if subject else None
+            draft = draft.changed(blank.start, blank.end, blank.filled_with(value) or [blank.mark])
+    return draft
+
+
+def links_for(links: Links, before: Scope, scope: Scope) -> dict[str, Link]:
+    """Return the links of a paper as those of the same paper on another subject.
+
+    A total follows the subject, and lapses if it cannot. One that was the town's in a paper on a
+    subject stays the town's. A link to one record lapses with another subject.
+    """
+    if before.subject == scope.subject:
+        return dict(links)
+
+    def moved(key: str) -> str:
+        if figure_of(key) is None:
+            return ""
+        if subject_of(key) != before.subject:
+            return key
+        return of_subject(key, scope.subject) if scope.subject else without_subject(key)
+
+    kept = {}
+    for place, link in links.items():
+        operands = tuple(Operand(moved(operand.key)) for operand in link.operands)
+        is_her_word = link.linker is Linker.CLERK
+        if (operands or is_her_word) and all(operand.key for operand in operands):
+            kept[place] = replace(link, operands=operands)
+    return kept
+
+
+def _filled(
+    reader: PaperReader, notes: list[MarginNote], links: Links
+) -> tuple[Draft, list[MarginNote], dict[str, Link]]:
+    """Fill the blanks from their links, and the others where the program is certain."""
+    blanks = (place for place in reader.places.values() if place.is_blank)
+    figures = {place.key: reader.figure_at(place) for place in blanks}
+    own = {
+        key: Link(Linker.PROGRAM, (Operand(figure.names[0].key),))
+        for key, figure in figures.items()
+        if figure.is_certain and not figure.why
+    }
+    filled = fill_from_links(reader, notes, own | dict(links))
+    marked = filled.marked(own | dict(links))
+    return filled.draft, filled.notes, {key: marked.get(key, link) for key, link in links.items()}
+
+
+@dataclass(frozen=True)
+class IncompleteTotal:
+    """A total of a paper on several years, with the years that the registers do not give."""
+
+    figure: Figure
+    years: list[YearOfTotal]
+
+
+def incomplete_totals(report: Report) -> list[IncompleteTotal]:
+    """Return those that the paper's numbers and blanks name, in the order of the text."""
+    scope = Scope.of_report(report)
+    if not (scope.town and scope.is_several_years):
+        return []
+    facts = recent_facts(scope)
+    reader, links = reader_of(draft_of_report(report), facts), load_links(report.links)
+    codes = dict.fromkeys(_codes_in(reader, links))
+    figures = (one for code in codes for one in _stated_parts(code) if adds_up_by_year(one))
+    by_code = {one.code: IncompleteTotal(one, facts.years_of(one.code)) for one in figures}
+    return [total for total in by_code.values() if total.years]
+
+
+def _codes_in(reader: PaperReader, links: Links) -> Iterator[str]:
+    for key, place in reader.places.items():
+        if key in links:
+            yield from (operand.key for operand in links[key].operands)
+        else:
+            yield from reader.figure_at(place).codes[:1]
+    yield from (placed.chip.code for placed in reader.draft.chips)
+
+
+def _stated_parts(code: str) -> list[Figure]:
+    """A rate is worked out from its two parts, so those are what is typed."""
+    figure = figure_of(code)
+    if figure is None or figure.kind is not Kind.RATE:
+        return [figure] if figure else []
+    return [require_figure(figure.numerator), require_figure(figure.denominator)]
+
+
+def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Period, bool]:
+    """Return the short parts of a year that a total lacks, or that she has called complete.
+
+    The value is whether she has.
+    """
+    period = Scope.of_report(report).period
+    lacking = {one.days for total in totals for one in total.years if one.stated is None}
+    short = [days for days in years_in(period) if days.last - days.first < HALF_A_YEAR]
+    if not short or period.first.year == period.last.year:
+        return {}
+    rows = StatedFact.objects.filter(township=report.township_id or 0, code=NOTHING_ELSE)
+    stated = {*rows.values_list("first", "last")}
+    is_stated = {days: (days.first, days.last) in stated for days in short}
+    return {days: said for days, said in is_stated.items() if said or days in lacking}
+
+
+def state_years(
+    *, report: Report, version: int, totals: Mapping[tuple[str, Period], Decimal | None], by: Author
+) -> None:
+    """Store the totals of years without ledgers, by figure and days, and fill the paper again.
+
+    None takes a statement back. Raises NotAllowed, Conflict, ValidationError.
+    """
+    report.must_be_written_by(by)
+    if report.version != version:
+        raise Conflict(report)
+    with transaction.atomic():
+        for (code, days), value in totals.items():
+            state_total(town=report.township_id or 0, code=code, days=days, value=value, by=by)
+    if may_rescope(report):
+        rescope_report(report=report, version=version, scope=Scope.of_report(report), by=by)
+
+
+def state_total(*, town: int, code: str, days: Period, value: Decimal | None, by: Author) -> None:
+    """Store one year's total, or take it back. Raises NotAllowed, ValidationError."""
+    new = statement_of(town, code, days)
+    same = {name: getattr(new, name) for name in ("year", "is_half_year", "first", "last", "code")}
+    stored = StatedFact.objects.filter(township=town, **same).first()
+    if value is None:
+        delete(rows=[stored] if stored else [], township=town, by=by, verb="withdraw")
+    elif stored is None or Decimal(stored.value) != value:
+        row = stored or new
+        row.value, row.stated_by = format_number(value), by.name
+        save(row=row, township=town, by=by)

@@ -1,0 +1,192 @@
+"""The table of a stored report's values. It is made again only when something has changed."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+from daibiao.core.registers.author import Author
+from daibiao.lib.cache import LruCache
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import in_chinese
+from daibiao.papers.reports.check_results import Verdict, VerdictCounts
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.language_model import cached_model_results
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.review import Review, ShownChip
+from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
+from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
+from daibiao.papers.reports.drafts.template_places import TemplatePlace, earlier_words, load_places
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.queries import current_term
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.paragraph_scope import load_scopes
+from daibiao.papers.reports.filling.ranked_counts import CountRanker
+from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
+from daibiao.papers.reports.filling.value_lines import SentenceLine, lines_of
+from daibiao.papers.reports.filling.value_table import (
+    ValueRow,
+    ValueState,
+    other_readings,
+    value_rows,
+)
+from daibiao.papers.reports.links import Linker, load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, kept_of, review_of, wanted_of
+from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
+
+MAX_KEPT = 4  # tables, for one town and period
+_TABLES = "tables of values"
+_OWN_CONGRESS = lazy_re(r"(?<![县市区旗省国党委])第$")
+
+
+@dataclass(frozen=True)
+class StoredTable:
+    """`rows` are those of all sentences that the program did not write, and of every blank."""
+
+    reader: PaperReader
+    review: Review
+    rows: Sequence[ValueRow]
+    places: Sequence[TemplatePlace]
+    ranker: CountRanker
+    shown: dict[Author, Any] = field(default_factory=dict)  # what each reader's page made of it
+
+    @cached_property
+    def lines(self) -> list[SentenceLine]:
+        return lines_of(self.reader.draft, self.rows, self.review.heeded, self.places)
+
+    @cached_property
+    def template(self) -> TemplateBlanks:
+        review = self.review
+        return TemplateBlanks(self.reader.draft, self.places, (*review.open, *review.left))
+
+    @cached_property
+    def counts(self) -> VerdictCounts:
+        """The verdicts of the rows, and of the chips in what the program wrote."""
+        states, review = Counter(row.state for row in self.rows), self.review
+        written = review.counts_as_written
+        return VerdictCounts(
+            states[ValueState.AGREES] + written.agreeing,
+            states[ValueState.ERROR] + written.differing,
+            states[ValueState.NOT_COMPARED],
+            states[ValueState.QUESTION],
+            states[ValueState.FILLED],
+        )
+
+    @property
+    def waiting(self) -> int:
+        """How many blanks, questions, errors and borrowed words stand before the sign-off."""
+        errors = sum(remark.finding.level == "error" for remark in self.review.heeded)
+        errors += len(self.review.borrowed)
+        return errors + sum(
+            row.state in {ValueState.OPEN, ValueState.QUESTION} for row in self.rows
+        )
+
+
+def table_of(report: Report) -> StoredTable:
+    facts = recent_facts(Scope.of_report(report))
+    # The facts are another object once a record has changed. These are all the other inputs.
+    inputs = (
+        report.pk,
+        report.year,
+        report.paragraphs,
+        report.links,
+        report.places,
+        report.paragraph_scopes,
+        facts.typed,
+        sorted(kept_of(report)),
+        [*report.second_readings.values_list("pk", "remarks")],
+        remembered_figures(report.township) if report.township else {},
+        cached_model_results(draft_of_report(report).text),
+    )
+    kept: LruCache[StoredTable] = facts.derived.setdefault(_TABLES, LruCache(MAX_KEPT))
+    return kept.get(repr(inputs), lambda: _build_table(report, facts))
+
+
+def _build_table(report: Report, facts: Facts) -> StoredTable:
+    draft, links, places = (
+        draft_of_report(report),
+        load_links(report.links),
+        load_places(report.places),
+    )
+    reader, notes = reader_of(draft, facts), stored_notes(report.paragraphs)
+    review, own = review_of(report, wanted_of(report, facts=facts)), own_notes(draft, notes)
+    carried = unmarked_notes(one for one in reader.sentence_keys if one.identity not in own)
+    checked = check_draft(draft, [*notes, *carried], reader.period.book, links=links)
+    rows = []
+    scopes = load_scopes(report.paragraph_scopes, reader)
+    for row in value_rows(reader, checked, links, (*review.open, *review.left), scopes):
+        is_own = row.place is not None and row.place.sentence.identity in own
+        with_chip = _with_its_chip(row, _chip_in(row, review.chips), reader, is_own=is_own)
+        rows.append(_with_template_place(_with_its_sum(with_chip, review), draft.text, places))
+    rows = [*_with_suggestions(rows, draft.text, facts.scope)]
+    in_order = sorted(rows, key=lambda row: (not row.state.needs_clerk, row.start))
+    return StoredTable(reader, review, in_order, places, CountRanker(reader, links, scopes))
+
+
+def _chip_in(row: ValueRow, chips: Sequence[ShownChip]) -> ShownChip | None:
+    index = bisect_right(chips, row.start, key=lambda chip: chip.placed.end)
+    return next((chip for chip in chips[index : index + 1] if chip.placed.start < row.end), None)
+
+
+def _with_its_chip(
+    row: ValueRow, chip: ShownChip | None, reader: PaperReader, *, is_own: bool
+) -> ValueRow:
+    """A chip is held against its own figure, and in a template it is what filled the blank."""
+    if chip is None or row.value is None:
+        return row
+    if chip.is_changed:
+        why = f"台账里现在是“{chip.now}”" if chip.now else "记录已作废或修改，请到正文里改"
+        return replace(row, state=ValueState.ERROR, why=why, offers=(), is_stale=bool(chip.now))
+    if is_own or (row.state.needs_clerk and row.value.linker is not Linker.PROGRAM):
+        return row
+    value = row.value
+    if value.linker is Linker.PROGRAM or not value.facts:
+        fact = reader.period.book.fact(chip.placed.chip.code)
+        value = replace(value, counterpart=fact, operands=(), recorded="", linker=Linker.PROGRAM)
+        value = replace(value, verdict=Verdict.AGREES, is_question=False, correction="")
+    place = row.place if value.linker is Linker.PROGRAM else None
+    offers = other_readings(place, reader) if place else ()
+    return replace(row, state=ValueState.FILLED, value=value, offers=offers)
+
+
+def _with_its_sum(row: ValueRow, review: Review) -> ValueRow:
+    """A written total that is not its column's sum differs; its finding has the correction."""
+    findings = (remark.finding for remark in review.heeded)
+    is_wrong = any(one.kind == WRONG_TOTAL and one.start == row.start for one in findings)
+    return replace(row, state=ValueState.ERROR, offers=()) if is_wrong else row
+
+
+def _with_template_place(row: ValueRow, text: str, places: Sequence[TemplatePlace]) -> ValueRow:
+    own = [one for one in places if row.start <= one.start and one.end <= row.end]
+    if row.state is ValueState.OPEN and any(one.is_left for one in own):
+        return replace(row, state=ValueState.LEFT, offers=(), is_tick_proposed=False)
+    earlier = earlier_words(text, row.start, row.end, own)
+    return replace(
+        row,
+        earlier="" if earlier == row.words else earlier,
+        is_declined=any(one.is_declined for one in own),
+    )
+
+
+def _with_suggestions(rows: Sequence[ValueRow], text: str, scope: Scope) -> Iterator[ValueRow]:
+    """Suggest the name of the paper's subject, and the number of the town's term for 第××届."""
+    names = [*find_subject_blanks(text, scope.subject.kind)] if scope.subject else []
+    for row in rows:
+        is_term = row.after.startswith("届") and _OWN_CONGRESS.search(row.before)
+        name = next((span for span in names if span[0] <= row.start < span[1]), None)
+        if row.state is ValueState.OPEN and name:
+            whole = replace(row, start=name[0], end=name[1], words=text[slice(*name)])
+            yield replace(whole, suggestion=scope.subject_name, is_tick_proposed=True)
+        elif row.state is ValueState.OPEN and is_term and scope.town:
+            number = "".join(in_chinese(term.number) for term in current_term(scope))
+            yield replace(row, suggestion=number)
+        else:
+            yield row

@@ -1,0 +1,157 @@
+"""Fill a blank from a column of the own record of a paper's subject, or of whom its row names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.figures.subjects import Subject, SubjectKind
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.own_columns import OwnColumn, own_columns, record_kind_of, rows_of
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.figure_matching.tables.form_cells import (
+    FormCell,
+    bare_label,
+    form_cells,
+    names_town,
+)
+from daibiao.papers.reports.filling.row_owners import Owner, first_owner, owners_by_label
+from daibiao.papers.reports.renewing.edits import Edit
+from daibiao.papers.reports.renewing.names import TOWN_FIGURE
+from daibiao.text.prose.quantities.blanks import find_name_blanks
+
+_LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})[：:]\s*$")
+_LABEL_WITHOUT_COLON = lazy_re(r"(?:姓名|性别|学历|文化程度|政治面貌)\Z")
+_BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
+_MAX_LOOKBACK = 20  # characters
+_HOME = "代表之家"
+
+
+class SubjectColumns:
+    """The columns that `by` may put into a paper; without an author, none that is restricted."""
+
+    def __init__(self, facts: Facts, by: Author | None = None) -> None:
+        self.facts, self.scope = facts, facts.scope
+        town = self.scope.town
+        self._sees_contacts = bool(by and town and may_see(by, PersonalData.CONTACT, town.pk))
+
+    def columns(self, kind: SubjectKind) -> Mapping[str, OwnColumn]:
+        columns = own_columns(kind).items()
+        return {name: one for name, one in columns if self._sees_contacts or not one.is_restricted}
+
+    def chip(self, subject: Subject, column: str) -> Chip | None:
+        """Return the subject's value; None if the record lacks it, or it may not be seen.
+
+        A restricted one has no code, and goes into the paper as plain words.
+        """
+        if column not in self.columns(subject.kind):
+            return None
+        code = Citation(record_kind_of(subject.kind), column, subject.offset).code
+        if own_columns(subject.kind)[column].is_restricted:
+            rows = rows_of(subject.kind, self.scope).filter(
+                pk=subject.offset + self.scope.key_origin
+            )
+            write = own_columns(subject.kind)[column].write
+            code, words = "", "".join(write(row, self.scope) for row in rows)
+        else:
+            words = self.facts.current_words([code]).get(code, "")
+        return Chip(code, words) if words else None
+
+    def named_in_row(self, cell: FormCell) -> Subject | None:
+        """Return the deputy, group or home that the cell's row names."""
+        suffix = _HOME if "之家" in cell.named_by else ""
+        names = (name for label in cell.beside for name in (label, label + suffix))
+        return self._subject_among([*names]) if cell.above else None
+
+    def named_at(self, cell: FormCell) -> Owner | None:
+        """Return the subject that its row or its column names, or else its village or card."""
+        named = self.named_in_row(cell) or self._subject_among(cell.above)
+        in_list = (*cell.beside, *cell.above) if cell.above else ()
+        return named or first_owner(self._owners, (*in_list, cell.card_name or ""))
+
+    def _subject_among(self, labels: Sequence[str]) -> Subject | None:
+        owners = map(self._owners.get, labels)
+        return next((one for one in owners if isinstance(one, Subject)), None)
+
+    @cached_property
+    def _owners(self) -> dict[str, Owner]:
+        return owners_by_label(self.scope.town) if self.scope.town else {}
+
+    def owner_of(self, cell: FormCell) -> Subject | None:
+        """A card and a list's only row are of whom it names, or else of the paper's subject."""
+        is_own = not cell.above or cell.label not in cell.above
+        is_own = is_own or (cell.is_alone and not cell.beside)
+        if cell.above and cell.is_nameless and not self._is_label(cell.named_by):
+            return None
+        whose = self._subject_among([cell.card_name]) if cell.card_name else self.scope.subject
+        return self.named_in_row(cell) or (whose if is_own else None)
+
+    def _is_label(self, words: str) -> bool:
+        subject = self.scope.subject
+        return bool(subject) and _column_named(words, subject) == "name"
+
+    def labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
+        """Yield each blank whose label is the name of a column, with whose column that is."""
+        for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
+            owner = self.owner_of(cell)
+            if owner and (column := _column_named(cell.label, owner)):
+                yield cell.start, cell.end, owner, column
+        if (subject := self.scope.subject) is None:
+            return
+        for blank in find_name_blanks(text):
+            bare = _LABEL_WITHOUT_COLON.search(text, max(0, blank.start - 4), blank.start)
+            label = bare[0] if bare else _label_before(text, blank.start)
+            born = _BORN.match(text, blank.end) if subject.kind is SubjectKind.DEPUTY else None
+            # 联系电话 below a form is that of whoever sent or fills it.
+            is_own = blank.kind == "name" and "联系" not in label
+            if born and blank.kind == "year" and not any(map(str.isdecimal, blank.text)):
+                yield blank.start, blank.end, subject, "birth_year"
+                yield *born.span("month"), subject, "birth_month"
+            elif column := _column_named(label if is_own else "", subject):
+                yield blank.start, blank.end, subject, column
+
+    def edits(self, text: str) -> Iterator[Edit]:
+        """Yield the filling of each such blank of a template, and of those for the town's name."""
+        for start, end, subject, column in self.labelled_blanks(text):
+            if value := self.chip(subject, column):
+                yield Edit(start=start, end=end, text=value.text, figure=value.code or None)
+            else:
+                why = f"没有登记{own_columns(subject.kind)[column].labels[0]}，或者不能取用"
+                yield Edit(start=start, end=end, text=text[start:end], is_open=True, why=why)
+        town = self.scope.town
+        for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
+            # On a deputy's card, 单位 is an employer.
+            is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
+            if town and cell.asks_for_town and not is_employer:
+                yield Edit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
+        for blank in find_name_blanks(text) if town else ():
+            label = _label_before(text, blank.start)
+            if town and blank.kind == "name" and label != "单位" and names_town(label):
+                yield Edit(start=blank.start, end=blank.end, text=town.name, figure=TOWN_FIGURE)
+
+
+def cited_column(code: str) -> tuple[Subject, str] | None:
+    """Return whose column a chip holds, and which; None for any other chip."""
+    citation = Citation.parse(code)
+    for kind in SubjectKind:
+        if citation and citation.key is not None and citation.kind == record_kind_of(kind):
+            return Subject(kind, citation.key), citation.detail
+    return None
+
+
+def _label_before(text: str, at: int) -> str:
+    return "".join(_LABEL_BEFORE.findall(text[max(0, at - _MAX_LOOKBACK) : at]))
+
+
+def _column_named(label: str, subject: Subject | None) -> str:
+    """代表小组（个） is a count, although a deputy has a 代表小组."""
+    words = bare_label(label)
+    if subject is None or label.endswith(("（个）", "(个)")):
+        return ""
+    columns = own_columns(subject.kind).items()
+    return next((name for name, column in columns if words in column.labels), "")

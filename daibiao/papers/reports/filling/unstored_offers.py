@@ -1,0 +1,55 @@
+"""The offers for the open blanks of a paper that is filled by command, and not stored."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.value_table import ValueRow, value_rows
+from daibiao.papers.reports.links import Links
+from daibiao.papers.reports.renewing.compose import Composed, UnfilledPlace
+from daibiao.papers.reports.renewing.phrases import RememberedFigures, phrase_at
+
+
+@dataclass(frozen=True)
+class OpenBlanks:
+    """The open rows of a `draft`, each with its offsets in the template."""
+
+    draft: Draft
+    rows: Sequence[tuple[ValueRow, tuple[int, int]]]
+
+    @classmethod
+    def of(
+        cls, composed: Composed, draft: Draft, facts: Facts, links: Links, meant: RememberedFigures
+    ) -> OpenBlanks:
+        """`meant` are the figures that were chosen for phrases before."""
+        blanks = [
+            replace(one, meant=meant.get(phrase_at(draft.text, one.start), {}) if meant else {})
+            for one in (open_places(draft) if composed.open else ())
+        ]
+        rows = value_rows(reader_of(draft, facts), (), links, blanks) if blanks else []
+        alignment = Alignment(draft.text, composed.text)
+        spans = (composed.edited.back(*alignment.span(row.start, row.end)) for row in rows)
+        return cls(draft, [*zip(rows, spans, strict=True)])
+
+    def row_at(self, place: UnfilledPlace) -> ValueRow | None:
+        overlapping = (
+            row for row, (start, end) in self.rows if start < place.end and place.start < end
+        )
+        return next(overlapping, None)
+
+    def with_likely_offers(self) -> tuple[Draft, list[tuple[int, int]]]:
+        """Return the draft with each offer written in that the page would highlight, and where."""
+        draft, spans, shift = self.draft, [], 0
+        for row, _ in self.rows:
+            if row.likely_offer and not row.is_marked:
+                start, words = row.start + shift, row.likely_offer.words
+                draft = draft.changed(start, row.end + shift, [words])
+                spans.append((start, start + len(words)))
+                shift += len(words) - len(row.words)
+        return draft, spans

@@ -1,0 +1,210 @@
+"""Take in what the clerk typed, ticked or pressed in the table of a stored report's values."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from django.db import transaction
+
+from daibiao.core.audit.reading import snapshot, store_if_current
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, remembered
+from daibiao.papers.reports.editing.settling import settle
+from daibiao.papers.reports.editing.storage import (
+    Conflict,
+    UndoableAction,
+    store_fields,
+    store_links,
+    write_draft,
+)
+from daibiao.papers.reports.facts.phrase_meanings import remember_link
+from daibiao.papers.reports.facts.typed_values import keep_typed_values
+from daibiao.papers.reports.filling.blank_links import BlankLinker, GridAnswers
+from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
+from daibiao.papers.reports.linking.carrying import carry_links
+from daibiao.papers.reports.linking.filling import Filling, fill_as_chosen
+from daibiao.papers.reports.links import Link, Linker, Operand, load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.values import with_typed_number
+
+OPERAND = "="  # before a fact's key and its selector, in place of an offer's key
+
+
+@dataclass(frozen=True, kw_only=True)
+class TableAnswers:
+    """Rows are named by their `span`.
+
+    `typed` has the words for open rows, and `chosen` an offer's `key`, `none` or an OPERAND. The
+    marked words of the row `kept` stay, and the row `corrected` takes its recorded value. The
+    blanks of the rows `left` stay as they are, and the row `reopened` is to be filled after all.
+    `ticked` are the rows whose first offer has its tick now, if the page showed ticks, and
+    `in_bulk` those of the `chosen` that only their tick chose.
+    """
+
+    version: int
+    typed: Mapping[str, str] = field(default_factory=dict)
+    chosen: Mapping[str, str] = field(default_factory=dict)
+    kept: str = ""
+    corrected: str = ""
+    left: Collection[str] = ()
+    reopened: str = ""
+    ticked: Collection[str] | None = None
+    blanks: GridAnswers = field(default_factory=GridAnswers)
+    in_bulk: Collection[str] = ()
+
+    @property
+    def spans(self) -> set[str]:
+        pressed = {self.kept, self.corrected, self.reopened} - {""}
+        return {*self.typed, *self.chosen, *self.left, *pressed}
+
+
+def rows_of(report: Report) -> list[ValueRow]:
+    return [*table_of(report).rows]
+
+
+def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
+    """Write them all or none, and return how many. Raises Refused, NotAllowed, Conflict."""
+    report.must_be_written_by(by)
+    if report.version != answers.version:
+        raise Conflict(report)
+    with snapshot():
+        table, named = table_of(report), answers.spans
+        reader, rows = table.reader, [row for row in table.rows if row.span in named]
+        if len(rows) != len(named):
+            raise RowGone
+        chosen = [*_chosen_links(rows, answers, reader)]
+        new = {key: link for _, key, link in chosen}
+        notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
+        typed, places = _written_and_linked(table, rows, answers, by)
+        named |= {*answers.blanks.linked, *answers.blanks.retyped}
+        filled = None
+        if new or typed:
+            filled = fill_as_chosen(reader, notes, earlier, new, typed, template=table.places)
+        links = new | filled.marked(new) if filled else {}
+        links |= carry_links(reader, filled.draft, earlier | links) if filled else {}
+    action = UndoableAction(words=f"在数字表里办了{len(named)}处")
+    with transaction.atomic():
+        if places != report.places:
+            store_fields(report, by, action.words, places=places)
+        if filled and filled.draft != reader.draft:
+            write_draft(
+                report, report.version, filled.draft, by, action, is_verified=True, own=filled.notes
+            )
+        if filled:
+            keep_typed_values(report, filled.draft.text, by, _typed_phrases(rows, answers, reader))
+        if links:
+            store_links(report, links, by, action.words)
+        for start, _, link in chosen:
+            remember_link(report, reader.draft.text, start, link, by)
+    return len(named)
+
+
+def _typed_phrases(
+    rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
+) -> list[str]:
+    """Return the words around each number that she typed. One in a plan states no fact."""
+    places = (row.place for row in rows if row.place and row.span in answers.typed)
+    return [
+        reader.phrase_of(place)
+        for place in places
+        if place.mention.amount and not reader.layout.is_plan(place.sentence)
+    ]
+
+
+def _written_and_linked(
+    table: StoredTable, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
+) -> tuple[list[Filling], list[list[Any]]]:
+    """Return the words to write, and the places to store. A row's own answer counts first."""
+    linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
+    linked = [
+        one
+        for one in linker.fillings(answers.blanks)
+        if not any(row.start < one.end and one.start < row.end for row in rows)
+    ]
+    places = linker.places(_places_after(table, answers), answers.blanks)
+    return [*_written(rows, answers, table.reader.draft.text), *linked], dump_places(places)
+
+
+def _chosen_links(
+    rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
+) -> Iterator[tuple[int, str, Link]]:
+    """Yield each chosen link with its row's offset and its place's key. Raises RowGone."""
+    for row in rows:
+        key = answers.chosen.get(row.span, SUGGESTED)
+        if row.place is None or key == SUGGESTED:
+            continue
+        if not key.startswith(OPERAND):
+            link = replace(row.chosen_link(key), is_in_bulk=row.span in answers.in_bulk)
+            yield row.start, row.place.key, link
+            continue
+        fact, _, selector = key.removeprefix(OPERAND).partition(" ")
+        link = Link(Linker.CLERK, (Operand(fact, selector),))
+        if resolve(link, row.place.mention, reader.period.records) is None:
+            raise RowGone
+        yield row.start, row.place.key, link
+
+
+def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlace]:
+    """Return the report's places with what the answers add to them. Raises RowGone."""
+    places = set(table.places)
+    for row in table.rows:
+        blank = TemplatePlace(row.start, row.end)
+        if row.span in answers.left:
+            if row.state is not ValueState.OPEN or row.is_marked:
+                raise RowGone
+            places.add(replace(blank, is_left=True))
+        elif row.span == answers.reopened:
+            places.discard(replace(blank, is_left=True))
+        elif row.span in answers.spans and (row.is_marked or row.span == answers.corrected):
+            places.update([] if row.earlier else remembered(row.start, row.words))
+        if answers.ticked is not None and row.is_tick_proposed:
+            places.discard(replace(blank, is_declined=True))
+            if row.span not in answers.ticked:
+                places.add(replace(blank, is_declined=True))
+    return places
+
+
+def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[Filling]:
+    """Yield the words that take the place of each row's, and of its mark. Raises RowGone."""
+    for row in rows:
+        words, is_open = row.words.replace(UNCHECKED, ""), row.state is ValueState.OPEN
+        if row.suggestion and answers.chosen.get(row.span) == SUGGESTED:
+            words = row.suggestion
+        elif row.span in {*answers.chosen, *answers.left, answers.reopened}:
+            continue
+        elif is_open and row.span in answers.typed:
+            words = with_typed_number(words, " ".join(answers.typed[row.span].split()))
+        elif row.span == answers.corrected and row.value and row.value.correction:
+            words = row.value.correction
+        elif not (row.is_marked and row.span == answers.kept):
+            raise RowGone
+        end = row.end + len(UNCHECKED) * text.startswith(UNCHECKED, row.end)
+        yield Filling(row.start, end, (words,))
+
+
+def accept_table(*, report: Report, by: Author) -> None:
+    """Confirm each sentence whose values the table shows, and which has no problem.
+
+    What a model drafted is still read whole at the sign-off. Raises NotAllowed.
+    """
+    report.must_be_written_by(by)
+
+    def confirm(review: Review) -> int:
+        read = (
+            remark.identity
+            for sentence, remark in review.unsettled
+            if sentence.values and not (sentence.problems or sentence.model)
+        )
+        return settle(report, review, {*read}, by)
+
+    store_if_current(lambda: review_of(report), confirm, report.township_id)

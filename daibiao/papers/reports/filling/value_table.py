@@ -1,0 +1,419 @@
+"""List a paper's values and blanks, each beside what it was filled from or compared with."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from enum import StrEnum
+from itertools import islice
+
+from daibiao.figures.codes import figure_of
+from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, Verdict
+from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
+from daibiao.papers.reports.checking.offers import offered_by_words
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
+from daibiao.papers.reports.drafts.draft import MARKS, Draft
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.drafts.review import OpenPlace
+from daibiao.papers.reports.facts.typed_values import TYPED
+from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
+from daibiao.papers.reports.filling.ranked_counts import CountRanker, RankedCount
+from daibiao.papers.reports.filling.row_owners import Owner, code_for
+from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Links, Operand
+from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.renewing.phrases import ChoiceSource
+from daibiao.text.prose.quantities.amounts import find_amounts
+
+MAX_OFFERS = 3
+NO_FACT = "none"
+SUGGESTED = "suggested"
+TYPED_BEFORE = "上次填的"
+
+
+class RowGone(Refused):
+    def __init__(self) -> None:
+        super().__init__("台账或正文刚有变化，没有改动。请看过现在的表再按一次。")
+
+
+class ValueState(StrEnum):
+    """In the order of the table, where the first three need the clerk."""
+
+    ERROR = "error"
+    QUESTION = "question"
+    OPEN = "open"
+    LEFT = "left"
+    FILLED = "filled"
+    NOT_COMPARED = "not_compared"
+    AGREES = "agrees"
+
+    @property
+    def label(self) -> str:
+        return _LABELS[self]
+
+    @property
+    def needs_clerk(self) -> bool:
+        return self in {ValueState.ERROR, ValueState.QUESTION, ValueState.OPEN}
+
+
+_LABELS = dict(
+    zip(ValueState, ("不符", "待确认", "待填", "留空", "已填上", "没能核对", "一致"), strict=True)
+)
+
+
+@dataclass(frozen=True)
+class ValueOffer:
+    """A recorded value to choose, with who proposed it. Its `words` would fill the place.
+
+    One that `is_likely` is highlighted if it comes first, so that Enter takes it.
+    """
+
+    link: Link
+    recorded: str
+    fact: Fact
+    words: str = ""
+    chosen_before: str = ""  # who chose this figure for the same wording
+    is_likely: bool = False
+
+    @property
+    def number(self) -> Decimal | None:
+        """Its value in the blank's unit, as 3 for 3万人; None for a day."""
+        amounts = find_amounts(self.words) if "月" not in self.words else []
+        return amounts[0].value / amounts[0].scale if amounts else None
+
+    @property
+    def counts_what(self) -> str:
+        """What it counts, in words. The only calculation that is offered is a rate of ratings."""
+        if self.link.formula and self.link.linker is Linker.PROGRAM:
+            return f"{self.fact.text.partition('：')[0]}：满意和基本满意的占比（{self.recorded}）"
+        return self.recorded
+
+    @property
+    def key(self) -> str:
+        """Changes with the value, so that a press chooses only what the page showed."""
+        return identity_of(self.recorded, *(key for key, _ in self.link.operands))
+
+
+@dataclass(frozen=True, kw_only=True)
+class ValueRow:
+    """`start` and `end` are offsets in the draft. Only a row with a `place` can have a link.
+
+    `before` and `after` are the rest of its sentence.
+    An open row `is_marked` if it has words, which wait to be confirmed. `why` is what is known
+    against filling it. A blank that no link can fill may have a `suggestion`. `earlier` is what
+    the template had here, and `heading` that of a cell's column. A chip that `is_stale` no longer
+    has its figure's value.
+    """
+
+    state: ValueState
+    start: int
+    end: int
+    paragraph: int
+    before: str
+    words: str
+    after: str
+    place: ValueSpan | None = None
+    value: CheckedValue | None = None
+    offers: tuple[ValueOffer, ...] = ()
+    is_marked: bool = False
+    why: str = ""
+    suggestion: str = ""
+    earlier: str = ""
+    heading: str = ""
+    is_stale: bool = False
+    is_tick_proposed: bool = False
+    is_declined: bool = False
+
+    @property
+    def is_ticked(self) -> bool:
+        """Whether one press for all takes the first offer."""
+        return self.is_tick_proposed and not self.is_declined
+
+    @property
+    def name(self) -> str:
+        """The words by which a screen reader tells it from the others."""
+        return f"{self.heading}{self.before}{self.words}{self.after}"
+
+    @property
+    def is_routine(self) -> bool:
+        """Whether it is a year, or a session's name, that agrees and was not changed."""
+        mention = self.place.mention if self.place else None
+        if mention is None or self.state is not ValueState.AGREES or self.earlier:
+            return False
+        return mention.family in {"term", "session"} or bool(mention.time and mention.time.is_year)
+
+    @property
+    def likely_offer(self) -> ValueOffer | None:
+        return next((offer for offer in self.offers[:1] if offer.is_likely), None)
+
+    @property
+    def first_key(self) -> str:
+        return self.offers[0].key if self.offers else SUGGESTED
+
+    @property
+    def can_be_linked(self) -> bool:
+        """Whether it is a number or a day, or else was held against a record."""
+        if self.place is None or self.state is ValueState.LEFT:
+            return False
+        mention = self.place.mention
+        is_value = mention.amount or (mention.time and mention.family == "day")
+        return bool(is_value or self.state.needs_clerk or (self.value and self.value.facts))
+
+    @property
+    def span(self) -> str:
+        return f"{self.start}-{self.end}"
+
+    def chosen_link(self, key: str) -> Link:
+        """Return the clerk's link for the offer with this key, or for NO_FACT. Raises RowGone."""
+        if key == NO_FACT:
+            return Link(Linker.CLERK)
+        for offer in self.offers:
+            if offer.key == key:
+                return replace(offer.link, linker=Linker.CLERK)
+        raise RowGone
+
+
+def value_rows(
+    reader: PaperReader,
+    checked: Sequence[CheckedSentence],
+    links: Links,
+    open_places: Sequence[OpenPlace] | None = None,
+    scopes: Mapping[int, ParagraphScope] | None = None,
+) -> list[ValueRow]:
+    """Return the rows that need the clerk and then the others, each in the paper's order.
+
+    `open_places` are those of a stored report; without them, the blanks that the reader finds.
+    `scopes` are those that the clerk gave to paragraphs.
+    """
+    draft = reader.draft
+    places = {place.span_in(draft): place for place in reader.places.values()}
+    if open_places is None:
+        open_places = [OpenPlace(*span, "", "") for span, one in places.items() if one.is_blank]
+    blanks = [(one, _place_at(one, places)) for one in open_places]
+    values = {(one.start, value.start): value for one in checked for value in one.values}
+    written = [
+        (place, value)
+        for (start, end), place in places.items()
+        if (value := values.get((place.sentence.start, place.mention.start)))
+        and not any(start < one.end and one.start < end for one in open_places)
+    ]
+    unknown = [place for place, value in written if _wants_offers(value, place, reader)]
+    wanted = {place.key for place in (*unknown, *(place for _, place in blanks)) if place}
+    ranker = CountRanker(reader, links, scopes or {})
+    counts = ranker.rank(wanted)
+    guesses = {
+        place.key: _of_owner(ranker.owner_at(place), _guessed_offers(place, reader, counts))
+        for place in places.values()
+        if place.key in wanted
+    }
+    rows = [_open_row(one, place, reader, links, guesses) for one, place in blanks]
+    for place, value in written:
+        offers: Iterable[ValueOffer] = ()
+        if value.is_question:
+            offers = _offers_of_question(value, place, reader, links)
+        elif place.key in counts:
+            offers = _best(guesses[place.key])
+        row = _row(_state_of(value), draft, *place.span_in(draft))
+        rows.append(replace(row, place=place, value=value, offers=(*offers,)))
+    return sorted(rows, key=lambda row: (not row.state.needs_clerk, row.start))
+
+
+def other_readings(place: ValueSpan, reader: PaperReader) -> tuple[ValueOffer, ...]:
+    """Return the other totals that a filled number's words may mean, where their values differ."""
+    links = (Link(Linker.PROGRAM, (Operand(fact.key),)) for fact in reader.figure_at(place).names)
+    offers = (offer for link in links for offer in _offer(link, place, reader))
+    return _best(offer for offer in offers if offer.words != place.mention.words)
+
+
+def _wants_offers(value: CheckedValue, place: ValueSpan, reader: PaperReader) -> bool:
+    """Whether it is a written number of which nobody has said yet what it counts."""
+    is_unknown = value.verdict is Verdict.NOT_COMPARED and value.linker is not Linker.CLERK
+    is_number = place.mention.amount is not None and is_comparable(place.mention, "")
+    return is_unknown and is_number and not reader.layout.is_plan(place.sentence)
+
+
+def _place_at(open_place: OpenPlace, places: dict[tuple[int, int], ValueSpan]) -> ValueSpan | None:
+    for (start, end), place in places.items():
+        is_value = place.mention.amount or place.mention.time
+        if is_value and start < open_place.end and open_place.start < end:
+            return place
+    return None
+
+
+def _state_of(value: CheckedValue) -> ValueState:
+    if value.verdict is Verdict.DIFFERS:
+        return ValueState.QUESTION if value.is_question else ValueState.ERROR
+    if value.verdict is Verdict.NOT_COMPARED:
+        return ValueState.NOT_COMPARED
+    return ValueState.FILLED if value.is_filled else ValueState.AGREES
+
+
+def _row(state: ValueState, draft: Draft, start: int, end: int) -> ValueRow:
+    number = draft.paragraph_at(start)
+    first = draft.starts[number]
+    last = first + len(draft.paragraphs[number].text)
+    before = MARKS.sub("", draft.text[first:start]).rpartition("。")[2]
+    after = MARKS.sub("", draft.text[end:last]).partition("。")[0]
+    return ValueRow(
+        state=state,
+        start=start,
+        end=end,
+        paragraph=number,
+        before=before,
+        words=draft.text[start:end],
+        after=after,
+        heading=_heading_above(draft, number, draft.text.count("\t", first, start)),
+    )
+
+
+def _heading_above(draft: Draft, paragraph: int, column: int) -> str:
+    """Return the first row's words in this column; nothing outside a table."""
+    first = paragraph
+    while first and draft.paragraphs[first].kind == draft.paragraphs[first - 1].kind == "row":
+        first -= 1
+    cells = draft.paragraphs[first].text.split("\t") if first < paragraph else []
+    return "".join(cells[column : column + 1])
+
+
+def _open_row(
+    one: OpenPlace,
+    place: ValueSpan | None,
+    reader: PaperReader,
+    links: Links,
+    guesses: Mapping[str, Iterable[ValueOffer]],
+) -> ValueRow:
+    row = _row(ValueState.OPEN, reader.draft, one.start, one.end)
+    is_marked = row.words == UNCHECKED or reader.draft.text.startswith(UNCHECKED, one.end)
+    offers: tuple[ValueOffer, ...] = ()
+    if place:
+        offers = _best(_offers_for_blank(one, place, reader, links, guesses[place.key]))
+    link = links.get(place.key) if place else None
+    why = one.why or (reader.figure_at(place).why if place else "")
+    if link and not link.operands:
+        why = UNREAD_QUERY if link.is_unread else f"台账里没有（{link.linker.label}）"
+    row = replace(row, place=place, offers=offers, is_marked=is_marked, why=why)
+    return replace(row, is_tick_proposed=_is_her_earlier_choice(row, reader))
+
+
+def _best(offers: Iterable[ValueOffer]) -> tuple[ValueOffer, ...]:
+    """Return the first few that differ in value. A lower bound has no words, and fills nothing."""
+    by_words: dict[str, ValueOffer] = {}
+    for offer in (one for one in offers if one.words):
+        first = by_words.setdefault(offer.words, offer)
+        by_words[offer.words] = replace(first, is_likely=first.is_likely or offer.is_likely)
+        if len(by_words) == MAX_OFFERS:
+            break
+    return (*by_words.values(),)
+
+
+def _is_her_earlier_choice(row: ValueRow, reader: PaperReader) -> bool:
+    """Whether the first offer may be ticked: she chose it for these words, in the same scope."""
+    if not (row.offers and row.place) or reader.layout.is_plan(row.place.sentence):
+        return False
+    first = row.offers[0]
+    if first.chosen_before == ChoiceSource.OWN:
+        return not reader.is_wider_than_meant(first.fact, row.place)
+    return first.link.linker is Linker.CLERK and first.link.has_filled
+
+
+def _offer(link: Link | None, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
+    """Yield the link's value, if it has one that fits the place."""
+    records = reader.period.records
+    if link and link.operands and (linked := resolve(link, place.mention, records)):
+        words = linked.words_like(place.mention, records.period.book_year)
+        yield ValueOffer(link, linked.value.name, linked.value.fact, words)
+
+
+def _offers_of_question(
+    value: CheckedValue, place: ValueSpan, reader: PaperReader, links: Links
+) -> Iterator[ValueOffer]:
+    if value.linker is Linker.MODEL:
+        yield from _offer(links.get(place.key), place, reader)
+    guess = value if value.linker is Linker.PROGRAM else value.rival
+    if guess and guess.counterpart:
+        operands = operands_of(guess.counterpart, reader.period.records.index).items()
+        for operand, recorded in operands:
+            is_meant = recorded.name == guess.recorded or len(operands) == 1
+            if is_meant and may_stand_for(place.mention, recorded.mention):
+                yield ValueOffer(Link(Linker.PROGRAM, (operand,)), recorded.name, recorded.fact)
+                return
+
+
+def _offers_for_blank(
+    open_place: OpenPlace,
+    place: ValueSpan,
+    reader: PaperReader,
+    links: Links,
+    guesses: Iterable[ValueOffer],
+) -> Iterator[ValueOffer]:
+    """Yield the likeliest first: a link, what was chosen or typed for its words, then guesses."""
+    link, figure = links.get(place.key), reader.figure_at(place)
+    if link and link.linker is Linker.CLERK and not link.operands:
+        return
+    is_due = not reader.layout.is_plan(place.sentence)
+    for offer in _offer(link, place, reader):
+        yield replace(offer, is_likely=is_due and offer.link.linker is Linker.CLERK)
+    for code, source in open_place.meant.items():
+        if not figure.is_change or code.partition(AGAINST)[2] in YEAR_COMPARISONS:
+            for offer in _offer(Link(Linker.CLERK, (Operand(code),)), place, reader):
+                is_likely = is_due and not reader.is_wider_than_meant(offer.fact, place)
+                yield replace(offer, chosen_before=source, is_likely=is_likely)
+    if reader.period.book.facts.typed:
+        typed = Link(Linker.PROGRAM, (Operand(TYPED + reader.phrase_of(place)),))
+        for offer in _offer(typed, place, reader):
+            yield replace(offer, chosen_before=TYPED_BEFORE, is_likely=is_due)
+    yield from guesses
+
+
+def _of_owner(owner: Owner | None, offers: Iterable[ValueOffer]) -> Iterator[ValueOffer]:
+    """In the row of a group or a village, the town's totals are no offers."""
+    for offer in offers:
+        codes = [one.key for one in offer.link.operands if figure_of(one.key)]
+        if owner is None or all(code_for(owner, code) == code for code in codes):
+            yield offer
+
+
+def _guessed_offers(
+    place: ValueSpan, reader: PaperReader, by_place: Mapping[str, Sequence[RankedCount]]
+) -> Iterator[ValueOffer]:
+    """Yield the classifier's first count, then the rules' own, like words and the other counts.
+
+    The rules come first where they read a village, a deputy or a kind in the words, which the
+    classifier does not. A single record's value comes first where the words are of one case.
+    """
+    figure, counts = reader.figure_at(place), by_place.get(place.key, ())
+    ranked = (
+        replace(offer, is_likely=count.is_likely)
+        for count in counts
+        for offer in _offer_of_code(count.link, place, reader)
+        if count.is_likely or not offer.fact.total or offer.fact.total.value
+    )
+    if counts and (counts[0].is_narrowed or (counts[0].is_likely and not figure.is_of_a_part)):
+        yield from islice(ranked, 1)
+    codes = [fact.key for fact in figure.names[:1]]
+    codes += figure.codes if figure.is_of_a_part and not figure.is_out_of_scope else ()
+    for code in codes:
+        if not figure.is_change or code.partition(AGAINST)[2] in YEAR_COMPARISONS:
+            yield from _offer_of_code(Link(Linker.PROGRAM, (Operand(code),)), place, reader)
+    is_plain = not (figure.is_change or reader.layout.is_plan(place.sentence))
+    alike = [
+        offer
+        for operand in (offered_by_words(place, reader) if is_plain else ())
+        for offer in _offer(Link(Linker.PROGRAM, (operand,)), place, reader)
+    ]
+    yield from (offer for offer in alike if not offer.fact.total)
+    yield from ranked
+    for code in () if figure.is_out_of_scope or figure.is_change else figure.codes:
+        yield from _offer_of_code(Link(Linker.PROGRAM, (Operand(code),)), place, reader)
+    yield from alike
+
+
+def _offer_of_code(link: Link, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
+    """Only her own choice takes a county's sum that lacks a township, so it is offered as hers."""
+    for offer in _offer(link, place, reader):
+        if not offer.words and reader.period.records.is_of_county:
+            as_hers = _offer(replace(link, linker=Linker.CLERK), place, reader)
+            yield from (replace(one, link=link) for one in as_hers)
+        yield offer

@@ -1,0 +1,187 @@
+"""核对一份稿子: check a paper that was written elsewhere against the records. Nothing is stored."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from pathlib import Path
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.refusal import Refused
+from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, Verdict
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.drafts.conversion import draft_as_written
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.value_table import RowGone, ValueRow, value_rows
+from daibiao.papers.reports.linking.answer import LinkAnswer
+from daibiao.papers.reports.linking.request import LinkQuestions
+from daibiao.papers.reports.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.links import merge_links
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.text.documents import docx
+from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
+from daibiao.text.proofreading.facts import Mismatch
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.reported_year import Basis
+
+MAX_PAPER_CHARS = 50_000
+MAX_SENTENCES = 3000
+TYPESET_ANEW = "原文件里加不上批注，这一份是重新排版的。要批在原文件上，请另存为 .docx 后再试。"
+_TOWN_IN_TITLE = lazy_re(r"[^\d年]{2,12}(?:[镇乡]|街道)人")
+_LEVEL_WORDS = {Level.ERROR: "不符", Level.LOOK: "请看一看"}
+
+
+@dataclass(frozen=True)
+class VerifiedPaper:
+    """`remarks` say what was not read, and whether the paper seems to be of another year.
+
+    With a model's `answer` its values are compared by the links in that.
+    """
+
+    upload: UploadedReport
+    draft: Draft
+    facts: Facts
+    remarks: tuple[str, ...] = ()
+    answer: LinkAnswer = field(default_factory=LinkAnswer)
+
+    @cached_property
+    def sentences(self) -> tuple[CheckedSentence, ...]:
+        notes, answer = unmarked_notes(sentences_of(self.draft)), self.answer
+        return check_draft(self.draft, notes, FactBook(self.facts), answer.readings, answer.links)
+
+    @property
+    def notices(self) -> tuple[str, ...]:
+        return (*self.remarks, *self.answer.notices)
+
+    @property
+    def linking(self) -> UnstoredLinking:
+        return UnstoredLinking(self.draft, self.facts)
+
+    def with_answer(self, answer: str, questions: LinkQuestions | None = None) -> VerifiedPaper:
+        """Raises UnusableAnswer."""
+        return replace(self, answer=self.linking.read(answer, questions))
+
+    @property
+    def rows(self) -> list[ValueRow]:
+        return value_rows(reader_of(self.draft, self.facts), self.sentences, self.answer.links)
+
+    def with_choice(self, place: str, offer: str) -> VerifiedPaper:
+        """Return it with the clerk's answer to a question; one that is no longer asked lapses."""
+        asked = (row for row in self.rows if row.place and row.place.key == place)
+        for row in asked:
+            with suppress(RowGone):
+                links = merge_links(self.answer.links, {place: row.chosen_link(offer)})
+                return replace(self, answer=replace(self.answer, links=links))
+        return self
+
+    @property
+    def doubted(self) -> list[CheckedSentence]:
+        return [sentence for sentence in self.sentences if sentence.problems]
+
+    @property
+    def has_other_problems(self) -> bool:
+        """Whether a sentence has a problem that is no row of the table."""
+        return any(
+            len(one.problems) > sum(value.verdict is Verdict.DIFFERS for value in one.values)
+            for one in self.doubted
+        )
+
+    def word_file(self) -> bytes:
+        """Return the given Word file, or else a new one, with a comment at each problem."""
+        text, annotations = self.draft.text, [*self._annotations()]
+        if self.upload.package:
+            with suppress(NotCommentable):
+                return add_comments(self.upload.package, text, annotations)
+            annotations.insert(0, Annotation(0, 1, TYPESET_ANEW))
+        paper = paper_of(self.draft, pictures=self.upload.shown)
+        return add_comments(docx.write(paper), text, annotations)
+
+    def _annotations(self) -> Iterator[Annotation]:
+        for sentence in self.doubted:
+            for problem in sentence.problems:
+                start, end = sentence.start + problem.start, sentence.start + problem.end
+                if start == end:
+                    start, end = sentence.start, sentence.end
+                yield Annotation(start, end, f"{_LEVEL_WORDS[problem.level]}：{problem.message}。")
+        uncompared = [(one, value) for one in self.sentences for value in one.uncompared]
+        if uncompared:
+            first, words = self.sentences[0], "、".join(value.words for _, value in uncompared)
+            message = f"全文有{len(uncompared)}处没能同台账核对，请自行查实：{words}。"
+            yield Annotation(first.start, first.end, message)
+
+    def placed_values(self) -> Iterator[tuple[int, int, CheckedValue]]:
+        """Yield each checked value with its start and end in the draft."""
+        for sentence in self.sentences:
+            alignment = Alignment(sentence.text, self.draft.text[sentence.start : sentence.end])
+            for value in sentence.values:
+                start, end = alignment.span(value.start, value.end)
+                yield sentence.start + start, sentence.start + end, value
+
+    def mismatches(self) -> Iterator[Mismatch]:
+        """Yield each value that differs, placed in the text as it was given."""
+        alignment = Alignment(self.draft.text, self.upload.text)
+        for start, end, value in self.placed_values():
+            if value.verdict is Verdict.DIFFERS:
+                span = alignment.span(start, end)
+                yield Mismatch(*span, value.message, value.correction, value.is_question)
+
+
+def verify_paper(source: Path | bytes, facts: Facts) -> VerifiedPaper:
+    """Read a file and check it. Raises Refused, with one sentence on the file or the year."""
+    return verify_upload(read_uploaded_report(source), facts)
+
+
+def verify_upload(upload: UploadedReport, facts: Facts) -> VerifiedPaper:
+    """Check a file that was read already. Raises Refused."""
+    if len(upload.text) > MAX_PAPER_CHARS:
+        raise Refused(f"稿子超过{MAX_PAPER_CHARS // 10_000}万字，没有核对，请拆成几份再试。")
+    draft = _draft_of(upload)
+    sizes = [len(sentence.text) for sentence in sentences_of(draft)]
+    if not sizes:
+        raise Refused("文件里没有可以核对的文字，请检查是否选对了文件。")
+    if len(sizes) > MAX_SENTENCES or max(sizes) > MAX_SENTENCE_CHARS:
+        raise Refused(
+            f"稿子超过{MAX_SENTENCES}句，或者有一句超过{MAX_SENTENCE_CHARS}字，没有核对，请拆开再试。"
+        )
+    if PeriodRecords.of(facts).is_empty and not facts.scope.subject:
+        scope = facts.scope
+        raise Refused(
+            f"{scope.place.name}{scope.year}年还没有台账记录，无法核对，请先登记或另选年度。"
+        )
+    return _verified(upload, draft, facts)
+
+
+def verify_text(text: str, facts: Facts) -> VerifiedPaper:
+    """Check a text that was read already, whatever its length and the records."""
+    upload = UploadedReport(text)
+    return _verified(upload, _draft_of(upload), facts)
+
+
+def _draft_of(upload: UploadedReport) -> Draft:
+    return draft_as_written(upload.text, upload.carried, without_marks)
+
+
+def _verified(upload: UploadedReport, draft: Draft, facts: Facts) -> VerifiedPaper:
+    notices = [f"没有核对：{thing}" for thing in upload.left_out]
+    if upload.notice:
+        notices.append(upload.notice)
+    if unread := sum(bool(note.material) and not note.is_cleared for note in facts.notes.values()):
+        notices.append(f"有{unread}篇信息稿干事还没有看过，没有拿来对照；可以在依据清单里确认")
+    name = facts.scope.place.name
+    if _TOWN_IN_TITLE.match(draft.title) and name not in draft.text:
+        notices.insert(0, f"稿子里没有写到{name}，请看是不是别处的稿子")
+    year = parse(draft.text).reported_year(Basis.STATED)
+    if year and year != facts.scope.year and not facts.scope.is_several_years:
+        notices.insert(0, f"稿子写的像是{year}年的工作，对照的却是{facts.scope.year}年的台账")
+    return VerifiedPaper(upload, draft, facts, tuple(notices))

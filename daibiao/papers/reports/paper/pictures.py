@@ -1,0 +1,35 @@
+"""The pictures of a report. They are attached to its row and shared by its editions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import content_of, files_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
+from daibiao.text.documents.paper import Picture
+
+
+def picture_files(report: Report) -> dict[str, Attachment]:
+    """The pictures of a report by the key under which the text names them."""
+    pictures = (file for file in files_of(report) if file.is_picture)
+    return {file.brought[:PICTURE_KEY_CHARS]: file for file in pictures}
+
+
+def pictures_of(report: Report, draft: Draft) -> Mapping[str, Picture]:
+    """Return the pictures that the draft shows, with sizes in pixels."""
+    files = picture_files(report) if draft.pictures else {}
+    return read_pictures(file for key, file in files.items() if key in draft.pictures)
+
+
+def read_pictures(files: Iterable[Attachment]) -> dict[str, Picture]:
+    pictures = {}
+    for file in files:
+        with suppress(FileNotFoundError):  # doctor names it, and the paper says that it is missing
+            pictures[file.brought[:PICTURE_KEY_CHARS]] = Picture(
+                content_of(file), file.width, file.height
+            )
+    return pictures

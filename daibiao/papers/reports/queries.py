@@ -1,0 +1,450 @@
+"""Query an office's reports, and the periods, names and places that a report needs."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
+
+from daibiao.core.people.models import Person
+from daibiao.core.people.term_change import terms_until
+from daibiao.core.places import queries as place_queries
+from daibiao.core.places.models import County, Home, ReportYear, Township, Village
+from daibiao.core.registers.columns import Kind as Holds
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.codes import figure_of, of_subject, without_subject
+from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
+from daibiao.figures.count import FigureResult
+from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.borrowing.lookup import (
+    Borrowed,
+    find_borrowed,
+    sentences_from_elsewhere,
+)
+from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.check_results import Cause, CheckedSentence, Verdict
+from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.house_style import house_style
+from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, chip
+from daibiao.papers.reports.drafts.from_earlier import EarlierReport
+from daibiao.papers.reports.drafts.language_model import cached_model_results
+from daibiao.papers.reports.drafts.margin_notes import stored_notes
+from daibiao.papers.reports.drafts.review import Review, review, text_to_bind
+from daibiao.papers.reports.drafts.rounding import with_bare_numbers
+from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
+from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.template_places import left_spans
+from daibiao.papers.reports.evidence.parts import all_named_parts
+from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts, is_prose
+from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
+from daibiao.papers.reports.facts.town_setting import held_sessions, town_setting
+from daibiao.papers.reports.figure_matching.gazetteer.town_names import load_place_names
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.naming import TownSetting, codes_to_count, name_figures
+from daibiao.papers.reports.forms.sections import outlook_start
+from daibiao.papers.reports.links import Linker, load_links
+from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
+from daibiao.papers.reports.paper.letterhead import Dress
+from daibiao.papers.reports.periods import Span, last_year_span, spans_of, term_span
+from daibiao.papers.reports.renewing.names import HOMES_FIGURE, KnownNames
+from daibiao.papers.reports.renewing.phrases import RememberedFigures, phrases_of
+from daibiao.papers.reports.renewing.prior_bindings import NONE_LISTED
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.renewing.source_town import source_town_of
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.totals.count_assessment import confirmed_in
+from daibiao.papers.reports.totals.counting import assess_counts, counts_of
+from daibiao.papers.reports.values import format_value
+from daibiao.text.proofreading.facts import HouseStyle
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.lexicon.vocabulary import Names
+from daibiao.text.prose.normalization.tidy import tidy_text
+from daibiao.text.prose.quantities.blanks import find_name_blanks
+
+MAX_SIGNED_TEXTS = 24
+_NUMBER_BUT_YEAR = re.compile(r"\d+(?![\d年])|[两二三四五六七八九十][次件条名个项场起期]")
+
+
+def wanted(
+    place: Township | County, year: int, period: Period, codes: Iterable[str] = (), text: str = ""
+) -> ReportContext:
+    """The values of one place and year, with the parts of figures that `text` speaks of.
+
+    `codes` may name parts, sums and lists. A county's are those of all its towns together; its
+    text names no village or person by which a figure could be narrowed.
+    """
+    return wanted_in(Scope(place, period), year, codes, text)
+
+
+def wanted_in(
+    scope: Scope, year: int, codes: Iterable[str] = (), text: str = "", *, is_past: bool = False
+) -> ReportContext:
+    """Return the same for a paper of any scope; one that `is_past` is an earlier year's."""
+    names = load_place_names(scope.place, scope.period) if text else {}
+    return _context(scope, year, codes, text, names, is_past=is_past)
+
+
+def _context(
+    scope: Scope,
+    year: int,
+    codes: Iterable[str],
+    given: str,
+    names: Names,
+    *,
+    is_past: bool = False,
+) -> ReportContext:
+    place, period, town, towns = scope.place, scope.period, scope.town, scope.towns
+    meant = _remembered_for(scope)
+    setting = town_setting(scope, names, given, is_past=is_past)
+    text = tidy_text(given).text
+    bindings = name_figures(text, setting)
+    needed = dict.fromkeys([*codes, *asked_in(setting.normalize(text), names, meant, bindings)])
+    countable = _countable_codes(needed, towns, year)
+    parts = [figure for code in countable if code not in BY_CODE and (figure := figure_of(code))]
+    figures = counts_of(place, period, [*FIGURES, *parts])
+    totals = assess_counts(figures, place, period)
+    confirmed = confirmed_in(totals)
+    homes = figures[HOMES_FIGURE].value
+    is_of_a_home = scope.subject is not None and scope.subject.kind is SubjectKind.HOME
+    known = KnownNames(
+        town=place.name,
+        above=scope.places_above,
+        # In a paper on one home, XX代表之家 is that home and not the first of the town's.
+        homes=homes if isinstance(homes, list) and not is_of_a_home else (),
+        sittings=setting.sittings,
+        session_months=setting.session_months,
+    )
+    return ReportContext(
+        known=known,
+        year=year,
+        cut_off=period.last,
+        values=values_of(figures | confirmed, withheld_totals(totals)),
+        last_year=_last_years_text(place, year),
+        lists={f.code: listed(figures[f.code]) for f in parts if f.read},
+        confirmed=frozenset(confirmed),
+        meant=meant,
+        names=setting.names,
+        hears=setting.normalize,
+        frame=setting.frame,
+        subject=setting.subject,
+        bindings={text: bindings},
+        style=house_style(town) if town else HouseStyle(),
+    )
+
+
+def _remembered_for(scope: Scope) -> RememberedFigures:
+    """Return the figures that were chosen for phrases, each as one of this paper's subject."""
+    meant, subject = remembered_figures(scope.town) if scope.town else {}, scope.subject
+    return {
+        phrase: {
+            narrowed: source
+            for code, source in chosen.items()
+            if (narrowed := of_subject(code, subject) if subject else without_subject(code))
+        }
+        for phrase, chosen in meant.items()
+    }
+
+
+def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:
+    """Drop comparisons with last year if none of the towns has that year."""
+    comparisons = {code for code in codes if code.partition(AGAINST)[2] in YEAR_COMPARISONS}
+    if comparisons and not ReportYear.objects.filter(township__in=towns, year=year - 1).exists():
+        return [code for code in codes if code not in comparisons]
+    return list(codes)
+
+
+def asked_in(
+    text: str, names: Names, meant: RememberedFigures, bindings: Sequence[Binding] | None = None
+) -> Iterator[str]:
+    """Yield the codes that a text needs: bound figures, alternatives and the parts of rates."""
+    if bindings is None:
+        bindings = name_figures(text, TownSetting(names=names))
+    yield from codes_to_count(bindings)
+    if text:
+        for phrase in phrases_of(text, parse(text).slots):
+            yield from meant.get(phrase, ())
+    yield from all_named_parts(text, names)
+
+
+def listed(figure: FigureResult) -> str:
+    """Return a list of names or days as the text of a chip."""
+    return chip(figure.figure.code, format_value(figure.value)).text or NONE_LISTED
+
+
+def _last_years_text(place: Township | County, year: int) -> str:
+    """The text of last year's report as it was signed off last; empty where there is none."""
+    signed = Edition.objects.filter(report__in=_reports(place), report__year=year - 1)
+    stored = signed.order_by("-signed_at").values_list("paragraphs", flat=True).first()
+    return from_stored(stored).text if stored else ""
+
+
+def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
+    """The editions of that year and the one before, the last ones first."""
+    reports = _reports(place).exclude(book__in=KINDS_BY_SLUG)
+    signed = Edition.objects.filter(report__in=reports, report__year__in=(year - 1, year))
+    stored = signed.order_by("-signed_at").values_list("paragraphs", "first", "last")
+    return [
+        EarlierReport(from_stored(text), Period(*days)) for text, *days in stored[:MAX_SIGNED_TEXTS]
+    ]
+
+
+def newest_template(township: Township) -> Template | None:
+    """The past report that this office writes from, if it has kept one."""
+    return Template.objects.filter(township=township).first()
+
+
+def templates_of(township: Township) -> QuerySet[Template]:
+    """Return the town's own templates, then its county's."""
+    given = Q(county__isnull=False, county=township.county_id)
+    templates = Template.objects.filter(Q(township=township) | given).only(
+        "name", "kept_at", "county"
+    )
+    return templates.order_by(F("county").asc(nulls_first=True), "-pk")
+
+
+def deleted_of(township: Township) -> tuple[QuerySet[Report], QuerySet[Template]]:
+    """Return the town's deleted reports and templates, the latest first."""
+    deleted = Q(township=township, deleted_at__isnull=False)
+    return (
+        Report.with_deleted.filter(deleted).only("name").order_by("-deleted_at"),
+        Template.with_deleted.filter(deleted).only("name").order_by("-deleted_at"),
+    )
+
+
+def templates_given_by(county: County) -> QuerySet[Template]:
+    return Template.objects.filter(county=county).only("name", "kept_at", "county")
+
+
+def _reports(place: Township | County) -> QuerySet[Report]:
+    return Report.objects.filter(**{"township" if isinstance(place, Township) else "county": place})
+
+
+def reports_of(place: Township | County, year: int) -> QuerySet[Report]:
+    """The newest first, each with its last `edition`; their texts are not read."""
+    reports = _reports(place).filter(year=year).defer("paragraphs", "pressed")
+    return reports.annotate(edition=Max("editions__number")).order_by("-edited_at", "-pk")
+
+
+def reports_of_other_years(place: Township | County, year: int) -> QuerySet[Report]:
+    others = _reports(place).exclude(year=year)
+    return others.defer("paragraphs", "pressed").order_by("-year", "-pk")
+
+
+def reports_until(place: Township | County, year: int) -> QuerySet[Report]:
+    """Return the reports up to that year: newest year first, then signed, then longest."""
+    reports = _reports(place).filter(year__lte=year).defer("paragraphs", "pressed")
+    days = (F("last") - F("first")).desc()
+    is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
+    return reports.annotate(is_signed=is_signed).order_by("-year", "-is_signed", days, "-pk")
+
+
+def period_of(report: Report) -> Period:
+    return Period(report.first, report.last)
+
+
+def draft_of_report(report: Report) -> Draft:
+    return from_stored(report.paragraphs)
+
+
+def earlier_of(report: Report) -> EarlierReport:
+    return EarlierReport(with_bare_numbers(draft_of_report(report)), period_of(report))
+
+
+def wanted_of(
+    report: Report, codes: Iterable[str] = (), facts: Facts | None = None
+) -> ReportContext:
+    """Every figure, and the parts of figures and the records that the report or `codes` name."""
+    facts = facts or recent_facts(Scope.of_report(report))
+    checked = check_report(report, facts)
+    context = wanted_for_draft(draft_of_report(report), facts, report.year, codes, checked)
+    agreeing = frozenset(
+        (one.start + value.start, one.start + value.end)
+        for one in _check_with_carried(report, facts)[0]
+        for value in one.values
+        if value.verdict is Verdict.AGREES and value.facts
+    )
+    unrecorded = (*context.unrecorded, *(one.finding for one in borrowed_in(report, facts)))
+    return replace(
+        context,
+        left=left_spans(report.places),
+        agreeing=agreeing,
+        unrecorded=unrecorded,
+        has_masks=bool(report.form and report.row),
+    )
+
+
+def borrowed_in(report: Report, facts: Facts) -> list[Borrowed]:
+    """Return the words from a template, an earlier report or a model that the records lack."""
+    draft, source = draft_of_report(report), PaperSource.load(report.source)
+    sentences = sentences_from_elsewhere(draft, stored_notes(report.paragraphs), source)
+    return find_borrowed(draft, facts, sentences, source.writer)
+
+
+def check_report(report: Report, facts: Facts) -> tuple[CheckedSentence, ...]:
+    """Check the sentences that a person or a model wrote against their facts.
+
+    A sentence that was carried over from another paper is among them if one of its values differs
+    or has a link, or if a model remarked on it.
+    """
+    checked, own = _check_with_carried(report, facts)
+    return tuple(one for one in checked if one.identity in own or _needs_reading(one))
+
+
+def _check_with_carried(
+    report: Report, facts: Facts
+) -> tuple[Sequence[CheckedSentence], Collection[str]]:
+    """Return all sentences that were checked, and the identities of those written here."""
+    draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
+    own, links = own_notes(draft, notes), load_links(report.links)
+    typed = _carried_sentences(draft, with_all_prose=bool(links))
+    carried = unmarked_notes(one for one in typed if one.identity not in own)
+    if not (own or carried):
+        return (), own
+    # The sidebar, each pressed sentence, the export and the sign-off all ask about the same text.
+    readings = _second_readings(report)
+    asked, checked = facts.derived.get("last check", (None, ()))
+    if asked != (draft, notes, readings, links, facts.typed):
+        checked = check_draft(draft, [*notes, *carried], FactBook(facts), readings, links)
+        facts.derived["last check"] = (draft, notes, readings, links, facts.typed), checked
+    return checked, own
+
+
+def _needs_reading(carried: CheckedSentence) -> bool:
+    has_remark = any(problem.cause is Cause.SECOND_READER for problem in carried.problems)
+    return has_remark or any(
+        value.verdict is Verdict.DIFFERS or value.linker is not Linker.PROGRAM
+        for value in carried.values
+    )
+
+
+def _carried_sentences(draft: Draft, *, with_all_prose: bool) -> Iterator[DraftSentence]:
+    """Yield the prose and rows that have a number outside their chips, and no review mark."""
+    for sentence in sentences_of(draft):
+        if sentence.is_written or MARKS.search(draft.text, sentence.start, sentence.end):
+            continue
+        words = "".join(piece for piece in sentence.pieces if isinstance(piece, str))
+        if draft.paragraphs[sentence.paragraph].kind in ROWS:
+            if any(_NUMBER_BUT_YEAR.match(cell) for cell in words.split("\t")[1:]):
+                yield sentence
+        elif words.endswith("。") and (with_all_prose or _NUMBER_BUT_YEAR.search(words)):
+            yield sentence
+
+
+def _second_readings(report: Report) -> dict[str, str]:
+    """Return the remark on each sentence that was read again; empty where there was none."""
+    finished = report.second_readings.filter(remarks__isnull=False)
+    readings: dict[str, str] = {}
+    for sentences, remarks in finished.values_list("sentences", "remarks"):
+        readings = dict.fromkeys(sentences, "") | readings | (remarks or {})
+    return readings
+
+
+def wanted_for_draft(
+    draft: Draft,
+    facts: Facts,
+    year: int,
+    codes: Iterable[str] = (),
+    checked: tuple[CheckedSentence, ...] = (),
+) -> ReportContext:
+    """The same for a draft that need not be stored."""
+    counted = _with_chips(draft, facts, year, codes, text_to_bind(draft, checked))
+    outlook = (*draft.starts, len(draft.text))[outlook_start(draft)]
+    return replace(
+        counted,
+        unseen=facts.unseen_codes(placed.chip for placed in draft.chips),
+        checked=checked,
+        unrecorded=(
+            *unrecorded_names(draft, facts, outlook),
+            *resident_names(draft, facts),
+        ),
+    )
+
+
+def chip_values_of(report: Report, facts: Facts) -> ReportContext:
+    """Return what the report's chips should say now, without reading its typed numbers."""
+    return _with_chips(draft_of_report(report), facts, report.year, (), "")
+
+
+def _with_chips(
+    draft: Draft, facts: Facts, year: int, codes: Iterable[str], text: str
+) -> ReportContext:
+    named = [*(placed.chip.code for placed in draft.chips), *codes]
+    counted = _context(facts.scope, year, named, text, facts.town_names if text else {})
+    return replace(
+        counted,
+        lists={**counted.lists, **facts.current_words(named)},
+        prose=frozenset(code for code in named if is_prose(code) and not facts.cites_total(code)),
+    )
+
+
+def kept_of(report: Report) -> dict[str, KeptFinding]:
+    """Return the dismissed findings by identity."""
+    return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
+
+
+def review_of(report: Report, counted: ReportContext | None = None) -> Review:
+    """Review the stored report against the current registers."""
+    draft = draft_of_report(report)
+    return review(
+        draft,
+        counted or wanted_of(report),
+        kept_of(report),
+        cached_model_results(draft.text),
+        stored_notes(report.paragraphs),
+    )
+
+
+def spans(township: Township, year: int, office: Period) -> list[Span]:
+    """Return the periods that a report of that year can cover, the office's own first."""
+    days = (
+        held_sessions(township)
+        .filter(held_on__year__in=(year - 1, year))
+        .values_list("held_on", "ended_on")
+    )
+    of_year = spans_of(year, office, [ended or first for first, ended in days if first])
+    terms = [term_span(term.number, days) for term, days in terms_until(township, office.last)]
+    last_year = last_year_span(year - 1, place_queries.period_of(township, year - 1))
+    return [*of_year, last_year, *terms]
+
+
+def names_of(place: Township | County) -> list[str]:
+    """Return the names of places and people to mask in a published copy."""
+    towns = towns_of(place)
+    villages = Village.objects.filter(township__in=towns).values_list("name", flat=True)
+    people = Person.objects.filter(township__in=towns).values_list("name", flat=True)
+    county = [place.county.name] if isinstance(place, Township) and place.county else []
+    mine = [place.name, *county, *towns.values_list("name", flat=True)]
+    return [*dict.fromkeys(mine), *villages, *people]
+
+
+def places_of(place: Township | County) -> dict[Holds, list[str]]:
+    """Return a town's homes and villages for figure search; a county has too many, so none."""
+    town = place if isinstance(place, Township) else None
+    return {
+        kind: list(model.objects.filter(township=town).values_list("name", flat=True))
+        for kind, model in ((Holds.HOME, Home), (Holds.VILLAGE, Village))
+    }
+
+
+def dress_of(paper: Report | Edition) -> Dress:
+    return Dress(**paper.dress)
+
+
+def is_borrowed(template: Template) -> bool:
+    """As the clerk said; otherwise whether it names another town, or none, as its own.
+
+    A county's template is made to be filled.
+    """
+    if template.is_borrowed is not None or template.township is None:
+        return bool(template.is_borrowed)
+    ours = template.township.name
+    writer, title = source_town_of(template.text, ours), template.text.strip().partition("\n")[0]
+    return writer != ours and bool(writer or any(b.kind == "town" for b in find_name_blanks(title)))

@@ -1,0 +1,91 @@
+"""Numbers that match a figure but still need the clerk's confirmation."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.renewing.other_places import beside_other_places
+from daibiao.papers.reports.renewing.outliers import find_outliers
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.renewing.tables.doubts import doubts_in_tables
+from daibiao.papers.reports.renewing.tables.unstructured import find_unaligned_numbers
+
+VILLAGES = "villages.total"
+HOUSEHOLD_MEMBERS = "households.members"
+CLASS_C = "suggestions.class_c"
+CLASS_D = "suggestions.class_d"
+_KIND_OF_PLACE = lazy_re(
+    r"[^个]{1,4}个(?:(?P<hamlet>自然村)|(?P<community>社区)(?![（(])|(?:行政)?村(?![（(]|[和及与、]?[社居]))"
+)
+
+
+def find_doubts(text: str, bindings: Sequence[Binding], context: ReportContext) -> dict[int, str]:
+    """Map offsets to doubts raised by the table, last year's number or a named session."""
+    settled = {binding.slot.start for binding in bindings if binding.is_settled}
+    doubts = {
+        **find_unaligned_numbers(text, bindings),
+        **doubts_in_tables(text, bindings, context.names),
+        **_villages_of_one_kind(text, bindings, context),
+        **_people_of_households(text, bindings),
+        **_last_of_three_classes(text, bindings, context),
+        **beside_other_places(text, bindings, context),
+    }
+    in_tables = {start: why for start, why in doubts.items() if start not in settled}
+    others = [binding for binding in bindings if binding.slot.start not in in_tables]
+    doubtful = (b for b in others if b.doubt and b.figure and not b.is_settled)
+    of_sessions = {b.slot.start: _doubt_message(b, context) for b in doubtful}
+    return {**of_sessions, **find_outliers(text, others, context.values), **in_tables}
+
+
+def _villages_of_one_kind(
+    text: str, bindings: Sequence[Binding], context: ReportContext
+) -> dict[int, str]:
+    """One figure counts villages and communities together, so it cannot say either alone."""
+    doubts = {}
+    for slot in (binding.slot for binding in bindings if binding.figure == VILLAGES):
+        counted = _KIND_OF_PLACE.match(text, slot.start)
+        if counted is None:
+            continue
+        other = "村" if counted["community"] else "社区"
+        if counted["hamlet"]:
+            doubts[slot.start] = "台账里只有行政村和社区，没有自然村的数"
+        elif any(name.endswith(other) for name in context.names):
+            doubts[slot.start] = "台账里村和社区是合在一起数的，请分开填写"
+    return doubts
+
+
+def _people_of_households(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
+    """The second number of 4户15人 counts those who live there, and never deputies."""
+    return {
+        binding.slot.start: "这是各户的人口数，没有对上台账里的数"
+        for binding in bindings
+        if binding.slot.unit == "人"
+        and text.endswith("户", 0, binding.slot.start)
+        and binding.figure
+        and not binding.figure.startswith(HOUSEHOLD_MEMBERS)
+    }
+
+
+def _last_of_three_classes(
+    text: str, bindings: Sequence[Binding], context: ReportContext
+) -> dict[int, str]:
+    """Where replies have only three classes, 暂不能解决 is C, which means 列入计划 among four."""
+    if not context.counted.get(CLASS_C):
+        return {}
+    told = {text.count("\n", 0, one.slot.start) for one in bindings if CLASS_C in one.code}
+    return {
+        binding.slot.start: "台账里另有C类（列入计划）的建议，这一段没有写到，请核对是否算在这里"
+        for binding in bindings
+        if binding.figure == CLASS_D and text.count("\n", 0, binding.slot.start) not in told
+    }
+
+
+def _doubt_message(binding: Binding, context: ReportContext) -> str:
+    """Mention an unfilled column first: confirming the figure would otherwise give a false 0."""
+    doubt = binding.doubt.message if binding.doubt else ""
+    counted = context.values.get(binding.figure or "")
+    if counted is None or not counted.unfilled:
+        return doubt
+    return f"{counted.unfilled}。{doubt}"

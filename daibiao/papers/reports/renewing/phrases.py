@@ -1,0 +1,78 @@
+"""The words around a number, as a key that identifies it in another report."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.quantities.slots import Slot
+
+_CLAUSE_END = "。！？；;\n，,：:"
+
+# characters; 其中□件 says nothing
+MIN_PHRASE_CHARS = 3
+MAX_PHRASE_CHARS = 80
+_IGNORED = re.compile(r"[\s\d“”《》、【】]|待核")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SlotContext:
+    """The words around a number. `after` also ends at 、, where the next number's words begin."""
+
+    before: str
+    after: str
+
+
+def contexts_of(text: str, slots: Sequence[Slot]) -> list[SlotContext]:
+    """The context of each slot, in order."""
+    ends = [0, *(slot.end for slot in slots)]
+    starts = [*(slot.start for slot in slots[1:]), len(text)]
+    return [
+        _context(text, slot, previous, following)
+        for slot, previous, following in zip(slots, ends, starts, strict=False)
+    ]
+
+
+def _context(text: str, slot: Slot, previous: int, following: int) -> SlotContext:
+    first = max((text.rfind(stop, 0, slot.start) for stop in _CLAUSE_END), default=-1) + 1
+    ends = [place for stop in _CLAUSE_END if (place := text.find(stop, slot.end)) >= 0]
+    last = min(ends, default=len(text))
+    return SlotContext(
+        before=text[max(first, previous) : slot.start],
+        after=re.split("、", text[slot.end : min(last, following)], maxsplit=1)[0],
+    )
+
+
+class ChoiceSource(StrEnum):
+    """Who chose a figure for a phrase."""
+
+    OWN = "上次选的"
+    COUNTY = "本县其他乡镇选过"
+
+
+# phrase → figure → who chose it, the own office first
+RememberedFigures = Mapping[str, Mapping[str, ChoiceSource]]
+
+
+def phrases_of(text: str, slots: Sequence[Slot]) -> list[str]:
+    """Return each slot's phrase with □ for the number; "" where it is too short."""
+    contexts = contexts_of(text, slots)
+    return [_phrase(c.before, s.unit, c.after) for s, c in zip(slots, contexts, strict=True)]
+
+
+def _phrase(before: str, unit: str, after: str) -> str:
+    words = _IGNORED.sub("", before), _IGNORED.sub("", after)
+    return (
+        f"{words[0]}□{unit}{words[1]}"[-MAX_PHRASE_CHARS:]
+        if len("".join(words)) >= MIN_PHRASE_CHARS
+        else ""
+    )
+
+
+def phrase_at(text: str, place: int) -> str:
+    slots = parse(text).slots
+    phrases = zip(slots, phrases_of(text, slots), strict=True)
+    return next((phrase for slot, phrase in phrases if slot.start <= place < slot.end), "")

@@ -1,0 +1,38 @@
+"""Find approximate shares (占三成, 接近二十分之一), which change yearly and have no figure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from daibiao.papers.reports.renewing.edits import Edit
+from daibiao.text.prose.claims.outline import lines_of
+from daibiao.text.prose.claims.scope import Mood
+
+_N = "[一二三四五六七八九十两]"
+_TENTHS = rf"{_N}成(?:半|多)?"
+_PARTS = rf"{_N}{{1,3}}分之(?!百){_N}{{1,3}}(?:点{_N})?"
+ROUGH_SHARE = f"(?:{_TENTHS}|{_PARTS})"
+_SHARE = re.compile(
+    rf"(?:{_TENTHS}(?=以上|左右|上下|[，。；、）)的]|$)|{_PARTS})",
+    re.MULTILINE,
+)
+# what the law asks for stays: 超过法定的三分之二, 全体代表过半数
+_BY_LAW = re.compile(r"法定|规定|依法|出席|到会|通过|赞成|联名|五分之一以上")
+ROUGH_SHARE_MESSAGE = "说的是大约占多少，请按今年的数核对"
+
+
+def rough_share_edits(text: str) -> Iterator[Edit]:
+    """Flag the approximate shares of a past report, except in plans and legal thresholds."""
+    for line in lines_of(text):
+        for match in _SHARE.finditer(text, line.start, line.end):
+            before = re.split("[，。；]", text[line.start : match.start()])[-1]
+            after = re.split("[，。；]", text[match.end() : line.end])[0]
+            if line.above.mood is Mood.DONE and not _BY_LAW.search(before + after):
+                yield Edit(
+                    start=match.start(),
+                    end=match.end(),
+                    text=f"{match[0]}【待核】",
+                    is_open=True,
+                    why=ROUGH_SHARE_MESSAGE,
+                )

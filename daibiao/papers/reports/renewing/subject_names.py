@@ -1,0 +1,34 @@
+"""Find the blanks that stand for the name of the deputy, group or home whom a paper is about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.figures.subjects import SubjectKind
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.text.prose.quantities.blanks import find_name_blanks
+
+_BEFORE_A_DEPUTY = lazy_re(
+    r"(?:(?:述职人|述职代表|报告人|姓\s*名)[：:\s]*|我[是叫]|人大代表[：:\s]*|^\s*)$"
+)
+_AFTER_A_DEPUTY = lazy_re(r"代表(?!之家|小组|联络|团)|同志|的?(?:\d{4}年度?)?述职|\s*$|[，。\t]")
+_NOUNS = {
+    SubjectKind.GROUP: lazy_re(r"(?:人大)?(?:代表)?小组"),
+    SubjectKind.HOME: lazy_re(r"(?:村|社区)?(?:人大)?代表(?:之家|联络站)"),
+}
+
+
+def find_subject_blanks(text: str, kind: SubjectKind) -> Iterator[tuple[int, int]]:
+    """Yield the spans that its name replaces: 述职人：⟦XXX⟧, ⟦第×代表小组⟧, ⟦XX村代表之家⟧."""
+    for blank in () if kind is SubjectKind.SESSION else find_name_blanks(text):
+        before = text[: blank.start].rpartition("\n")[2]
+        after = text[blank.end :].partition("\n")[0]
+        if kind is SubjectKind.DEPUTY:
+            if (
+                blank.kind == "name"
+                and _BEFORE_A_DEPUTY.search(before)
+                and _AFTER_A_DEPUTY.match(after)
+            ):
+                yield blank.start, blank.end
+        elif (noun := _NOUNS[kind].match(after)) and "、" not in blank.text:
+            yield blank.start - before.endswith("第"), blank.end + noun.end()

@@ -1,0 +1,127 @@
+"""Flag table cells whose binding by row and heading the rest of the table puts in doubt.
+
+Two cells with one figure mean that a heading was not understood. A remark at the end of the row,
+a place in the caption, or a day beside it make the number that of a part.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from daibiao.figures.catalogue.places import UNLISTED
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
+from daibiao.papers.reports.figure_matching.matching.result import Binding
+from daibiao.papers.reports.figure_matching.tables.headings import nouns_in
+from daibiao.text.prose.cells import Cell, caption_of, tables_in, with_tabs
+from daibiao.text.prose.lexicon.vocabulary import Names
+
+_REMARKS = lazy_re(r"备\s*注|说\s*明|范围|口径")
+_NO_LIMIT = lazy_re(r"其中|比|较|同比|详见|见附|全年$|全[镇乡]$|已?完成$|无$|[\W_]*$")
+_TARGET_HEADING = lazy_re("(?<!补[贴助])标准(?!化)|任务[数量]?$|指标值|要求|分值|[得评]分")
+_YEARS = re.compile("^年[度份]?$")
+_DAYS = re.compile("时间|日期")
+_EVENT_HEADING = lazy_re("内容|主题|名称|地点|议题")
+_BARE_YEAR = lazy_re(r"(?:19|20)\d\d")
+_A_SESSION = lazy_re(f"[{ONE_TO_TEN}]次(?:会议|人代会)$")
+_NO_MEMBERS = "群众"
+_PLACES = frozenset({"village", "home"})
+
+
+class _CellBinding(NamedTuple):
+    """A number in its cell, with the heading over it."""
+
+    binding: Binding
+    head: str
+
+    @property
+    def figure(self) -> str:
+        return self.binding.figure or ""
+
+
+def doubts_in_tables(text: str, bindings: Sequence[Binding], names: Names) -> Mapping[int, str]:
+    """Map the offset of each doubtful number to a message."""
+    text, by_start = with_tabs(text), {binding.slot.start: binding for binding in bindings}
+    doubts: dict[int, str] = {}
+    for rows in tables_in(text):
+        heads = [cell.text for cell in rows[0]]
+        by_row = [[*_row_bindings(row, heads, by_start)] for row in rows]
+        bound = [number for numbers in by_row for number in numbers if number.figure]
+        doubts.update(_duplicate_doubts(bound))
+        doubts.update(_caption_doubts(caption_of(text, rows), bound, names))
+        for row, numbers in zip(rows[1:], by_row[1:], strict=True):
+            cells = [(head, cell.text) for head, cell in zip(heads, row, strict=False)]
+            doubts.update(_row_doubts(cells, numbers))
+    return doubts
+
+
+def _row_bindings(
+    row: Sequence[Cell], heads: list[str], by_start: Mapping[int, Binding]
+) -> Iterator[_CellBinding]:
+    for head, cell in zip([*heads, *[""] * len(row)], row, strict=False):
+        if cell.text and cell.start in by_start:
+            yield _CellBinding(by_start[cell.start], head)
+
+
+def _duplicate_doubts(bound: Sequence[_CellBinding]) -> Iterator[tuple[int, str]]:
+    by_figure = defaultdict(list)
+    for number in (one for one in bound if one.figure not in UNLISTED):  # these match as a whole
+        by_figure[number.figure].append(number.binding.slot)
+    for slots in by_figure.values():
+        if len({slot.start if slot.is_placeholder else slot.text for slot in slots}) > 1:
+            yield from ((slot.start, "表里有几格都像这个指标，请选定") for slot in slots)
+
+
+def _caption_doubts(
+    caption: str, bound: Sequence[_CellBinding], names: Names
+) -> Iterator[tuple[int, str]]:
+    if not (caption and bound):
+        return
+    for name in names:
+        if name in caption and any(named.kind in _PLACES for named in names[name]):
+            of_the_town = (number for number in bound if "@" not in number.figure)
+            yield from ((n.binding.slot.start, f"这张表是{name}的") for n in of_the_town)
+
+
+def _row_doubts(
+    cells: list[tuple[str, str]], numbers: Sequence[_CellBinding]
+) -> Iterator[tuple[int, str]]:
+    """`cells` are the row's headings, each with its cell."""
+    restriction = _row_restriction(cells)
+    is_of_a_session = bool(_A_SESSION.search(cells[0][1]))
+    for before, number in zip([None, *numbers], numbers, strict=False):
+        why = restriction
+        if _TARGET_HEADING.search(number.head):
+            why = f"“{number.head}”不是做了多少"
+        elif is_of_a_session and "@" not in number.figure:
+            why = "这一行是一次会议的数，台账里没有认出是哪一次"
+        elif number.head.startswith(_NO_MEMBERS) and any("党员" in head for head, _ in cells):
+            why = "和党员并列的“群众”是政治面貌，不是选民"
+        elif before and _is_of_another_thing(number, before):
+            why = f"没有说清是不是前面“{before.head}”的"
+        if why and number.figure:
+            yield number.binding.slot.start, why
+
+
+def _row_restriction(cells: list[tuple[str, str]]) -> str:
+    for head, words in cells:
+        if _REMARKS.fullmatch(head) and not _NO_LIMIT.match(words):
+            return f"{head}里写着“{words}”，请核对数的是不是全部"
+        if _YEARS.match(head) and _BARE_YEAR.fullmatch(words):
+            return f"这一行是{words}年的数"
+        if _DAYS.search(head) and words and any(_EVENT_HEADING.search(other) for other, _ in cells):
+            return "这一行是去年的一次活动"
+    return ""
+
+
+def _is_of_another_thing(number: _CellBinding, before: _CellBinding) -> bool:
+    """办结数 behind 建议数 is of suggestions, whatever else can be concluded in that village."""
+    if nouns_in(number.head) or "@" not in number.figure or not nouns_in(before.head):
+        return False
+    registers = {
+        figure.partition(".")[0] for figure in (before.figure, *before.binding.alternatives)
+    }
+    return number.figure.partition(".")[0] not in registers

@@ -1,0 +1,84 @@
+"""Merge two drafts that were edited from the same one, paragraph by paragraph."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from enum import StrEnum
+
+from daibiao.lib.paragraph_merge import Content, Take, merge_paragraphs
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
+
+Paragraphs = tuple[Paragraph, ...]
+
+
+class Keep(StrEnum):
+    OURS = "ours"
+    THEIRS = "theirs"
+    BOTH = "both"
+
+
+@dataclass(frozen=True)
+class Clash:
+    """A place that both sides changed differently; a side that deleted it is empty."""
+
+    theirs: Paragraphs
+    ours: Paragraphs
+
+    def settled(self, keep: Keep) -> Paragraphs:
+        both = self.theirs + self.ours
+        return {Keep.THEIRS: self.theirs, Keep.OURS: self.ours, Keep.BOTH: both}[keep]
+
+
+@dataclass(frozen=True)
+class MergedDraft:
+    """The paragraphs in order, with a clash wherever a person has to choose."""
+
+    parts: tuple[Paragraph | Clash, ...]
+
+    @property
+    def clashes(self) -> list[Clash]:
+        return [part for part in self.parts if isinstance(part, Clash)]
+
+    def settled(self, choices: Sequence[Keep] = ()) -> Draft:
+        """Return the draft, given one choice for each clash."""
+        remaining = iter(choices)
+        paragraphs: list[Paragraph] = []
+        for part in self.parts:
+            paragraphs += part.settled(next(remaining)) if isinstance(part, Clash) else [part]
+        return Draft(tuple(paragraphs))
+
+
+def merge_drafts(base: Draft | None, theirs: Draft, ours: Draft) -> MergedDraft:
+    """Return `base` with the changes of both sides. Without a base, every difference clashes.
+
+    Edits within one paragraph are not combined: nobody would read the result before it is saved.
+    """
+    parts = _differences(theirs, ours) if base is None else _three_way(base, theirs, ours)
+    return MergedDraft(tuple(parts))
+
+
+def _three_way(base: Draft, theirs: Draft, ours: Draft) -> Iterator[Paragraph | Clash]:
+    contents = (_content(draft.paragraphs) for draft in (base, theirs, ours))
+    for place in merge_paragraphs(*contents):
+        their = () if place.theirs is None else (theirs.paragraphs[place.theirs],)
+        our = () if place.ours is None else (ours.paragraphs[place.ours],)
+        if place.take is Take.THEIRS:
+            yield from their
+        elif place.take is Take.OURS:
+            yield from our
+        else:
+            yield Clash(their, our)
+
+
+def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | Clash]:
+    left, right = theirs.paragraphs, ours.paragraphs
+    matcher = SequenceMatcher(None, _content(left), _content(right), autojunk=False)
+    for tag, a, b, c, d in matcher.get_opcodes():
+        yield from left[a:b] if tag == "equal" else [Clash(left[a:b], right[c:d])]
+
+
+def _content(paragraphs: Paragraphs) -> list[Content]:
+    """Leave out the recipes, which the server rewrites at each save."""
+    return [Content(paragraph.tokens, paragraph.kind) for paragraph in paragraphs]

@@ -1,0 +1,222 @@
+"""Find the figure that words name: a question, or the headings of a form's cell.
+
+`match_figures` is the one way from words to a figure. It tries the figure's own name, then its
+everyday names, then the vocabulary of reports; similar names are only offered.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache, lru_cache
+from itertools import pairwise
+
+from django.utils import timezone
+
+from daibiao.core.registers.columns import Kind as Holds
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.codes import (
+    AS,
+    base_of,
+    filter_columns,
+    filtered_code,
+    filters_of,
+    parts_of,
+    require_figure,
+)
+from daibiao.figures.comparisons import AGAINST
+from daibiao.figures.everyday import (
+    HOW_MANY,
+    UNITS,
+    figure_with_own_name,
+    figures_called,
+    split_unit,
+)
+from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.list_figures import DAYS, NAMES, forms_of
+from daibiao.figures.subperiods import TIME
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.figure_matching.binding.binder import suggest_for_slots
+from daibiao.papers.reports.figure_matching.tables.headings import (
+    figure_for_headings,
+    without_item_mark,
+)
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.periods import read_period
+
+MAX_RESULTS = 8
+MAX_QUERY_CHARS = 60
+CACHE_SIZE = 2000
+_BRACKETS_AT_END = lazy_re("[（(]([^（()）]*)[）)]$")
+_SAYS_NOTHING = lazy_re("数量|数值|数据|完成数")
+_HOW_MANY = lazy_re(r"多少|几|[XＸx]{2,}|\d+")
+_STOP_WORDS = lazy_re(r"今年|去年|一共|总共|全年|我们|全镇|有|了|的|吗|？|\?|，|。|\s")
+
+
+_LEFT_OUT = lazy_re(r"（不含.*?）")
+_FORMS = {
+    DAYS: re.compile(r"哪一?天|几月几[日号]|几号|什么时候|何时|日期"),
+    NAMES: re.compile(r"有?哪些|哪几[个位次]|名单|名称|名字|叫什么|有谁|是谁"),
+}
+Names = Mapping[Holds, Sequence[str]]
+
+
+@dataclass(frozen=True)
+class FigureMatch:
+    """The figures, best first. If the match `is_sure` there is one, and it needs no question."""
+
+    figures: tuple[Figure, ...] = ()
+    is_sure: bool = False
+    is_by_vocabulary: bool = False
+
+
+@lru_cache(CACHE_SIZE)
+def match_figures(*labels: str) -> FigureMatch:
+    """Return the figures that the words name; several labels are a cell's headings, widest first.
+
+    The result is empty where nothing names a figure; `offer_figures` then has similar ones.
+    """
+    names, units = _names_and_units(labels)
+    if not names:
+        return FigureMatch()
+    unit = f"（{units[-1]}）" if units else ""
+    called = figures_called("".join(names) + unit)
+    if len(called) == 1:
+        return FigureMatch((called[0],), is_sure=True)
+    code = figure_for_headings([_as_heading(label) for label in labels])[0]
+    if code:
+        return FigureMatch((require_figure(code),), is_sure=True, is_by_vocabulary=True)
+    return FigureMatch(tuple(called))
+
+
+def offer_figures(*labels: str) -> list[Figure]:
+    """Return the figures that the words may mean, best first, for a person to choose from."""
+    names, units = _names_and_units(labels)
+    words = "".join(names)
+    of_one_label = [figure for name in reversed(names) for figure in figures_called(name)]
+    codes = (*_search_as_sentence(words), *_search_by_bigrams(words))
+    similar = [BY_CODE[code] for code in codes if code in BY_CODE]
+    # Among those of one name, the group heading decides: 办结 under 代表建议.
+    both = [figure for figure in similar if figure in of_one_label]
+    others = [f for f in (*both, *of_one_label, *similar) if f.kind is not Kind.NAME]
+    others = list({figure.code: figure for figure in others}.values())[:MAX_RESULTS]
+    others.sort(key=lambda figure: figure.unit not in units)
+    offers = (*match_figures(*labels).figures, *others)
+    return list({figure.code: figure for figure in offers}.values())[:MAX_RESULTS]
+
+
+def _names_and_units(labels: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Split 其中：女代表（名） into the name 女代表 and the unit 名; drop headings such as 数量."""
+    names, units = [], []
+    for label in labels:
+        if label in UNITS:
+            units.append(label)
+            continue
+        name = label if figure_with_own_name(label) else without_item_mark(label)
+        in_brackets = _BRACKETS_AT_END.search(name)
+        if in_brackets and in_brackets[1] in UNITS:
+            units.append(in_brackets[1])
+            name = name[: in_brackets.start()]
+        if name and not _SAYS_NOTHING.fullmatch(name):
+            names.append(name)
+    return names, units
+
+
+def _as_heading(words: str) -> str:
+    """Write the question 培训多少场次 as the heading 培训（场次）."""
+    if not HOW_MANY.search(words):
+        return words
+    name, unit = split_unit(words)
+    return f"{name}（{unit}）" if unit else name
+
+
+def search_figures(words: str, names: Names | None = None) -> list[Figure]:
+    """Return the figures to offer for a question that may name a place or a time, best first.
+
+    `names` are the town's villages and homes. If the question names one, or months, the filtered
+    figure precedes the total; if it asks for names or days, lists precede numbers.
+    """
+    query = words.strip()[:MAX_QUERY_CHARS]
+    if figure_with_own_name(query):  # 上年结转 names no period
+        return offer_figures(query)
+    query, filters = _extract_places(query, names or {})
+    query, forms = _extract_list_forms(query)
+    period = read_period(query, timezone.localdate())
+    figures = offer_figures(period.rest)
+    parts = dict.fromkeys(
+        code
+        for figure in figures
+        for code in (_filtered_code(figure, filters, period.months), figure.code)
+    )
+    wanted = [require_figure(code) for code in parts]
+    return [*_list_figures(wanted, forms), *wanted][:MAX_RESULTS]
+
+
+def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
+    """Return the lists of the best figure's register; a sum or rate has none of its own."""
+    same_register = [figure for figure in figures if figure.source.name == figures[0].source.name]
+    whole = [
+        figure for figure in FIGURES if same_register and figure.source == same_register[0].source
+    ]
+    able = [(f, form) for f in (*same_register, *whole[:1]) for form in sorted(forms_of(f) & forms)]
+    return [
+        require_figure(code) for code in dict.fromkeys(f"{f.code}{AS}{form}" for f, form in able)
+    ]
+
+
+def _extract_list_forms(words: str) -> tuple[str, set[str]]:
+    forms = {form for form, pattern in _FORMS.items() if pattern.search(words)}
+    for form in forms:
+        words = _FORMS[form].sub("", words)
+    return words, forms
+
+
+def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
+    filters: dict[Holds, str] = {}
+    known = [(len(name), name, kind) for kind, called in names.items() for name in called]
+    for _, name, kind in sorted(known, reverse=True):
+        if kind not in filters and name in words:
+            filters[kind], words = name, words.replace(name, "")
+    return words, filters
+
+
+def _filtered_code(figure: Figure, filters: Mapping[Holds, str], months: str) -> str:
+    """Add the place and the months to the filters that the figure has; a sum takes none."""
+    if AGAINST in figure.code or len(parts_of(figure.code)) > 1:
+        return figure.code
+    values = {condition.column.field: condition.value for condition in filters_of(figure.code)}
+    for column in reversed(filter_columns(require_figure(base_of(figure.code)))):
+        if column.kind in filters:
+            values[column.field] = filters[column.kind]
+    if months:
+        values[TIME.field] = months
+    return filtered_code(figure.code, values)
+
+
+def _search_as_sentence(words: str) -> list[str]:
+    """The figures that words ask for as a sentence with a blank: 培训多少场次."""
+    text = f"{_HOW_MANY.sub('XX', words)}。"
+    slots = parse(text).slots
+    by_slot = suggest_for_slots(text, slots, range(len(slots)))
+    return [code for number in sorted(by_slot) for code in by_slot[number][:3]]
+
+
+def _search_by_bigrams(words: str) -> list[str]:
+    """The figures that share pairs of characters with the words, the likeliest first."""
+    query = _bigrams(_STOP_WORDS.sub("", _HOW_MANY.sub("", words)))
+    scores = []
+    for place, figure in enumerate(FIGURES):
+        name, example = _figure_bigrams(figure.code)
+        scores.append((2 * len(query & name) + len(query & example), -place, figure.code))
+    return [code for shared, _, code in sorted(scores, reverse=True) if shared]
+
+
+@cache
+def _figure_bigrams(code: str) -> tuple[frozenset[str], frozenset[str]]:
+    figure = next(figure for figure in FIGURES if figure.code == code)
+    return _bigrams(_LEFT_OUT.sub("", figure.name)), _bigrams(figure.example)
+
+
+def _bigrams(words: str) -> frozenset[str]:
+    return frozenset(map("".join, pairwise(words)))

@@ -1,0 +1,176 @@
+"""The subjects of papers with their sentence patterns, read from `subjects/*.toml`."""
+
+from __future__ import annotations
+
+import re
+import tomllib
+from collections.abc import Iterable
+from functools import cache, cached_property
+from pathlib import Path
+from typing import Any
+
+from pydantic import BaseModel, ConfigDict
+
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.papers.reports.drafts.recipe import Length, Reader
+from daibiao.records.activities.models.activities import NamedKind
+
+OTHER = "other"  # takes the starred records of registers that no subject claims
+_FIGURE_CODE = re.compile(r"[a-z_]+(?:\.[a-z_]+)+")
+_USE = re.compile(r"\{use (\w+)\}")
+
+
+class SentencePattern(BaseModel):
+    """One sentence, in several wordings.
+
+    With `each`, it is written for single records of that kind: every starred one, and `cases` many
+    in a short, usual and long paper. `fallback` is used if no wording can be filled. Papers shorter
+    than `from_length` omit it. A `lead` appears only if other sentences follow; a `frame` needs no
+    fact. A case that the clerk has put into a sentence of her own is told as `own_words`.
+
+    A speech prefers the `spoken` wordings; if that list is empty, it leaves the sentence to the
+    attached table. Only the `readers` get it at all. One that stands `alone` is written where its
+    subject has nothing else to say. `item` opens a numbered item (一是…) of a highlight; the
+    highlighted fields take turns among its labels.
+
+    Events that are known from a news item are told only by the patterns for `news`, and all of
+    them. Such a pattern takes those whose 自定类别 it has `named`, or else those that none names.
+
+    Like cases get one sentence, worded as `together`. Each may then add a `brief` one of its own.
+    Cases of which no brief one can be written are named in one `joined` sentence.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    wordings: tuple[str, ...]
+    fallback: str = ""
+    own_words: str = ""
+    each: str = ""
+    cases: tuple[int, int, int] = (1, 1, 1)
+    from_length: Length = Length.SHORT
+    lead: bool = False
+    frame: bool = False
+    spoken: tuple[str, ...] | None = None
+    readers: tuple[Reader, ...] = tuple(Reader)
+    alone: bool = False
+    item: tuple[str, ...] = ()
+    news: bool = False
+    named: tuple[NamedKind, ...] = ()
+    together: tuple[str, ...] = ()
+    brief: tuple[str, ...] = ()
+    joined: tuple[str, ...] = ()
+
+    @property
+    def all_wordings(self) -> tuple[str, ...]:
+        single = (*self.wordings, *(self.spoken or ()), self.fallback, self.own_words)
+        return (*single, *self.together, *self.brief, *self.joined)
+
+    def cases_at(self, length: Length) -> int:
+        return self.cases[-1] + 2 if length is Length.FULL else self.cases[length]
+
+
+class Highlight(BaseModel):
+    """What makes a subject one of the year's highlights, with a `heading` of its own.
+
+    It takes over the subjects that it `covers`, or else the cases of one `field`. `group` places it
+    in an outline, and a change of its `figure` against last year speaks for it. It is not
+    proposed while the figure that it `needs` is zero, because its heading would be untrue.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    heading: str
+    group: str
+    covers: tuple[str, ...] = ()
+    field: str = ""
+    figure: str = ""
+    needs: str = ""
+
+
+class Subject(BaseModel):
+    """What a paragraph can be about.
+
+    `keywords` recognise it in last year's report; only subjects that have some are offered to the
+    clerk. Starred records of its `registers` are told here. `asks` are the figures that an office
+    without these registers is asked for, and `example` shows how to state an event. `listed` words
+    an answer that only lists names. A `direction` is a heading among next year's tasks.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    name: str
+    sentences: dict[str, SentencePattern] = {}
+    keywords: tuple[str, ...] = ()
+    registers: tuple[str, ...] = ()
+    asks: tuple[str, ...] = ()
+    example: str = ""
+    listed: str = ""
+    proposal: bool = False
+    highlight: Highlight | None = None
+    direction: str = ""
+
+    @cached_property
+    def figures(self) -> set[str]:
+        return figures_in(w for s in self.sentences.values() for w in s.all_wordings)
+
+    def stated_codes(self, key: str) -> set[str]:
+        """Return the codes of the stated facts that can give this subject something to say."""
+        patterns = (w for sentence in self.sentences.values() for w in sentence.all_wordings)
+        answers = {code for p in patterns for code in re.findall(r"year\.\w+", p)}
+        return {f"event.{key}", *self.asks, *answers}
+
+
+def figures_in(patterns: Iterable[str]) -> set[str]:
+    """Return the codes of the catalogue's figures that the patterns name."""
+    return {code for p in patterns for code in _FIGURE_CODE.findall(p) if code in BY_CODE}
+
+
+@cache
+def subjects() -> dict[str, Subject]:
+    """Return all subjects by key, in the order of their files."""
+    tables: dict[str, Any] = {}
+    fragments = tomllib.loads(Path(__file__).with_name("fragments.toml").read_text("utf-8"))
+    for path in sorted(Path(__file__).with_name("subjects").glob("*.toml")):
+        source = _USE.sub(lambda use: fragments[use[1]], path.read_text(encoding="utf-8"))
+        tables |= tomllib.loads(_for_each_field(source))
+    for table in tables.values():
+        for name, sentence in table.get("sentences", {}).items():
+            if original := sentence.pop("like", ""):
+                key, _, other = original.partition(".")
+                table["sentences"][name] = tables[key]["sentences"][other] | sentence
+    return {key: Subject.model_validate(table) for key, table in tables.items()}
+
+
+def _for_each_field(source: str) -> str:
+    """Repeat a file that begins with a table [fields] for each of its lines."""
+    if not (start := re.search(r"^\[FIELD_KEY]", source, re.MULTILINE)):
+        return source
+    fields, template = tomllib.loads(source[: start.start()])["fields"], source[start.start() :]
+    return "".join(
+        template.replace("FIELD_KEY", f"field_{field}")
+        .replace("FIELD_NAME", name)
+        .replace("FIELD_HEADING", heading)
+        .replace("FIELD", field)
+        for field, (name, heading) in fields.items()
+    )
+
+
+def highlight_of(key: str) -> Highlight | None:
+    return subjects()[key].highlight if key in subjects() else None
+
+
+def covered_by(keys: Iterable[str]) -> set[str]:
+    """Return the subjects that the highlights among these keys take over."""
+    return {covered for key in keys if (found := highlight_of(key)) for covered in found.covers}
+
+
+def subjects_with_news() -> list[str]:
+    return [key for key, one in subjects().items() if any(s.news for s in one.sentences.values())]
+
+
+def offered_subjects() -> dict[str, Subject]:
+    return {key: subject for key, subject in subjects().items() if subject.keywords}
+
+
+def subject_of_register(slug: str) -> str:
+    return next((key for key, subject in subjects().items() if slug in subject.registers), OTHER)

@@ -1,0 +1,22 @@
+"""Find the masks of a request that a model has copied into its paper.
+
+They are not put back by the program: a mask may stand for a road, or for somebody in need.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.check_results import Cause, Fact, Level, Problem
+
+_MASK = lazy_re(r"\w?某某|（略）|（号码）")
+
+
+def mask_problems(sentence: str, facts: Iterable[Fact]) -> Iterator[Problem]:
+    """Yield an error for each mask, unless the original of one of the facts is written so."""
+    originals = "\n".join(fact.source or fact.text for fact in facts)
+    for mask in _MASK.finditer(sentence):
+        if mask[0] not in originals:
+            message = f"“{mask[0]}”是发出时遮去的字，请改回原来的名称，或者改成“一位村民”等说法"
+            yield Problem(Level.ERROR, Cause.RESIDENT, message, *mask.span())

@@ -1,0 +1,82 @@
+"""Compare a paper with its source, the town's own of last year and those of other towns."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.db.models import QuerySet
+
+from daibiao.papers.reports.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import (
+    draft_of_report,
+    is_borrowed,
+    newest_template,
+    period_of,
+    reports_until,
+)
+from daibiao.papers.reports.signing.overlap import shared_share
+from daibiao.text.prose.document import parse
+
+HIGH_PERCENT = 30  # no rule sets a limit; from here the share is marked
+
+
+@dataclass(frozen=True)
+class Repetition:
+    """Only the share leaves this module: another town's text is not for this one to read."""
+
+    against: str
+    percent: int
+
+    @property
+    def is_high(self) -> bool:
+        return self.percent >= HIGH_PERCENT
+
+
+def repetitions_of(report: Report) -> list[Repetition]:
+    """Return one share for each comparison that has a paper of the same kind."""
+    text, towns = prose_of(draft_of_report(report)), _other_towns_papers(report)
+    compared = {
+        "去年的同类文稿": _last_years_paper(report),
+        f"本县其他{len(towns)}个乡镇的同类文稿": towns,
+    }
+    shares = {name: shared_share(text, others) for name, others in compared.items() if others}
+    if (source := PaperSource.load(report.source)).clauses:
+        name = "借来的模板" if source.is_borrowed else "原稿"
+        shares = {name: source.share_of(text)} | shares
+    return [Repetition(against, round(100 * share)) for against, share in shares.items()]
+
+
+def _texts(reports: QuerySet[Report]) -> list[str]:
+    return [prose_of(from_stored(text)) for text in reports.values_list("paragraphs", flat=True)]
+
+
+def _last_years_paper(report: Report) -> list[str]:
+    """The one written here, or else the uploaded report if it is of that year."""
+    earlier = reports_until(report.place, report.year - 1).filter(year=report.year - 1)
+    same = [paper for paper in earlier if paper.form == report.form]
+    # A paper written from an uploaded one has no form; only its period tells its kind.
+    alike = [
+        paper
+        for paper in earlier
+        if not (paper.book or report.book or (paper.form and report.form))
+        and period_of(paper).is_about_as_long_as(period_of(report))
+    ]
+    if papers := same or alike:
+        return [prose_of(draft_of_report(papers[0]))]
+    uploaded = newest_template(report.township) if report.township and not report.book else None
+    if uploaded is None or parse(uploaded.text).reported_year() != report.year - 1:
+        return []
+    return [] if is_borrowed(uploaded) else [uploaded.text]
+
+
+def _other_towns_papers(report: Report) -> list[str]:
+    """The paper that each town has edited last."""
+    if report.township is None or report.township.county_id is None:
+        return []
+    papers = Report.objects.filter(
+        township__county=report.township.county_id, year=report.year, form=report.form
+    ).exclude(township=report.township)
+    latest = dict(papers.order_by("edited_at", "pk").values_list("township", "pk"))
+    return _texts(Report.objects.filter(pk__in=latest.values()))

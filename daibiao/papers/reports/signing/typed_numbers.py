@@ -1,0 +1,57 @@
+"""The typed numbers of a report for which the person signing must name a source."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.drafts.review import OpenPlace, Review
+from daibiao.papers.reports.figure_matching.naming import name_figures
+from daibiao.papers.reports.renewing.numbers import counts_nothing
+from daibiao.text.prose.claims.scope import Mood
+
+_STOP = re.compile("[。！？；\n]")
+_ARTICLES = frozenset({"一个", "一项", "一条", "一份"})
+
+
+@dataclass(frozen=True, eq=False)
+class TypedNumber:
+    """A number with the words before and after it; `sentence` if the check found it unproved.
+
+    One that `is_lent` came with a borrowed text, so nobody here has typed it.
+    """
+
+    place: OpenPlace
+    before: str
+    after: str
+    sentence: CheckedSentence | None = None
+    is_lent: bool = False
+
+
+def numbers_needing_source(review: Review, source: PaperSource | None = None) -> list[TypedNumber]:
+    """Return the typed numbers that state a fact: not targets, rules or 一个 as an article."""
+    if not review.loose:
+        return []
+    text = review.draft.text
+    exempt = {
+        binding.slot.start
+        for binding in name_figures(text)
+        if counts_nothing(text, binding)
+        or (binding.claim and binding.claim.scope.mood is not Mood.DONE)
+    }
+    numbers = []
+    for place in review.loose:
+        sentence = next((s for s in review.checked if s.start <= place.start < s.end), None)
+        before, after = _STOP.split(text[: place.start])[-1], _STOP.split(text[place.end :])[0]
+        if sentence:
+            is_needed = not sentence.proves(place.start, place.end)
+        else:
+            is_article = place.text in _ARTICLES and after[:1].isalpha()
+            is_needed = place.start not in exempt and not is_article
+            is_needed = is_needed and (place.start, place.end) not in review.agreeing
+        if is_needed:
+            is_lent = bool(source and source.lent_number(text, place.start, place.end))
+            numbers.append(TypedNumber(place, before, after, sentence, is_lent and not sentence))
+    return numbers

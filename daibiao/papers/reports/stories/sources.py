@@ -1,0 +1,114 @@
+"""The texts of a record from which its story is told, and the short ones that are offered whole."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.private_matters import is_private_matter
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
+from daibiao.records.matters.models.disputes import DisputeKind, Performed
+from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.outcomes import outcome_of, round_on
+
+MIN_STATEMENT_LENGTH = 2
+MAX_STATEMENT_LENGTH = 50
+# Village and month are enough for neighbours to recognise a family's quarrel.
+INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
+# A colon opens a letter (尊敬的书记：) or a list.
+_INNER_STOP = lazy_re(r"[。！？!?；;：\n\r]|(?<!\d):")
+_LAST_STOPS = "。！!；;，,. \u3000"
+
+
+@dataclass(frozen=True)
+class Source:
+    """A text as its author wrote it. `part` is the part of the story that it speaks of, if one."""
+
+    part: str
+    label: str
+    text: str
+
+
+def sources_of(row: Any, until: date) -> list[Source]:
+    """Return the texts that the row holds on the day `until`; none of a secret matter."""
+    if isinstance(row, Opinion):
+        sources = _of_opinion(row, until)
+    elif isinstance(row, Suggestion):
+        sources = _of_suggestion(row, until)
+    elif isinstance(row, Dispute):
+        sources = _of_dispute(row, until)
+    else:
+        sources = []
+    return [source for source in sources if source.text.strip()]
+
+
+def short_cells(sources: list[Source]) -> dict[str, str]:
+    """Return, by part, the first source that is one short statement; none of a private matter."""
+    if any(is_private_matter(source.text) for source in sources):
+        return {}
+    cells: dict[str, str] = {}
+    for source in sources:
+        if source.part and (statement := as_statement(source.text)):
+            cells.setdefault(source.part, statement)
+    return cells
+
+
+def as_statement(text: str) -> str:
+    """Return a text without its last stop if it is one short statement, and else nothing."""
+    statement = text.strip().rstrip(_LAST_STOPS)
+    is_short = MIN_STATEMENT_LENGTH <= len(statement) <= MAX_STATEMENT_LENGTH
+    if not is_short or is_nothing(statement) or _INNER_STOP.search(statement.rstrip("？?")):
+        return ""
+    return statement
+
+
+def is_result_in_doubt(row: Any, until: date) -> bool:
+    """Whether a matter's answer came after that day, or was rejected and not made good since."""
+    if isinstance(row, Opinion):
+        current = round_on(row, until)
+        is_reopened = current is not row and current.result == Result.OPEN
+        answered_on, satisfaction = current.resulted_on, current.satisfaction
+    elif isinstance(row, Suggestion):
+        is_reopened = False
+        answered_on, satisfaction = row.replied_on, row.satisfaction
+    else:
+        return False
+    is_later = answered_on is not None and answered_on > until
+    return is_reopened or is_later or satisfaction == Satisfaction.DISSATISFIED
+
+
+def _of_opinion(opinion: Opinion, until: date) -> list[Source]:
+    if opinion.secret:
+        return []
+    sources = [Source("problem", "反映内容", opinion.content)]
+    current = round_on(opinion, until)
+    if current.result != Result.OPEN and not is_result_in_doubt(opinion, until):
+        sources.append(Source("result", "办理情况", outcome_of(opinion, until).line))
+        sources.append(Source("result", "答复内容", current.answer))
+    return sources
+
+
+def _of_suggestion(suggestion: Suggestion, until: date) -> list[Source]:
+    sources = []
+    is_secret = suggestion.opinion is not None and suggestion.opinion.secret
+    if suggestion.content.strip() != suggestion.title and not is_secret:
+        sources.append(Source("problem", "建议正文", suggestion.content))
+    if suggestion.result_class and not is_result_in_doubt(suggestion, until):
+        sources.append(Source("result", "办理情况", outcome_of(suggestion, until).line))
+        if letters := [*suggestion.letters.all()]:
+            sources.append(Source("result", "答复内容", letters[-1].words))
+    return sources
+
+
+def _of_dispute(dispute: Dispute, until: date) -> list[Source]:
+    if dispute.kind in INTIMATE_DISPUTES:
+        return []
+    sources = [Source("problem", "纠纷情况", dispute.facts)]
+    is_broken = dispute.performed == Performed.BROKEN and (dispute.followed_up_on or until) <= until
+    if dispute.settled_on is not None and dispute.settled_on <= until and not is_broken:
+        sources.append(Source("result", "协议内容", dispute.agreement))
+    return sources

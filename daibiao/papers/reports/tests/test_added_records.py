@@ -1,0 +1,88 @@
+"""After a new record the check words only that one, and knows what it would know afresh."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+import pytest
+
+from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.records.matters.models import Opinion, Suggestion
+from tests.support.builders import OPERATOR, a_deputy, a_township
+
+pytestmark = pytest.mark.django_db
+DAY = date(2025, 3, 5)
+TITLE = "关于修复白永胜门前被洪水冲毁的灌溉水渠和机耕道路的建议"
+
+
+@pytest.fixture
+def town() -> Township:
+    town = a_township()
+    row = Suggestion(township=town, lead=a_deputy(town), title=TITLE, received_on=DAY)
+    save(row=row, township=town.pk, by=OPERATOR)
+    add_opinion(town, content="路灯不亮")
+    return town
+
+
+def add_opinion(town: Township, **values: Any) -> None:
+    row = Opinion(township=town, received_on=DAY, **{"content": "水管漏水", **values})
+    save(row=row, township=town.pk, by=OPERATOR)
+
+
+def indexed(town: Township) -> list[Fact]:
+    """Return the facts that the check uses now, having compared them with fresh ones."""
+    scope = Scope(town, Period.year(2025))
+    facts = PeriodRecords.of(recent_facts(scope)).records.index.facts
+    fresh = PeriodRecords(Facts(scope)).records.index.facts
+    assert [(fact, fact.columns) for fact in facts] == [(fact, fact.columns) for fact in fresh]
+    return facts
+
+
+def suggestion_in(facts: list[Fact]) -> Fact:
+    (fact,) = (one for one in facts if one.address and one.address[0] == "suggestions")
+    return fact
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("speaker", ["", "赵桂香"])
+def test_new_opinions_leave_the_other_records_as_they_were_worded(
+    town: Township, speaker: str
+) -> None:
+    before = indexed(town)
+    add_opinion(town, speaker=speaker)
+    add_opinion(town)
+    after = indexed(town)
+    assert suggestion_in(after) is suggestion_in(before)
+    assert sum(fact.address is not None and fact.address[0] == "opinions" for fact in after) == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "values", [{"speaker": "白永胜"}, {"content": TITLE, "secret": True}], ids=["name", "words"]
+)
+def test_what_a_new_opinion_protects_leaves_the_older_records(
+    town: Township, values: dict[str, Any]
+) -> None:
+    assert "白永胜" in suggestion_in(indexed(town)).text
+    add_opinion(town)
+    indexed(town)  # the suggestion was last searched for names two versions ago
+    add_opinion(town, **values)
+    assert "白永胜" not in suggestion_in(indexed(town)).text
+
+
+def test_a_correction_between_two_new_records_is_seen(town: Township) -> None:
+    indexed(town)
+    add_opinion(town)
+    row = Suggestion.objects.get()
+    row.title = "关于加宽村道的建议"
+    save(row=row, township=town.pk, by=OPERATOR)
+    add_opinion(town)
+    assert "加宽村道" in suggestion_in(indexed(town)).text

@@ -1,0 +1,163 @@
+from __future__ import annotations
+
+import json
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from daibiao.papers.reports.drafts.draft import (
+    KINDS,
+    Chip,
+    CutsAChip,
+    Draft,
+    Paragraph,
+    chip,
+    merge_text,
+    read_line,
+)
+from daibiao.papers.reports.drafts.serialization import (
+    NoDraft,
+    as_stored,
+    from_lines,
+    from_page,
+    from_stored,
+)
+
+TRAINING = Chip("training.sessions", "14")
+WORDS = st.text(
+    st.characters(
+        exclude_categories=("Cs", "Cc", "Zl", "Zp"), exclude_characters="\ufeff\u200b【】#"
+    ),
+    max_size=12,
+).filter(lambda text: text not in {"\ufffe", "\uffff"} and "\ufffe" not in text)
+CHIPS = st.builds(
+    Chip,
+    st.sampled_from(["training.sessions", "funds.spent", "homes.names"]),
+    st.sampled_from(["14", "2.5", "东坡村、上河村", "0"]),
+    st.sampled_from(["", "万", "亿"]),
+)
+PIECES = st.lists(WORDS | CHIPS, min_size=1, max_size=6).map(merge_text)
+PARAGRAPHS = st.builds(Paragraph, st.sampled_from(sorted(KINDS)), PIECES)
+DRAFTS = st.lists(PARAGRAPHS, max_size=5).map(lambda made: Draft(tuple(made)))
+
+
+def body(*pieces: str | Chip) -> Draft:
+    return Draft((Paragraph("body", pieces),))
+
+
+def chips(draft: Draft) -> list[Chip]:
+    return [placed.chip for placed in draft.chips]
+
+
+@given(PIECES)
+def test_line_round_trips_through_tokens(pieces: tuple[str | Chip, ...]) -> None:
+    clean = read_line(Paragraph("body", pieces).tokens)
+    assert clean == read_line(Paragraph("body", clean).tokens)
+    assert [p for p in clean if isinstance(p, Chip)] == [p for p in pieces if isinstance(p, Chip)]
+
+
+@given(DRAFTS)
+def test_draft_round_trips_through_storage(draft: Draft) -> None:
+    assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
+
+
+@given(DRAFTS)
+def test_draft_round_trips_through_the_editor(draft: Draft) -> None:
+    """But for blanks at the ends of a line and lines without a word."""
+    once = from_page(json.dumps([[p.kind, p.tokens] for p in draft.paragraphs]))
+    again = from_page(json.dumps([[p.kind, p.tokens] for p in once.paragraphs]))
+    assert again == once
+    assert chips(once) == chips(draft)
+    assert from_lines("\r\n".join(p.tokens for p in once.paragraphs), once) == once
+
+
+@given(DRAFTS, st.data())
+def test_no_change_of_the_words_breaks_a_chip(draft: Draft, data: st.DataObject) -> None:
+    length = len(draft.text)
+    start = data.draw(st.integers(0, length))
+    end = data.draw(st.integers(start, length))
+    if not draft.paragraphs:
+        return
+    try:
+        changed = draft.changed(start, end, ("新的字",))
+    except CutsAChip:
+        return
+    outside = [p.chip for p in draft.chips if p.end <= start or p.start >= end]
+    assert chips(changed) == outside
+    assert changed.text == draft.text[:start] + "新的字" + draft.text[end:]
+
+
+def test_words_beside_a_chip_are_replaced_and_the_chip_stays() -> None:
+    draft = body("组织培训", TRAINING, "场，再接再励")
+    assert draft.changed(9, 12, ("再接再厉",)).text == "组织培训14场，再再接再厉"
+    assert chips(draft.changed(0, 4, ())) == [TRAINING]
+
+
+@pytest.mark.parametrize(("start", "end"), [(5, 6), (4, 5), (0, 5), (5, 8)])
+def test_a_chip_is_never_cut(start: int, end: int) -> None:
+    with pytest.raises(CutsAChip):
+        body("组织培训", TRAINING, "场次").changed(start, end, ("x",))
+
+
+def test_a_change_over_two_paragraphs_is_refused() -> None:
+    draft = Draft((Paragraph("body", ("一",)), Paragraph("body", ("二",))))
+    with pytest.raises(CutsAChip):
+        draft.changed(0, 3, ("三",))
+
+
+def test_a_paragraph_that_becomes_empty_goes() -> None:
+    draft = Draft((Paragraph("body", ("一二",)), Paragraph("body", ("三",))))
+    assert draft.changed(0, 2, ()).text == "三"
+
+
+@pytest.mark.parametrize(
+    "words", ["甲【一】#村、乙 村", "1#2#换热站", "A\\B\\", "【7#homes.built】"]
+)
+def test_the_markup_escapes_its_signs_in_a_chip(words: str) -> None:
+    named = chip("homes.names", words)
+    assert named.text == words
+    assert read_line(f"到{named.token}看") == ("到", named, "看")
+
+
+def test_brackets_without_a_figure_code_are_plain_text() -> None:
+    assert read_line("15场【待核】，见【注#1】") == ("15场【待核】，见【注#1】",)
+
+
+def test_html_from_the_editor_is_treated_as_text() -> None:
+    sent = json.dumps([["body", "<script>alert(1)</script>【14#training.sessions】场"]])
+    assert from_page(sent).text == "<script>alert(1)</script>14场"
+
+
+def test_unknown_paragraph_kind_becomes_plain_text() -> None:
+    assert from_page(json.dumps([["style", "字"]])).paragraphs[0].kind == "body"
+
+
+@pytest.mark.parametrize(
+    "sent", ["", "null", "7", "[7]", '[["body"]]', '{"a": 1}', "[" * 100_000, '[["a","b","c"]]']
+)
+def test_malformed_input_is_refused(sent: str) -> None:
+    if sent == '{"a": 1}':
+        sent = '{"abc": 1}'
+    with pytest.raises(NoDraft):
+        from_page(sent)
+
+
+def test_oversized_text_is_refused() -> None:
+    with pytest.raises(NoDraft):
+        from_page(json.dumps([["body", "字" * 500_000]]))
+
+
+def test_a_line_break_within_a_paragraph_begins_another() -> None:
+    draft = from_page(json.dumps([["heading1", "一、开头\r\n  下面\n\n"]]))
+    assert [p.text for p in draft.paragraphs] == ["一、开头", "下面"]
+
+
+def test_lines_keep_their_kind_and_new_ones_are_classified_by_numbering() -> None:
+    known = Draft((Paragraph("title", ("题目",)), Paragraph("body", ("一、不是标题",))))
+    read = from_lines("题目\n一、不是标题\n二、新的标题\n\n", known)
+    assert [p.kind for p in read.paragraphs] == ["title", "body", "heading1"]
+
+
+def test_trailing_empty_cell_is_preserved() -> None:
+    assert from_page(json.dumps([["row", "\t甲\t"]])).paragraphs[0].text == "\t甲\t"

@@ -1,0 +1,56 @@
+"""Whether a case may leave the office, as a table of cases."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from daibiao.core.places.models import Township
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.sheet.cases import Case
+from daibiao.papers.reports.sheet.entries import DECLINED, Entry
+from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.sheet.outgoing import Outgoing
+
+KEY, NEWS_KEY = "record.opinion.whole@id=1", "record.opinion.news@id=1"
+CASE = Case(
+    key=KEY,
+    address=("opinions", 1),
+    words="蓄水池渗漏",
+    text="群众反映：蓄水池渗漏",
+    warning="",
+    is_told=True,
+    is_confirmed=False,
+    lacks_result=False,
+)
+CONFIRMED = replace(CASE, is_confirmed=True)
+LISTED = Entry(1, KEY)
+CHOSEN = replace(LISTED, case=CASE.digest)
+
+
+@pytest.mark.parametrize(
+    ("case", "entries", "this_once", "leaves"),
+    [
+        (CASE, [], [], False),
+        (CASE, [LISTED], [], False),
+        (CASE, [CHOSEN], [], True),
+        (CASE, [replace(CHOSEN, key=NEWS_KEY)], [], True),
+        (CASE, [replace(CHOSEN, key="record.opinion.whole@id=2")], [], False),
+        (replace(CASE, words="蓄水池渗漏，他家有病人"), [CHOSEN], [], False),
+        (CASE, [replace(CHOSEN, choice=False)], [], False),
+        (CASE, [LISTED], [KEY], True),
+        (CASE, [replace(LISTED, case=DECLINED)], [KEY], False),
+        (CONFIRMED, [LISTED], [], True),
+        (CONFIRMED, [replace(LISTED, case=DECLINED)], [], False),
+        (CONFIRMED, [replace(LISTED, choice=False)], [], False),
+        (CONFIRMED, None, [KEY], False),  # a paper without a sheet
+    ],
+)
+def test_a_case_leaves_only_in_the_words_that_were_chosen(
+    case: Case, entries: list[Entry] | None, this_once: list[str], *, leaves: bool
+) -> None:
+    book = FactBook(Facts(Scope(Township(pk=1), Period.year(2025))))
+    assert Outgoing(book, entries, this_once).is_chosen(case) is leaves

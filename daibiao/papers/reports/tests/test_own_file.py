@@ -1,0 +1,189 @@
+"""A Word template comes back with its blanks filled, and with nothing else changed."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from daibiao.lib.word_changes import find_text_changes, follow_span
+from daibiao.papers.reports.drafts.conversion import draft_as_written
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.paper.own_file import CannotCarry, fill_own_file, hidden_content_notice
+from daibiao.papers.reports.tests.word_files import document_of
+from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.values import with_typed_number
+from daibiao.text.documents.blanks import find_blank_cells
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.word_cleaning import without_hidden_content
+from daibiao.text.prose.quantities.blanks import find_name_blanks, with_whole_days
+from daibiao.text.prose.quantities.slots import find_slots
+from tests.support.word_templates import (
+    UNDERLINE,
+    canonical,
+    package,
+    run,
+    schema_faults,
+    templates,
+)
+
+SAMPLES = Path(__file__).parents[4] / "tests/samples"
+
+
+def draft_in(file: bytes) -> Draft:
+    upload = read_template(file)
+    return draft_as_written(upload.text, upload.carried, str)
+
+
+def cleaned(file: bytes) -> bytes:
+    return without_hidden_content(file).package
+
+
+def edited(draft: Draft, old: str, new: str) -> Draft:
+    start = draft.text.index(old)
+    return draft.changed(start, start + len(old), [new])
+
+
+def paragraphs(*lines: str) -> bytes:
+    return package("".join(f"<w:p>{run(line)}</w:p>" for line in lines))
+
+
+@pytest.mark.slow
+@given(templates())
+def test_only_the_blanks_change_each_in_its_own_format(
+    case: tuple[bytes, bytes, list[str]],
+) -> None:
+    template, expected, values = case
+    draft = draft_in(template)
+    for place, value in reversed([*zip(open_places(draft), values, strict=True)]):
+        draft = draft.changed(place.start, place.end, [with_typed_number(place.text, value)])
+    filled = fill_own_file(template, draft)
+    assert canonical(filled) == canonical(cleaned(expected))
+    assert not [*schema_faults(filled)]
+
+
+@pytest.mark.slow
+@given(templates())
+def test_a_blank_that_is_not_filled_stays_as_it_was(case: tuple[bytes, bytes, list[str]]) -> None:
+    assert fill_own_file(case[0], draft_in(case[0])) == cleaned(case[0])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["plain", "body-in-a-layout-table", "tracked-changes"])
+def test_every_number_of_a_past_report_can_be_renewed_in_its_file(name: str) -> None:
+    file = (SAMPLES / f"documents/{name}.docx").read_bytes()
+    draft = draft_in(file)
+    for slot in reversed(find_slots(draft.text)):
+        draft = draft.changed(slot.start, slot.end, [re.sub(r"\d+", "777", slot.text)])
+    filled = fill_own_file(file, draft)
+    assert "777" in draft.text
+    assert draft_in(filled).text == draft.text
+    assert canonical(filled, with_words=False) == canonical(cleaned(file), with_words=False)
+
+
+def test_a_deleted_paragraph_goes_and_an_added_one_is_refused() -> None:
+    file = paragraphs("工作汇报", "全年开会XX次。", "这一段今年用不上了。", "请予审议。")
+    draft = draft_in(file)
+    shorter = fill_own_file(file, draft.spliced(2, 3, []))
+    assert read(shorter) == "工作汇报\n全年开会XX次。\n请予审议。\n"
+    with pytest.raises(CannotCarry):
+        fill_own_file(file, draft.spliced(2, 2, [Paragraph(BODY, ("另写的一段话。",))]))
+
+
+def test_words_in_embedded_html_cannot_be_changed() -> None:
+    file = (SAMPLES / "documents/body-as-embedded-html.docx").read_bytes()
+    draft = draft_in(file)
+    with pytest.raises(CannotCarry):
+        fill_own_file(file, edited(draft, find_slots(draft.text)[-1].text, "777次"))
+
+
+def test_a_blank_behind_an_automatic_number_is_filled() -> None:
+    document, file = document_of("工作汇报"), BytesIO()
+    document.add_paragraph("XX名代表参加。", style="List Number")
+    document.save(file)
+    draft = edited(draft_in(file.getvalue()), "XX", "52")
+    assert read(fill_own_file(file.getvalue(), draft)).endswith("1.52名代表参加。\n")
+
+
+def test_a_number_on_a_line_is_renewed_between_its_spaces() -> None:
+    words = run("全年开会") + run("  12  ", UNDERLINE) + run("次。")
+    file = package(f"<w:p>{words}</w:p>")
+    assert read(fill_own_file(file, edited(draft_in(file), "12次", "9次"))) == "全年开会  9  次。\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "blanks"),
+    [
+        ("全镇    名人大代表编为    个代表小组。", ["    名", "    个"]),
+        ("入户走访  户次，组织　名代表述职。", ["  户次", "　名"]),
+        ("全镇 名人大代表参加，接待群众　　余人次。", [" 名", "　　余人次"]),
+        ("代表人数：   名   其中妇女：  名", ["   名", "  名"]),
+        ("开会【XX】次，收到建议（XX）件，【XX】镇。", ["【XX】次", "（XX）件", "【XX】"]),
+        ("填报日期：　　年　月　日", ["　　", "　月　日"]),
+        ("镇人大主席　　张三，主持会议。", []),
+        ("一、加强学习　　人大代表参加培训，项目进展顺利。", []),
+        ("姓　　名　　性　　别", []),
+        ("出席的有五十二 名代表，镇 人大主席主持。", []),
+    ],
+)
+def test_a_gap_is_a_blank_where_a_number_or_a_day_belongs(text: str, blanks: list[str]) -> None:
+    found = [slot.text for slot in find_slots(text) if slot.is_placeholder]
+    assert found + [one.text for one in with_whole_days(text, find_name_blanks(text))] == blanks
+
+
+@pytest.mark.parametrize(
+    ("table", "blanks"),
+    [
+        ("村|次数|备注/东岭村||/||", [(1, 1)]),
+        ("|去年|今年/会议|3|", [(1, 2)]),
+        ("姓名||性别|/职务||电话|", [(0, 1), (0, 3), (1, 1), (1, 3)]),
+        ("类别|项目|数量/监督|视察|2/|调研|3", []),
+        ("名称|数量/|/|", [(1, 0), (1, 1)]),
+        ("抄送：县人大|", []),
+    ],
+)
+def test_an_empty_cell_is_a_blank_where_an_entry_is_due(
+    table: str, blanks: list[tuple[int, int]]
+) -> None:
+    assert [*find_blank_cells([row.split("|") for row in table.split("/")])] == blanks
+
+
+def test_the_empty_cells_of_a_plain_text_are_blanks_too() -> None:
+    text = "情况表\n村\t次数\t人次\n东岭村\t\t\n"
+    assert read_template(text.encode()).text.endswith("东岭村\t__\t__\n")
+
+
+_texts = st.lists(st.text("甲乙12X\t ，", max_size=8), max_size=5).map("\n".join)
+
+
+@given(_texts, _texts)
+def test_the_changes_turn_one_text_into_the_other(old: str, new: str) -> None:
+    changes, text = [*find_text_changes(old, new)], old + "\n"
+    for change in reversed(changes):
+        text = (
+            text[: change.start]
+            + (new + "\n")[change.new_start : change.new_end]
+            + text[change.end :]
+        )
+    assert text == new + "\n"
+    for at, sign in enumerate(old):
+        if not any(change.start <= at < change.end for change in changes):
+            assert (new + "\n")[slice(*follow_span(at, at + 1, changes))] == sign
+
+
+def test_a_filled_copy_has_no_hidden_text_or_deletion_and_the_clerk_is_told() -> None:
+    hidden = "<w:r><w:rPr><w:vanish/></w:rPr><w:t>低保户孙有才患癌</w:t></w:r>"
+    deleted = '<w:del w:id="9" w:author="王秘书"><w:r><w:delText>周满仓</w:delText></w:r></w:del>'
+    file = package(f"<w:p>{run('我参加视察调研XX次。')}{hidden}{deleted}</w:p>")
+    filled = fill_own_file(file, edited(draft_in(file), "XX次", "3次"))
+    with ZipFile(BytesIO(filled)) as archive:
+        parts = "".join(archive.read(name).decode(errors="ignore") for name in archive.namelist())
+    assert [words for words in ("孙有才", "周满仓", "王秘书") if words in parts] == []
+    assert "视察调研3次" in read_template(filled).text
+    assert "修订记录、隐藏文字" in hidden_content_notice(file)

@@ -1,0 +1,211 @@
+"""Each button of the table of values, and what it does to a stored paper."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from daibiao.core.places.models import Township
+from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_answers import TableAnswers, accept_table, take_answers
+from daibiao.papers.reports.filling.value_choices import choices_for
+from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
+from daibiao.papers.reports.models import KeptFinding, Report
+from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.tests.drafting import retype, text_of
+from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
+from tests.support.builders import OPERATOR
+
+__all__ = ["recorded_town", "town"]
+pytestmark = pytest.mark.django_db
+
+
+def paper(town: Township, words: str, **more: Any) -> Report:
+    return template(Scope(town, YEAR), TITLE + words, **more)
+
+
+def rows(report: Report) -> list[ValueRow]:
+    report.refresh_from_db()
+    return [row for row in table_of(report).rows if not row.is_routine]
+
+
+def states(report: Report) -> list[tuple[str, str]]:
+    return [(row.words, row.state.label) for row in rows(report)]
+
+
+def press(report: Report, **answers: Any) -> int:
+    sent = TableAnswers(version=report.version, **answers)
+    return take_answers(report=report, answers=sent, by=OPERATOR)
+
+
+def test_the_rows_that_need_her_come_first_and_a_wrong_number_is_corrected(town: Township) -> None:
+    words = "有镇人大代表3名。召开人代会XX次。收到代表建议9件。新修水渠XX公里，栽树80棵。"
+    report = paper(town, words)
+    assert states(report) == [
+        ("9件", "不符"),
+        ("XX公里", "待填"),
+        ("3名", "一致"),
+        ("2次", "已填上"),
+        ("80棵", "没能核对"),
+    ]
+    table, (wrong, blank, *_) = table_of(report), rows(report)
+    assert (blank.before, blank.after) == ("新修水渠", "，栽树80棵")
+    assert table.waiting == 1  # a wrong number may get its reason at the sign-off
+    counts = table.counts
+    assert (counts.differing, counts.not_compared, counts.filled) == (1, 1, 1)
+    assert [line.needs_clerk for line in table.lines] == [False, False, True, True]
+    stretches = table.lines[-1].stretches(text_of(report))
+    assert [(one.text, one.kind, one.number) for one in stretches] == [
+        ("新修水渠", "", 0),
+        ("XX公里", "open", 1),
+        ("，栽树", "", 0),
+        ("80棵", "not_compared", 2),
+        ("。", "", 0),
+    ]
+    assert press(report, corrected=wrong.span, typed={blank.span: " 2.5 "}) == 2
+    assert text_of(report) == TITLE + (
+        "有镇人大代表3名。召开人代会2次。收到代表建议4件。新修水渠2.5公里，栽树80棵。"
+    )
+    assert rows(report)[2].earlier == "9件"
+
+
+def test_a_typed_number_is_offered_to_the_next_paper_but_a_plans_is_not(town: Township) -> None:
+    words = "新修水渠XX公里。\n二、明年的打算\n计划栽树XX棵。"
+    first = paper(town, words)
+    press(first, typed={row.span: "7" for row in rows(first)})
+    offers = [row.offers for row in rows(paper(town, words))]
+    assert [[(one.words, one.chosen_before, one.is_likely) for one in own] for own in offers] == [
+        [("7公里", "上次填的", True)],
+        [],
+    ]
+
+
+def test_a_choice_fills_the_blank_and_is_ticked_in_the_next_paper(town: Township) -> None:
+    report = paper(town, "好点子有XX件。")
+    press(report, chosen={rows(report)[0].span: "=suggestions.received"})
+    assert states(report) == [("4件", "已填上")]
+    press(report, chosen={rows(report)[0].span: "=suggestions.in_session"})
+
+    later = paper(town, "好点子有XX件。")
+    (row,) = rows(later)
+    assert (row.likely_offer.words, row.likely_offer.number, row.is_ticked) == ("4件", 4, True)
+    press(later, ticked=())
+    assert not rows(later)[0].is_ticked
+    press(later, chosen={row.span: row.first_key})
+    assert text_of(later) == f"{TITLE}好点子有4件。"
+
+
+def test_a_day_is_taken_from_the_record_that_she_presses(town: Township) -> None:
+    report = paper(town, "X月X日，大家聚在一起。")
+    (row,) = rows(report)
+    records = choices_for(row.place, table_of(report).reader, words="第八次会议").records
+    operand = next(operand for operand, value in records if "第八次" in value.name)
+    press(report, chosen={row.span: f"={operand.key} {operand.selector}"})
+    assert text_of(report) == f"{TITLE}9月9日，大家聚在一起。"
+
+
+def test_a_cell_is_named_by_its_heading_and_a_doubt_has_its_line(town: Township) -> None:
+    report = paper(town, "开展“夜访”活动。\n村\t甲项\t乙项\n柳湾村\t__\t__")
+    assert [row.heading for row in rows(report) if row.words == "__"] == ["甲项", "乙项"]
+    doubted = table_of(report).lines[0]
+    assert [(one.text, one.kind) for one in doubted.stretches(text_of(report))] == [
+        ("开展“", ""),
+        ("夜访", "doubt"),
+        ("”活动。", ""),
+    ]
+    assert (doubted.needs_clerk, doubted.other_doubts) == (True, [])
+
+
+def test_no_such_record_empties_a_filled_blank(town: Township) -> None:
+    report = paper(town, "收到代表建议XX件。")
+    press(report, chosen={rows(report)[0].span: "none"})
+    (row,) = rows(report)
+    assert (row.words, row.why, row.offers) == ("XX件", "台账里没有（人工选定）", ())
+
+
+def test_a_blank_is_left_as_it_is_and_opened_again(town: Township) -> None:
+    report = paper(town, "新修水渠XX公里。")
+    span = rows(report)[0].span
+    press(report, left=[span])
+    assert (states(report), table_of(report).waiting) == ([("XX公里", "留空")], 0)
+    assert not rows(report)[0].can_be_linked
+    press(report, reopened=span)
+    assert states(report) == [("XX公里", "待填")]
+    assert rows(report)[0].can_be_linked
+
+
+def test_last_years_number_is_kept_without_its_mark(town: Township) -> None:
+    report = template(Scope(town, YEAR), "青山镇2024年人大工作总结\n共有水渠12公里。")
+    (row,) = (row for row in rows(report) if row.is_marked)
+    with pytest.raises(RowGone):
+        press(report, left=[row.span])
+    press(report, kept=row.span)
+    assert text_of(report).startswith(f"{TITLE}共有水渠12公里")
+    assert "【待核】" not in text_of(report)
+
+
+def test_an_answer_that_does_not_fit_its_row_changes_nothing(town: Township) -> None:
+    report = paper(town, "新修水渠XX公里。有镇人大代表3名。")
+    blank, right = (row.span for row in rows(report))
+    for answers in (
+        {"typed": {"0-1": "5"}},
+        {"typed": {right: "5"}},
+        {"left": [right]},
+        {"kept": blank},
+        {"corrected": right},
+        {"chosen": {blank: "an offer that has gone"}},
+        {"chosen": {blank: "=suggestions.received"}},
+    ):
+        with pytest.raises(RowGone):
+            press(report, **answers)
+    stale = TableAnswers(version=report.version - 1, typed={blank: "5"})
+    with pytest.raises(Conflict):
+        take_answers(report=report, answers=stale, by=OPERATOR)
+    assert text_of(report) == f"{TITLE}新修水渠XX公里。有镇人大代表3名。"
+
+
+def test_having_seen_the_table_confirms_only_sentences_without_a_problem(town: Township) -> None:
+    def unsettled() -> list[str]:
+        report.refresh_from_db()
+        return [one.text for one, _ in review_of(report).unsettled if one.text not in TITLE]
+
+    report, typed = paper(town, "召开人代会XX次。依法履职。"), ["共栽树80棵。", "收到代表建议9件。"]
+    retype(report, "依法履职。", "".join(typed))
+    assert unsettled() == typed
+    accept_table(report=report, by=OPERATOR)
+    assert unsettled() == typed[1:]
+
+
+def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> None:
+    report = paper(town, "开展“夜访百家”活动。开展党史学习教育。依法履职。")
+    named, ended = borrowed_rows(report, table_of(report).review)
+    assert [(one.start, one.is_out_of_date) for one in (named, ended)] == [
+        (len(TITLE), False),
+        (len(f"{TITLE}开展“夜访百家”活动。"), True),
+    ]
+    (deletion,) = (one for one in ended.alternatives if one.label == "删去这一句")
+    take_alternative(report=report, choice=deletion.key, by=OPERATOR)
+    assert text_of(report) == f"{TITLE}开展“夜访百家”活动。依法履职。"
+    keep_words(report=report, identities=named.identities.split(), by=OPERATOR)
+    assert text_of(report) == f"{TITLE}开展“夜访百家”活动。依法履职。"
+    assert [one.quote for one in KeptFinding.objects.filter(report=report)] == ["夜访百家"]
+    assert borrowed_rows(report, table_of(report).review) == []
+    with pytest.raises(RowGone):
+        take_alternative(report=report, choice=deletion.key, by=OPERATOR)
+    with pytest.raises(RowGone):
+        keep_words(report=report, identities=named.identities.split(), by=OPERATOR)
+
+
+def test_keeping_a_borrowed_name_takes_last_years_mark_off_its_sentence(town: Township) -> None:
+    words = "青山镇2024年人大工作总结\n5月，开展了“夜访百家”活动。6月，代表们视察了水库。"
+    report = template(Scope(town, YEAR), words)
+    before = text_of(report)
+    mark = "【去年的事，请核】"
+    assert before.count(mark) == 2
+    (row,) = borrowed_rows(report, table_of(report).review)
+    keep_words(report=report, identities=row.identities.split(), by=OPERATOR)
+    assert text_of(report) == before.replace(mark, "", 1)

@@ -1,0 +1,203 @@
+"""Complete a total over several years: add the years that were stated, and name those it lacks.
+
+Most offices have ledgers for the last year or two of a term. A year without a row was not
+recorded, so it is no 0. The clerk types that year's total once, from that year's report.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from django.db.models import QuerySet
+from django.db.models.functions import ExtractYear
+
+from daibiao.core.places.models import Township
+from daibiao.figures.basis import Basis
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.certainty import assess
+from daibiao.figures.codes import figure_of, require_figure, without_this_year
+from daibiao.figures.count import FigureResult, count_each, rate, sum_values
+from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.measure import Aggregation, Number, normalize_number
+from daibiao.figures.needs import Cause, Gap
+from daibiao.figures.register_queries.query import may_count_in
+from daibiao.figures.source import Source
+from daibiao.lib.date_text import format_years
+from daibiao.lib.periods import HALF_A_YEAR, Period
+from daibiao.papers.reports.models import StatedFact
+
+# The code of her statement that the registers have all that happened in a few weeks of a term.
+NOTHING_ELSE = "days.complete"
+
+
+@dataclass(frozen=True)
+class YearOfTotal:
+    """A year that a total lacks, or for which the clerk has `stated` it."""
+
+    days: Period
+    stated: Number | None = None
+
+    @property
+    def year(self) -> int:
+        return self.days.first.year
+
+
+def years_in(period: Period) -> list[Period]:
+    """Return the part of each calendar year that lies in the period."""
+    return [
+        Period(max(period.first, date(year, 1, 1)), min(period.last, date(year, 12, 31)))
+        for year in range(period.first.year, period.last.year + 1)
+    ]
+
+
+def statement_of(town: int, code: str, days: Period) -> StatedFact:
+    """Return the unsaved statement of a figure's total for these days of one year.
+
+    Most of a year stands for the year, whose report gives the number. A figure of the catalogue
+    is then that year's own stated total, which the year's papers and pages use too.
+    """
+    year = Period.year(days.first.year)
+    days = year if days.is_about_as_long_as(year) else days
+    statement = StatedFact(township_id=town, year=days.first.year, code=code)
+    if days != year or code not in BY_CODE:
+        statement.first, statement.last = days.first, days.last
+    return statement
+
+
+def adds_up_by_year(figure: Figure) -> bool:
+    """Whether the years' totals make the term's: not so of persons, who return each year."""
+    return figure.kind is Kind.FLOW and figure.measure.how is not Aggregation.DISTINCT
+
+
+class TermTotals:
+    """What some towns have recorded and stated of each year of a period."""
+
+    def __init__(self, towns: QuerySet[Township], period: Period) -> None:
+        self._towns, self._period, self._years = towns, period, years_in(period)
+        self._recorded: dict[Source, set[tuple[int, int]]] = {}
+        self._counts: dict[tuple[str, Period], dict[int, Number]] = {}
+
+    def total(self, town: int, counted: FigureResult) -> FigureResult:
+        """Return the assessed total, with its stated years in it and its missing years as a gap."""
+        figure = counted.figure
+        is_rate = figure.kind is Kind.RATE
+        codes = (figure.numerator, figure.denominator) if is_rate else (figure.code,)
+        parts = [*map(require_figure, codes)] if is_rate else [figure]
+        years = [one for part in parts for one in self.years_of(town, part)]
+        if not years:
+            return assess(counted)
+        missing = sorted({one.year for one in years if one.stated is None})
+        stated = sorted({one.year for one in years if one.stated is not None})
+        dated = {source for part in parts for source in _dated_sources(part)}
+        gaps = tuple(
+            gap
+            for gap in counted.gaps
+            if gap.cause is not Cause.NO_RECORDS or gap.source not in dated
+        )
+        if missing and not (stated or counted.rows) and gaps != counted.gaps:
+            gaps = counted.gaps  # the register is not kept at all
+        if missing:
+            gaps = (Gap(Cause.MISSING_YEARS, f"{format_years(missing)}没有台账"), *gaps)
+        added = [self._added(town, part) for part in parts]
+        whole = replace(_with_added(counted, added), gaps=gaps, stated_years=tuple(stated))
+        return replace(whole, basis=Basis.CONFIRMED) if stated and not gaps else assess(whole)
+
+    def years_of(self, town: int, figure: Figure) -> list[YearOfTotal]:
+        """Return the years that the registers do not give in full, the earliest first."""
+        is_of_one_year = without_this_year(figure.code) != figure.code
+        sources = [] if is_of_one_year else _dated_sources(figure)
+        years = []
+        for days in self._years if sources else ():
+            if not may_count_in(figure.code, days):
+                continue
+            stated = self._stated(town, figure, days)
+            if stated is not None or not all(self._is_kept(town, one, days) for one in sources):
+                years.append(YearOfTotal(days, stated))
+        return years
+
+    def _added(self, town: int, figure: Figure) -> Number:
+        """Return by how much the stated years exceed their rows."""
+        return sum_values(
+            Decimal(one.stated) - Decimal(self._count(town, figure, one.days))
+            for one in self.years_of(town, figure)
+            if one.stated is not None
+        )
+
+    def _stated(self, town: int, figure: Figure, days: Period) -> Number | None:
+        wanted = statement_of(town, figure.code, days)
+        value = self._statements.get((town, figure.code, wanted.year, wanted.first, wanted.last))
+        if value is None or not adds_up_by_year(figure):
+            return None
+        is_overtaken = not value and self._count(town, figure, days)  # a 0 holds until a row comes
+        return None if is_overtaken else value
+
+    def _is_kept(self, town: int, source: Source, days: Period) -> bool:
+        """Whether the register has that year. Its last few weeks may just have been quiet."""
+        if source not in self._recorded:
+            rows = source.rows(self._towns, self._period).order_by()
+            by_year = rows.values_list(source.township, ExtractYear(source.day))
+            self._recorded[source] = {*by_year.distinct()}
+        year = days.first.year
+        is_short_end = days.last == self._period.last and days.last - days.first < HALF_A_YEAR
+        has_rows = any((town, one) in self._recorded[source] for one in {year, year - is_short_end})
+        has_rows = has_rows or (town, days.first, days.last) in self._complete_days
+        return has_rows and not self._has_fewer_rows_than_stated(town, source, days)
+
+    @cached_property
+    def _complete_days(self) -> set[tuple[int, date | None, date | None]]:
+        stated = StatedFact.objects.filter(township__in=self._towns, code=NOTHING_ELSE)
+        return {*stated.values_list("township", "first", "last")}
+
+    def _has_fewer_rows_than_stated(self, town: int, source: Source, days: Period) -> bool:
+        codes = {code for _, code, year, *_ in self._statements if year == days.first.year}
+        figures = (one for one in map(require_figure, codes) if one.source is source)
+        return any(
+            (self._stated(town, figure, days) or 0) > self._count(town, figure, days)
+            for figure in figures
+        )
+
+    def _count(self, town: int, figure: Figure, days: Period) -> Number:
+        if (figure.code, days) not in self._counts:
+            each = count_each(self._towns, days, [figure])
+            self._counts[figure.code, days] = {
+                key: sum_values([counts[figure.code].value]) for key, counts in each.items()
+            }
+        return self._counts[figure.code, days][town]
+
+    @cached_property
+    def _statements(self) -> dict[tuple[int, str, int, date | None, date | None], Number]:
+        years = self._period.first.year, self._period.last.year
+        stated = StatedFact.objects.filter(
+            township__in=self._towns, year__range=years, is_half_year=False
+        )
+        return {
+            (one.township_id, one.code, one.year, one.first, one.last): normalize_number(
+                Decimal(one.value)
+            )
+            for one in stated
+            if figure_of(one.code)
+        }
+
+
+def _dated_sources(figure: Figure) -> list[Source]:
+    """Return the registers that must have rows in each year. An election need not occur."""
+    if figure.kind is not Kind.FLOW or figure.without_rows:
+        return []
+    gaps = (need.gap for need in figure.needs.required if need.gap.cause is Cause.NO_RECORDS)
+    sources = dict.fromkeys(gap.source for gap in gaps)
+    return [one for one in sources if one and one.register and one.register.day and one.day]
+
+
+def _with_added(counted: FigureResult, added: list[Number]) -> FigureResult:
+    if not any(added) and counted.value is not None:
+        return counted
+    figure = counted.figure
+    if figure.kind is not Kind.RATE:
+        return replace(counted, value=sum_values([counted.value, *added]))
+    above = sum_values([counted.numerator, added[0]])
+    below = sum_values([counted.denominator, added[1]])
+    compute = figure.from_two.compute if figure.from_two else rate
+    return replace(counted, value=compute(above, below), numerator=above, denominator=below)

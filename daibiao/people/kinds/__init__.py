@@ -1,1 +1,0 @@
-"""The models and register declarations of users, deputies, groups, units and awards."""

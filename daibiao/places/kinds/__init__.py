@@ -1,1 +1,0 @@
-"""The model and register declaration of electoral districts."""

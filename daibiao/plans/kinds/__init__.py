@@ -1,1 +1,0 @@
-"""The models of plan items, village plans and calendar links."""

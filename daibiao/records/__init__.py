@@ -1,0 +1,1 @@
+"""The registers, each with its tables, rules and steps."""

@@ -1,0 +1,122 @@
+"""Who belongs to a home: the members of its groups.
+
+Without a group, a town-level home has all deputies, and any other those of its village. An office's
+only home has all deputies too, unless it is that of one village of a town.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Count, Q
+
+from daibiao.core.people.models import GroupRole, Mandate, Person
+from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.people.queries import group_roles_on, mandates_in_office
+from daibiao.core.places.models import Home, HomeLevel, TownshipKind
+from daibiao.core.registers.former_values import column_on
+from daibiao.lib.office_wording import COUNTY
+
+LEVELS = (Level.PROVINCE, Level.CITY, Level.COUNTY, Level.TOWNSHIP)
+ROLE_ORDER = {GroupPart.LEADER: 0, GroupPart.VICE: 1, GroupPart.MEMBER: 2}
+
+
+@dataclass(frozen=True)
+class Member:
+    """A deputy of a home; `part` is their title if they help to lead its group."""
+
+    person: Person
+    levels: tuple[str, ...]
+    part: str = ""
+
+    def mandate(self, town: str, county: str = COUNTY) -> str:
+        """县、镇人大代表; the township's own level is called as the township is."""
+        names = {
+            Level.PROVINCE: "省",
+            Level.CITY: "市",
+            Level.COUNTY: county,
+            Level.TOWNSHIP: town[-1:],
+        }
+        return f"{'、'.join(names[Level(level)] for level in self.levels)}人大代表"
+
+
+def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
+    """The deputies in office by home, leaders first; three queries at most, however many homes."""
+    towns = {home.township_id for home in homes}
+    mandates: dict[int, list[Mandate]] = defaultdict(list)
+    for mandate in mandates_in_office(on).filter(person__township__in=towns).order_by("pk"):
+        mandates[mandate.person_id].append(mandate)
+    from_groups = _group_members(homes, on, mandates)
+    only = _only_homes([home for home in homes if home.pk not in from_groups], on)
+    by_home = {
+        home.pk: from_groups.get(home.pk) or _default_members(home, mandates, only)
+        for home in homes
+    }
+    return {home: _deduplicate(members) for home, members in by_home.items()}
+
+
+def _group_members(
+    homes: Sequence[Home], on: date, mandates: dict[int, list[Mandate]]
+) -> dict[int, list[Member]]:
+    by_home: dict[int, list[Member]] = defaultdict(list)
+    roles = (
+        group_roles_on(on)
+        .filter(group__township__in={home.township_id for home in homes})
+        .annotate(home_of_day=column_on(GroupRole, "group__home", on))
+        .filter(home_of_day__in=[home.pk for home in homes])
+        .select_related("group")
+    )
+    for role in sorted(roles, key=lambda role: (ROLE_ORDER[GroupPart(role.part)], role.pk)):
+        if held := mandates.get(role.person_id):
+            leads = role.part != GroupPart.MEMBER
+            part = f"{role.group}{role.get_part_display()}" if leads else ""
+            by_home[role.home_of_day].append(Member(held[0].person, _levels(held), part))
+    return by_home
+
+
+def serves_whole_office(home: Home, on: date) -> bool:
+    """Whether the home has all deputies as long as no group meets there."""
+    return home.level == HomeLevel.TOWNSHIP or home.pk in _only_homes([home], on)
+
+
+def _only_homes(homes: Sequence[Home], on: date) -> set[int]:
+    """Return the keys of the homes that serve a whole office because it has no other."""
+    towns = {home.township_id for home in homes if home.level != HomeLevel.TOWNSHIP}
+    standing = Home.objects.counted().filter(township__in=towns)
+    is_for_all = Q(township__kind=TownshipKind.STREET) | (
+        Q(village=None) & ~Q(level=HomeLevel.VILLAGE)
+    )
+    open_homes = standing.exclude(closed_on__lte=on)
+    alone = open_homes.values("township").annotate(count=Count("pk")).filter(count=1)
+    only = open_homes.filter(is_for_all, township__in=alone.values("township"))
+    return set(only.values_list("pk", flat=True))
+
+
+def _default_members(
+    home: Home, mandates: dict[int, list[Mandate]], only_homes: set[int]
+) -> list[Member]:
+    return [
+        Member(held[0].person, _levels(held))
+        for held in mandates.values()
+        if _is_served_by(home, held[0].person, only_homes)
+    ]
+
+
+def _is_served_by(home: Home, person: Person, only_homes: set[int]) -> bool:
+    if home.level == HomeLevel.TOWNSHIP or home.pk in only_homes:
+        return person.township_id == home.township_id
+    return home.village_id is not None and person.village_id == home.village_id
+
+
+def _levels(mandates: Iterable[Mandate]) -> tuple[str, ...]:
+    held = {mandate.level for mandate in mandates}
+    return tuple(level for level in LEVELS if level in held)
+
+
+def _deduplicate(members: Iterable[Member]) -> list[Member]:
+    """The members without repetition: somebody may be in two groups of one home."""
+    return list({member.person.pk: member for member in reversed(list(members))}.values())[::-1]

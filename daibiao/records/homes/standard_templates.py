@@ -1,0 +1,94 @@
+"""Starting points for a home standard: templates, and items proposed from the equipment."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.db.models import Count
+
+from daibiao.core.places.models import Township
+from daibiao.records.homes.models.equipment import Equipment
+from daibiao.records.homes.models.standards import Evidence, StandardItem
+from daibiao.records.homes.queries import standards_for
+
+Item = tuple[str, Evidence]
+EQUIPMENT = Evidence.EQUIPMENT
+BOOK = Evidence.BOOK
+BOARD = Evidence.BOARD
+OTHER = Evidence.OTHER
+
+NEARLY_ALL = 0.9  # what fewer homes have is their own, and no standard
+
+
+# Other places' standards as templates; the county's own items come first.
+
+
+@dataclass(frozen=True)
+class StandardTemplate:
+    name: str
+    source: str
+    items: tuple[Item, ...]
+
+
+TEMPLATES = (
+    StandardTemplate(
+        "八有七簿八上墙",
+        "咸安区2013年的标准",
+        (
+            ("国徽", EQUIPMENT),
+            ("牌子", EQUIPMENT),
+            ("桌椅", EQUIPMENT),
+            ("橱柜", EQUIPMENT),
+            ("电脑", EQUIPMENT),
+            ("学习资料", EQUIPMENT),
+            ("制度", OTHER),
+            ("经费", OTHER),
+            ("学习培训登记簿", BOOK),
+            ("联系选民登记簿", BOOK),
+            ("接待登记簿", BOOK),
+            ("述职登记簿", BOOK),
+            ("视察调研登记簿", BOOK),
+            ("双百帮扶登记簿", BOOK),
+            ("督办建议登记簿", BOOK),
+            ("代表公示栏", BOARD),
+            ("年度活动安排", BOARD),
+            ("学习制度", BOARD),
+            ("联系选民制度", BOARD),
+            ("述职制度", BOARD),
+            ("视察调研制度", BOARD),
+            ("结对帮扶制度", BOARD),
+            ("督办建议制度", BOARD),
+        ),
+    ),
+    StandardTemplate(
+        "六有",
+        "佛山市2022年的标准",
+        (
+            ("有场所", OTHER),
+            ("有人员", OTHER),
+            ("有制度", BOARD),
+            ("有活动", BOOK),
+            ("有经费", OTHER),
+            ("有设备", EQUIPMENT),
+        ),
+    ),
+)
+BY_NAME = {template.name: template for template in TEMPLATES}
+
+
+def proposed_items(township: Township) -> list[str]:
+    """Return the items that nearly all homes have, or [] if a standard requires equipment."""
+    demanded = StandardItem.objects.filter(
+        standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
+    )
+    if demanded.exists():
+        return []
+    things = list(
+        Equipment.objects.counted()
+        .filter(home__township=township)
+        .values("item")
+        .annotate(homes=Count("home", distinct=True))
+        .order_by("-homes", "item")
+    )
+    most = things[0]["homes"] if things else 0
+    return [thing["item"] for thing in things if thing["homes"] >= NEARLY_ALL * most]

@@ -1,0 +1,122 @@
+"""Keep a confidential speaker's name, telephone and own words out of what others read."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db.models import Q
+
+from daibiao.core.people.models import Person
+from daibiao.core.people.visibility import may_see
+from daibiao.core.places.models import Village
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.rules import Question, require_confirmation
+from daibiao.lib.mentions import names_in, phones_in, remove_phones
+from daibiao.lib.name_finder import NameFinder, replace_spans, without_spaces
+from daibiao.text.prose.name_senses import in_own_record, means_person, sense_of
+
+ONLY_THE_CLERK_LIFTS = "反映人要求保密，只有本乡镇人大干事能取消。"
+ONLY_THE_CLERK_SUMMARISES = "反映人要求保密，摘要只有本乡镇人大干事能写。"
+LIFTING_QUESTION = (
+    "取消保密以后，别人能看到原话，主席团和接待的代表还能看到反映人的姓名、电话和附件。"
+    "本人同意了吗？"
+)
+# Stands where others would read the speaker's own words, until the clerk has summarised them.
+NO_SUMMARY = "（保密意见，待人大干事写摘要）"
+THE_SPEAKER = "本人"
+A_SPEAKER = "有关反映人"  # in a text that several opinions share
+OWN_WORDS = "content"
+# The remark is restricted, and the name itself stays in its hidden column.
+OPEN_TEXTS = {
+    "Opinion": ("content", "answer", "outcome_line", "interim_reply"),
+    "OpinionRequest": ("reason", "words"),
+    "Rework": ("why", "answer", "outcome_line"),
+}
+
+
+def hide_speaker(text: str, opinion: Any, stand_in: str = THE_SPEAKER) -> str:
+    """Return a text without the opinion's hidden name and telephone."""
+    text = remove_phones(text, phones_in(opinion.hidden_phone))
+    names = [name for name in names_in(opinion.hidden_speaker) if name in without_spaces(text)]
+    if not names:
+        return text
+    others = [
+        name
+        for table in (Person, Village)
+        for name in table.objects.filter(township=opinion.township_id).values_list(
+            "name", flat=True
+        )
+    ]
+    spans = [
+        (start, end)
+        for start, end in NameFinder(names, others, allow_spaces=True).spans(text)
+        if means_person(text, start, end, in_own_record(sense_of(without_spaces(text[start:end]))))
+    ]
+    return replace_spans(text, spans, lambda _: stand_in)
+
+
+def hide_speaker_in(row: Any, opinion: Any) -> bool:
+    """Rewrite the texts of an opinion or of one of its parts; return whether any changed.
+
+    Opinions that were merged share their answers, so these lose every confidential speaker of them.
+    """
+    if not (opinion.hidden_speaker or opinion.hidden_phone or opinion.merged_into_id or opinion.pk):
+        return False
+    before = {name: getattr(row, name) for name in OPEN_TEXTS[row._meta.object_name]}
+    after = dict(before)
+    is_shared = any(text for name, text in before.items() if name != OWN_WORDS)
+    fellows = confidential_fellows(opinion) if is_shared else []
+    for name in before:
+        if opinion.hidden_speaker or opinion.hidden_phone:
+            stand_in = A_SPEAKER if fellows and name != OWN_WORDS else THE_SPEAKER
+            after[name] = hide_speaker(after[name], opinion, stand_in)
+        if name != OWN_WORDS:
+            for fellow in fellows:
+                after[name] = hide_speaker(after[name], fellow, A_SPEAKER)
+        setattr(row, name, after[name])
+    return after != before
+
+
+def confidential_fellows(opinion: Any) -> list[Any]:
+    """Return the other confidential opinions of the same matter."""
+    main = opinion.merged_into_id or opinion.pk
+    if main is None:
+        return []
+    matter = type(opinion).objects.filter(Q(pk=main) | Q(merged_into=main), secret=True)
+    return list(matter.exclude(pk=opinion.pk).only("township", "hidden_speaker", "hidden_phone"))
+
+
+def phones_of_speaker(opinion: Any) -> str:
+    """Return the hidden telephone with every other one in the opinion's words, as far as they fit.
+
+    A list has no cell for a telephone, so people write it into the words.
+    """
+    stored: str = opinion.hidden_phone
+    room = opinion._meta.get_field("hidden_phone").max_length
+    for phone in sorted(phones_in(opinion.content) - phones_in(stored)):
+        longer = f"{stored}、{phone}".lstrip("、")
+        stored = longer if len(longer) <= room else stored
+    return stored
+
+
+def guard_secrecy(opinion: Any, before: Mapping[str, Any], by: Author) -> None:
+    """Let only who may see a confidential speaker write the summary or lift the secrecy.
+
+    Lifting it is asked about first. Raises ValidationError, ConfirmationNeeded.
+    """
+    if not before["secret"]:
+        return
+    is_allowed = may_see(by, PersonalData.CONFIDENTIAL_SPEAKER, opinion.township_id)
+    if opinion.secret:
+        is_kept = opinion.content in (before["content"], NO_SUMMARY)
+        if not (
+            is_allowed or is_kept or opinion.content == hide_speaker(before["content"], opinion)
+        ):
+            raise ValidationError({"content": ONLY_THE_CLERK_SUMMARISES})
+        return
+    if not is_allowed:
+        raise ValidationError({"secret": ONLY_THE_CLERK_LIFTS})
+    require_confirmation([Question("secrecy_lifted", LIFTING_QUESTION, "secret")], by)

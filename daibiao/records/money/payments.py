@@ -1,0 +1,286 @@
+"""Compute an event's subsidies (误工补贴): who is paid, for how many days, and why not."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from django.db.models import F, Q, QuerySet, Sum
+
+from daibiao.core.people.models import Person
+from daibiao.core.places.models import Township
+from daibiao.core.registers.former_values import FormerWord, parse_former
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.periods import Period
+from daibiao.records.events.models import Event
+from daibiao.records.money.models import BankCard, BudgetLine, Subsidy
+from daibiao.records.money.models.subsidies import Payer, PayLine, amount_due
+
+STANDS = (Standing.PLANNED, Standing.CONFIRMED)
+CALLED_OFF = (Standing.VOID, Standing.CANCELLED)
+HALF = Decimal("0.5")
+SUBSIDY = "补贴"  # names the line of the budget
+WAGE = "has_fixed_wage"
+WITH_WAGE = "有固定工资收入"
+WAGE_UNKNOWN = "名册没有写有无固定工资收入"
+
+
+@dataclass(frozen=True)
+class Payee:
+    """One person who came, once whatever number of seats they hold; `why_not` is empty if paid."""
+
+    person: Person
+    days: Decimal
+    why_not: str = ""
+    levels: tuple[str, ...] = ()
+    is_wage_unknown: bool = False  # and that alone keeps them from being paid
+    overlap: str = ""  # says which of the days attended are paid with another event
+
+    @property
+    def note(self) -> str:
+        seats = f"兼任{'、'.join(self.levels)}代表，只发一份" if len(self.levels) > 1 else ""
+        return "；".join(filter(None, (seats, self.overlap)))
+
+
+@dataclass(frozen=True)
+class OwedLine:
+    """What one deputy is owed for one event.
+
+    One that `is_difference` follows an earlier payment for it, and is negative if that was more.
+    `printed_day` is the event's day as a paid list gave it.
+    """
+
+    person: Person
+    event: Event
+    days: Decimal
+    amount: Decimal
+    deducted: Decimal | None = None
+    rate: Decimal | None = None
+    is_difference: bool = False
+    printed_day: str = ""
+
+    @property
+    def label(self) -> str:
+        if not self.is_difference:
+            return ""
+        return "补发" if self.days > 0 else "退回"
+
+    @property
+    def words(self) -> str:
+        """The line in a list of days: 4月1日, or 4月1日（退回0.5天）."""
+        change = f"（{self.label}{abs(self.days).normalize():f}天）" if self.label else ""
+        return f"{self.printed_day or self.event.day_words}{change}"
+
+
+def lines_of(rows: Sequence[Subsidy]) -> list[OwedLine]:
+    """Return the payments that name a deputy as lines of a list."""
+    return [
+        OwedLine(
+            row.deputy,
+            row.event or Event(title=row.occasion),
+            row.days or Decimal(),
+            row.amount or Decimal(),
+            row.deducted,
+            row.rate,
+            is_difference=row.line == PayLine.DIFFERENCE,
+        )
+        for row in rows
+        if row.deputy
+    ]
+
+
+def describe_lines(lines: Sequence[OwedLine]) -> str:
+    """Return a list's people and total: 9人，共760.00元."""
+    amount = sum((line.amount for line in lines), Decimal())
+    return f"{len({line.person.pk for line in lines})}人，共{amount:,.2f}元"
+
+
+class WageHistory:
+    """Who had a fixed wage on which day, for one town; one query."""
+
+    def __init__(self, township: int) -> None:
+        persons = Person.objects.filter(township=township).values("pk")
+        former = FormerWord.objects.filter(table=Person._meta.label, column=WAGE, row__in=persons)
+        self._former: dict[int, list[FormerWord]] = defaultdict(list)
+        for change in former.exclude(value=""):  # what fills a blank holds for earlier days too
+            self._former[change.row].append(change)
+
+    def had_wage(self, person: Person, day: date) -> bool | None:
+        then = next((change for change in self._former[person.pk] if change.until > day), None)
+        return bool(parse_former(Person, WAGE, then.value)) if then else person.has_fixed_wage
+
+
+def ineligibility_reason(*, has_wage: bool | None, everybody: bool) -> str:
+    """Return why the local rule does not pay a deputy, or ""."""
+    if everybody or has_wage is False:
+        return ""
+    return WITH_WAGE if has_wage else WAGE_UNKNOWN
+
+
+def paid_elsewhere(event: Event) -> dict[int, list[Subsidy]]:
+    """Return, by person, a higher congress's payments that are dated on this meeting's days."""
+    return paid_elsewhere_by_event([event])[event.pk]
+
+
+def paid_elsewhere_by_event(events: Sequence[Event]) -> dict[int, dict[int, list[Subsidy]]]:
+    """Return `paid_elsewhere` for each of one town's events, in one query.
+
+    A payment that names neither payer nor meeting is included, and the clerk decides.
+    """
+    found: dict[int, dict[int, list[Subsidy]]] = {event.pk: {} for event in events}
+    spans = {
+        event.pk: (event.held_on, event.ended_on or event.held_on)
+        for event in events
+        if event.held_on and not event.month_only
+    }
+    if not spans:
+        return found
+    days = [day for span in spans.values() for day in span]
+    rows = Subsidy.objects.filter(
+        township=events[0].township_id,
+        standing__in=STANDS,
+        event=None,
+        paid_on__range=(min(days), max(days)),
+    )
+    for row in rows.exclude(payer=Payer.TOWN):
+        for event, (first, last) in spans.items():
+            if row.deputy_id and row.paid_on and first <= row.paid_on <= last:
+                found[event].setdefault(row.deputy_id, []).append(row)
+    return found
+
+
+def stranded_payments(township: int) -> QuerySet[Subsidy]:
+    """Return the payments whose event is void or was called off, until somebody explains them."""
+    rows = Subsidy.objects.filter(
+        township=township, standing__in=STANDS, event__standing__in=CALLED_OFF
+    )
+    return rows.select_related("event", "deputy").order_by("event", "deputy", "pk")
+
+
+def describe_payments(rows: Sequence[Subsidy]) -> str:
+    """Return a phrase such as 王建国、李二梅的误工补贴160.00元."""
+    names = "、".join(dict.fromkeys(str(row.deputy or "") for row in rows))
+    return f"{names}的误工补贴{total(rows):,.2f}元"
+
+
+@dataclass(frozen=True)
+class ProposedPayment:
+    """就高不就低: days that another congress has paid are only topped up to the local rate."""
+
+    payee: Payee
+    rate: Decimal
+    elsewhere: Sequence[Subsidy] = ()
+
+    @property
+    def deducted(self) -> Decimal | None:
+        return deduction_for(self.elsewhere, self.payee.days, self.rate)
+
+    @property
+    def amount(self) -> Decimal:
+        """What is left to pay; nothing is proposed while the deduction is unknown."""
+        if self.deducted is None:
+            return Decimal()
+        return amount_due(self.payee.days, self.rate, self.deducted)
+
+
+def deduction_for(elsewhere: Sequence[Subsidy], attended: Decimal, rate: Decimal) -> Decimal | None:
+    """Return how much of the attended days those payments cover; None if an amount is unknown.
+
+    A payment that states no days is taken for one day.
+    """
+    if any(row.amount is None for row in elsewhere):
+        return None
+    covered = Decimal()
+    for day in {row.paid_on for row in elsewhere}:
+        rows = [row for row in elsewhere if row.paid_on == day]
+        days = max(row.days or Decimal(1) for row in rows)
+        covered += min(total(rows) / days, rate) * min(days, attended)
+    return round(covered, 2)
+
+
+def list_payments(event: Event) -> list[Subsidy]:
+    """Return the meeting's payments, including returned ones."""
+    rows = Subsidy.objects.filter(event=event).exclude(standing=Standing.VOID)
+    return list(
+        rows.select_related("deputy__village", "deputy__bank_card").order_by("deputy", "pk")
+    )
+
+
+def latest_batch(rows: Sequence[Subsidy]) -> list[Subsidy]:
+    """Return those of an event's payments that a bank is to pay out: the others it has paid.
+
+    They are the unpaid ones, or else those of the last day of payment. A bank takes nothing back.
+    """
+    batch = [row for row in rows if row.standing == Standing.PLANNED]
+    if not batch:
+        paid = [row for row in rows if row.standing == Standing.CONFIRMED]
+        last_day = max((row.paid_on for row in paid if row.paid_on), default=None)
+        batch = [row for row in paid if row.paid_on == last_day]
+        if len({row.deputy_id for row in batch}) < len(batch):  # paid and corrected on one day
+            latest = {row.deputy_id: row for row in batch if row.line == PayLine.DIFFERENCE}
+            batch = [*latest.values()] or batch
+    return [row for row in batch if (row.amount or 0) >= 0]
+
+
+def shared_cards(rows: list[Subsidy]) -> list[str]:
+    """For each account that several of the payees have, their names."""
+    holders: dict[str, list[str]] = {}
+    payees = [row.deputy_id for row in rows if row.standing in STANDS]
+    for card in (
+        BankCard.objects.filter(person__in=payees).select_related("person").order_by("person")
+    ):
+        holders.setdefault(card.number, []).append(card.person.name)
+    return ["、".join(names) for names in holders.values() if len(names) > 1]
+
+
+def total_spent(township: Township, year: int) -> Decimal:
+    """Paid and still to be paid in a year, against the line of the budget."""
+    of_year = Q(paid_on__year=year) | Q(paid_on=None, event__held_on__year=year)
+    rows = Subsidy.objects.filter(of_year, township=township, standing__in=STANDS)
+    return rows.exclude(payer=Payer.HIGHER).aggregate(all=Sum("amount"))["all"] or Decimal()
+
+
+def count_unpaid(township: Township) -> int:
+    """Count the lines that were drawn up and not paid; without a day they are in no year's list."""
+    return Subsidy.objects.filter(
+        township=township, standing=Standing.PLANNED, paid_on=None
+    ).count()
+
+
+def subsidy_budget(township: Township, year: int) -> Decimal | None:
+    """Return the year's subsidy budget, or None if there is no such line."""
+    lines = BudgetLine.objects.counted().filter(
+        township=township, approved_on__year=year, purpose__contains=SUBSIDY
+    )
+    amount: Decimal | None = lines.aggregate(all=Sum("amount"))["all"]
+    return amount
+
+
+def total(rows: Sequence[Subsidy]) -> Decimal:
+    return sum((row.amount or Decimal() for row in rows if row.standing in STANDS), Decimal())
+
+
+def parse_card_list(
+    text: str, persons: Mapping[str, Person]
+) -> Iterator[tuple[str, Person | None, str]]:
+    """Yield (line, matching person or None, digits) for each line of a pasted list."""
+    for line in filter(None, (line.strip() for line in text.splitlines())):
+        digits = "".join(char for char in line if char.isdecimal())
+        names = [name for name in persons if name in line]
+        # 王建 stands inside 王建国
+        whole = [
+            name for name in names if not any(name != other and name in other for other in names)
+        ]
+        yield line, persons[whole[0]] if len(whole) == 1 else None, digits
+
+
+def payments_to(deputy: Person, period: Period) -> list[Subsidy]:
+    """Return the deputy's subsidies of the period, paid or listed for payment, the latest first."""
+    days = (period.first, period.last)
+    # A meeting's list has no day of payment until it is paid.
+    of_period = Q(paid_on__range=days) | Q(paid_on=None, event__held_on__range=days)
+    rows = Subsidy.objects.filter(of_period, deputy=deputy, standing__in=STANDS)
+    return list(rows.order_by(F("paid_on").desc(nulls_first=True), "-pk"))

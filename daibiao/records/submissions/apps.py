@@ -1,0 +1,10 @@
+"""The Django app of submissions by QR code."""
+
+from __future__ import annotations
+
+from django.apps import AppConfig
+
+
+class Config(AppConfig):
+    name = "daibiao.records.submissions"
+    label = "slips"  # tables, backups and the audit log are stored under it

@@ -1,0 +1,9 @@
+"""The Django app of inspections, appraisals and projects."""
+
+from __future__ import annotations
+
+from django.apps import AppConfig
+
+
+class Config(AppConfig):
+    name = "daibiao.records.supervision"

@@ -1,1 +1,0 @@
-"""The model of reminders given to a matter's holder (催办)."""

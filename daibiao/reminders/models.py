@@ -1,7 +1,0 @@
-"""Django looks for models here; each lives in kinds/."""
-
-from __future__ import annotations
-
-from daibiao.reminders.kinds.urgings import Urging, Way
-
-__all__ = ["Urging", "Way"]

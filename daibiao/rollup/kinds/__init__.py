@@ -1,1 +1,0 @@
-"""The models of county notices, their enclosures and the towns' submission files."""

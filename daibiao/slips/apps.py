@@ -1,9 +1,0 @@
-"""The Django app of submissions by QR code."""
-
-from __future__ import annotations
-
-from django.apps import AppConfig
-
-
-class Config(AppConfig):
-    name = "daibiao.slips"

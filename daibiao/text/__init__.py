@@ -1,0 +1,1 @@
+"""Chinese text, Word and PDF, without Django."""

@@ -1,0 +1,90 @@
+"""Find the times that running text names: 3月24日, 去年8月, 上半年, 2025年.
+
+Parts of a year are read by `periods.py`.
+"""
+
+from __future__ import annotations
+
+import re
+from calendar import monthrange
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
+from daibiao.lib.periods import Period
+from daibiao.lib.typed_dates import RELATIVE_YEARS
+from daibiao.text.prose.dates import YEAR_DIGITS, parse_year
+from daibiao.text.prose.periods import read_period
+
+_NUMBER = rf"(?:\d{{1,2}}|[{ONE_TO_TEN}]{{1,3}})"
+_TO = "[至到—－~～-]"
+_RELATIVE = "|".join(RELATIVE_YEARS)
+_ROUGH_PARTS = {"初": "一季度", "底": "11至12月", "末": "11至12月"}
+_TIME = lazy_re(
+    rf"(?<![\d.])(?:(?P<year>{YEAR_DIGITS})年度?|(?P<relative>{_RELATIVE})的?)?"
+    rf"(?:(?P<part>[上下]半年|[第前]?[一二三四1-4]季度|{_NUMBER}{_TO}{_NUMBER}月|{_NUMBER}月[上中下]旬)"
+    rf"|(?P<month>{_NUMBER}|元)(?:月|(?=(?:[、和]{_NUMBER}){{1,6}}月))"
+    rf"(?:(?P<day>{_NUMBER})(?:[日号]?{_TO}(?P<last_day>{_NUMBER}))?[日号])?)"
+    rf"|(?<![\d.])(?P<only_year>{YEAR_DIGITS})(?:年度?|(?={_TO}(?:{YEAR_DIGITS})年))"
+    rf"|(?:(?P<rough_year>{_RELATIVE})年?|(?<![一全半当每])年)(?P<rough>[初底末])(?!以来)"
+)
+
+
+@dataclass(frozen=True)
+class TimeMention:
+    """`days` is None for a time that no calendar has. Those of 年初 are only a guess: it
+    `is_rough`.
+    """
+
+    start: int
+    end: int
+    days: Period | None
+    is_rough: bool = False
+
+    @property
+    def is_year(self) -> bool:
+        return self.days is not None and self.days == Period.year(self.days.first.year)
+
+    @property
+    def is_within_month(self) -> bool:
+        return self.days is not None and self.days.first.month == self.days.last.month
+
+    def covers(self, other: TimeMention) -> bool:
+        """Whether it is a true way to say the other: 8月 for 8月14日, but not the reverse."""
+        if self.days is None or other.days is None:
+            return False
+        return self.days.first <= other.days.first and other.days.last <= self.days.last
+
+
+def find_time_mentions(text: str, this_year: int) -> Iterator[TimeMention]:
+    """Yield the times in order. One without a year is of `this_year`, which is also 今年."""
+    for match in _TIME.finditer(text):
+        year = this_year + RELATIVE_YEARS.get(match["relative"] or match["rough_year"], 0)
+        if written := match["year"] or match["only_year"]:
+            year = parse_year(written)
+        try:
+            days = _days_of(match, year)
+        except ValueError:  # 13月, 2月30日
+            days = None
+        yield TimeMention(*match.span(), days, is_rough=bool(match["rough"]))
+
+
+def _days_of(match: re.Match[str], year: int) -> Period | None:
+    if match["only_year"]:
+        return Period.year(year)
+    if part := match["part"] or _ROUGH_PARTS.get(match["rough"]):
+        return read_period(part).part_of(year)
+    month = 1 if match["month"] == "元" else _whole_number(match["month"])
+    first, last = 1, monthrange(year, month)[1]
+    if match["day"]:
+        first = _whole_number(match["day"])
+        last = _whole_number(match["last_day"] or match["day"])
+    if last < first:
+        return None
+    return Period(date(year, month, first), date(year, month, last))
+
+
+def _whole_number(words: str) -> int:
+    return int(to_number(words) or 0)
