@@ -4,7 +4,9 @@ They cannot become saved plans, because a plan needs the workbook.
 """
 
 from collections import Counter, defaultdict
+from typing import Any
 
+from django.apps.registry import Apps
 from django.core.exceptions import FieldDoesNotExist
 from django.db import migrations
 
@@ -85,25 +87,25 @@ OTHER_COLUMNS = {
 }
 
 
-def column_title(apps, label, path):
+def column_title(apps: Apps, label: str, path: str) -> str:
     """Return the title of a field such as event__held_on, or its name if it has none."""
     try:
         model = apps.get_model(label)
         *links, name = path.split("__")
         for link in links:
             model = model._meta.get_field(link).related_model
-        return model._meta.get_field(name).verbose_name
+        return str(model._meta.get_field(name).verbose_name)
     except (AttributeError, FieldDoesNotExist, LookupError, ValueError):
         return OTHER_COLUMNS.get(path, path)
 
 
-def describe_heading(apps, heading):
+def describe_heading(apps: Apps, heading: Any) -> str:
     name, label = REGISTERS.get(heading.register, (heading.register, ""))
     use = f"是{column_title(apps, label, heading.field)}" if heading.field else "不导入"
     return f"{name}：“{heading.words}”{use}"
 
 
-def describe_sheets(register, count):
+def describe_sheets(register: str, count: int) -> str:
     """Only a hash of a sheet's headings was stored, so sheets can only be counted."""
     if not register:
         return f"{count}种表不导入"
@@ -111,7 +113,7 @@ def describe_sheets(register, count):
     return f"{count}种表读作{name}"
 
 
-def list_mappings(apps, schema_editor):
+def list_mappings(apps: Apps, _: object) -> None:
     lines = defaultdict(list)
     for heading in apps.get_model("exchange", "KnownHeading").objects.order_by("register", "pk"):
         lines[heading.township_id].append(describe_heading(apps, heading))
