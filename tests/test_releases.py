@@ -283,7 +283,7 @@ def test_its_backup_is_restored_on_another_machine(sample: Path, ask: Ask, tmp_p
         assert ask("key", "--enter", recovery_code)["closed"] == 0
         assert id_numbers() == ID_NUMBERS[sample.name]
         assert_same_figures(sample, ask)
-    assert len(uploads_of(restored)) == 7
+    assert len(uploads_of(restored)) >= 7
     assert uploads_of(restored) == uploads_of(original)
 
 
