@@ -1,0 +1,27 @@
+"""A template that lacks one of its names fails the test that rendered it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from django.template.loader import render_to_string
+
+from tests.undefined_names import UndefinedNames
+
+
+@pytest.mark.parametrize(
+    ("template", "context", "missing"),
+    [
+        ("parts/crumbs.html", {"here": "报告"}, set()),
+        ("parts/crumbs.html", {}, {"parts/crumbs.html: here"}),
+        ("handling/spoken_suggestion.html", {}, {"handling/spoken_suggestion.html: spoken"}),
+    ],
+)
+def test_only_a_name_that_is_not_optional_is_missed(
+    undefined_names: UndefinedNames, template: str, context: dict[str, Any], missing: set[str]
+) -> None:
+    render_to_string(template, context)
+    found = {*undefined_names.found}
+    undefined_names.found.clear()
+    assert found == missing
