@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
-import pytest
+from pathlib import Path
 
+import pytest
+from django.core.exceptions import ValidationError
+
+from daibiao.core.people.models import Role
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.secrecy import NO_SUMMARY
+from tests.support import desk
 
 pytestmark = pytest.mark.slow
 TITLE, HEADINGS = "群众意见登记簿", "日期,反映人,反映内容,要求保密"
@@ -54,3 +61,14 @@ def test_corrected_words_replace_the_own_words_and_not_the_summary(clerk: Clerk)
     clerk.load(clerk.file(TITLE, HEADINGS, ROWS[0].replace("夜里", "半夜里"), *others))
     opinion = Opinion.objects.get(secret=True)
     assert (opinion.content, opinion.own_words) == ("有人偷采河砂", "砂场半夜里偷采河砂")
+
+
+def test_the_presidiums_import_does_not_replace_a_confidential_remark(clerk: Clerk) -> None:
+    def file(remark: str) -> Path:
+        return clerk.file(TITLE, f"{HEADINGS},备注", f"{ROWS[0]},{remark}")
+
+    clerk.load(file("她是裁缝铺老板娘"))
+    chair = Author(role=Role.PRESIDIUM, townships=frozenset({clerk.town.pk}), confirmed=None)
+    with pytest.raises(ValidationError, match="已有的备注"):
+        confirm(wish=desk.import_request(clerk.town, file("已阅")), by=chair)
+    assert "裁缝铺" in Opinion.objects.get().remark

@@ -20,6 +20,7 @@ from daibiao.text.prose.name_senses import in_own_record, means_person, sense_of
 
 ONLY_THE_CLERK_LIFTS = "反映人要求保密，只有本乡镇人大干事能取消。"
 ONLY_THE_CLERK_SUMMARISES = "反映人要求保密，摘要只有本乡镇人大干事能写。"
+ONLY_THE_CLERK_REWRITES = "反映人要求保密，已有的备注只有本乡镇人大干事能看、能改。这一栏请留空。"
 LIFTING_QUESTION = (
     "取消保密以后，别人能看到原话，主席团和接待的代表还能看到反映人的姓名、电话和附件。"
     "本人同意了吗？"
@@ -105,7 +106,8 @@ def phones_of_speaker(opinion: Any) -> str:
 def guard_secrecy(opinion: Any, before: Mapping[str, Any], by: Author) -> None:
     """Let only who may see a confidential speaker write the summary or lift the secrecy.
 
-    Lifting it is asked about first. Raises ValidationError, ConfirmationNeeded.
+    Lifting it is asked about first. Others may add to the remark, which holds the speaker's later
+    words, but not replace it. Raises ValidationError, ConfirmationNeeded.
     """
     if not before["secret"]:
         return
@@ -116,6 +118,9 @@ def guard_secrecy(opinion: Any, before: Mapping[str, Any], by: Author) -> None:
             is_allowed or is_kept or opinion.content == hide_speaker(before["content"], opinion)
         ):
             raise ValidationError({"content": ONLY_THE_CLERK_SUMMARISES})
+        is_erasure = opinion.is_erased and not before["is_erased"]
+        if not (is_allowed or is_erasure or opinion.remark.startswith(before["remark"].strip())):
+            raise ValidationError({"remark": ONLY_THE_CLERK_REWRITES})
         return
     if not is_allowed:
         raise ValidationError({"secret": ONLY_THE_CLERK_LIFTS})

@@ -101,3 +101,17 @@ def test_words_that_became_confidential_leave_the_history_and_the_search() -> No
     assert Opinion.objects.get().own_words == WORDS
     assert "磨坊" not in read(roles.chair, page)
     assert page not in read(roles.chair, "/search/?q=磨坊")
+
+
+def test_the_presidium_can_add_to_a_confidential_remark_but_not_replace_it() -> None:
+    roles = Roles()
+    slip = confide(roles)
+    submit(roles.villager, f"/slip/{slip.code}/", act="add", words="我是瘸腿的木匠")
+    page, added = f"/registers/opinions/{slip.opinion_id}/", Opinion.objects.get().remark
+    refused = open_form(roles.chair, f"{page}edit/", "remark").send(roles.chair, remark="已阅")
+    assert Opinion.objects.get().remark == added
+    assert "人大干事能看、能改" in refused.text
+    open_form(roles.chair, f"{page}step/refer/", "remark").send(roles.chair, remark="已阅")
+    assert Opinion.objects.get().remark == f"{added}\n已阅"
+    open_form(roles.clerk, f"{page}edit/", "remark").send(roles.clerk, remark="已电话核实")
+    assert Opinion.objects.get().remark == "已电话核实"
