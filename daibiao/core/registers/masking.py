@@ -11,10 +11,10 @@ ANONYMOUS = "匿名"  # starts the placeholder for a removed or confidential nam
 
 def mask_value(text: str, column: Column) -> str:
     """Return the text of a restricted column, masked according to its kind."""
-    if text.startswith((ANONYMOUS, ENCRYPTED_LABEL)):
+    if text.startswith(ENCRYPTED_LABEL):
         return text
     if column.kind is Kind.NAMES:
-        return mask_name(text)
+        return text if text.startswith(ANONYMOUS) else mask_name(text)
     if column.kind in {Kind.PHONE, Kind.ID_NUMBER}:
         return mask_number(text)
     return mask_words(text)

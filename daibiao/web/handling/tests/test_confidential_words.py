@@ -115,3 +115,11 @@ def test_the_presidium_can_add_to_a_confidential_remark_but_not_replace_it() -> 
     assert Opinion.objects.get().remark == f"{added}\n已阅"
     open_form(roles.clerk, f"{page}edit/", "remark").send(roles.clerk, remark="已电话核实")
     assert Opinion.objects.get().remark == "已电话核实"
+
+
+def test_a_remark_that_begins_like_a_pseudonym_is_masked() -> None:
+    roles = Roles()
+    page = f"/registers/opinions/{confide(roles).opinion_id}/"
+    Opinion.objects.update(remark="匿名，她是裁缝铺老板娘")
+    pages = [(roles.chair, page), (roles.chair, f"{page}edit/"), (roles.county, page)]
+    assert_unseen("裁缝铺", pages=pages)
