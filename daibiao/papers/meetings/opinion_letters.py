@@ -27,12 +27,12 @@ from daibiao.papers.meetings.unit_letters import (
 )
 from daibiao.papers.walls.queries import is_private
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
+from daibiao.records.matters.additions import parse_additions
 from daibiao.records.matters.anonymization import anonymize_text
 from daibiao.records.matters.models import Opinion, Rework
 from daibiao.records.matters.models.opinion_choices import Route
 from daibiao.records.matters.opinion_deadlines import result_due
 from daibiao.records.matters.steps.opinions import OpinionState, state_of_opinion
-from daibiao.records.submissions.additions import parse_additions
 from daibiao.text.documents.paper import Paper, body
 from daibiao.text.documents.record_sheet import RecordSheet
 

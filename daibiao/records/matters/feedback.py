@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -18,11 +18,13 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_ranges import known_day
 from daibiao.lib.refusal import Refused
 from daibiao.records.matters import deadlines
+from daibiao.records.matters.additions import append_addition
 from daibiao.records.matters.history import date_changes
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.opinion_choices import Result, Told
 from daibiao.records.matters.models.reworks import FIRST_REWORK_NUMBER, Rework
 from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from daibiao.records.matters.notifications import (
     notify_former_handler,
     notify_holder,
@@ -74,7 +76,15 @@ def record_feedback(*, opinion: Opinion, feedback: Feedback, by: Author) -> Rewo
     save(row=rated, township=stored.township_id, by=by, verb="tell")
     if feedback.satisfaction != Satisfaction.DISSATISFIED:
         return None
-    return _open_rework(stored, last, feedback, by)
+    return _open_rework(stored, last, _keep_reason(stored, feedback, by), by)
+
+
+def _keep_reason(opinion: Opinion, feedback: Feedback, by: Author) -> Feedback:
+    """Keep a confidential speaker's reason for the clerk; return the feedback that others read."""
+    if not opinion.secret:
+        return feedback
+    append_addition(opinion, f"不满意：{feedback.why}", feedback.on, by)
+    return replace(feedback, why=NO_SUMMARY)
 
 
 def follow_rating(*, opinion: Opinion, today: date, by: Author) -> None:
@@ -138,7 +148,7 @@ def reopen_opinion(*, opinion: Opinion, why: str, on: date, by: Author) -> Rewor
     _require_result(stored, last)
     if not why:
         raise StepRefused("请写哪里不满意，以便重新办理。")
-    return _open_rework(stored, last, Feedback(on=on, why=why), by)
+    return _open_rework(stored, last, _keep_reason(stored, Feedback(on=on, why=why), by), by)
 
 
 @transaction.atomic

@@ -9,19 +9,17 @@ from django.db import transaction
 from daibiao.core.consents.actions import withdraw_consent
 from daibiao.core.files.actions import IncomingFile, attach
 from daibiao.core.files.rules import FileKind, kind_of
-from daibiao.core.registers.actions import save
 from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.refusal import Refused
+from daibiao.records.matters.additions import append_addition
 from daibiao.records.matters.feedback import Feedback, record_feedback
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.opinion_choices import Told
 from daibiao.records.matters.models.satisfaction import Satisfaction
-from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from daibiao.records.matters.notifications import notify_of_addition
 from daibiao.records.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.records.submissions.actions import anonymous_author
-from daibiao.records.submissions.additions import addition_line
 from daibiao.records.submissions.models import Slip
 from daibiao.records.submissions.rules import (
     BAD_ADDITION,
@@ -57,11 +55,7 @@ def rate_result(
             by=anonymous_author(slip.township_id),
         )
         why = why.strip() or "（理由见录音）"
-    why, opinion = why.strip(), Opinion.objects.select_for_update().get(pk=slip.opinion_id)
-    if why and opinion.secret and satisfaction == Satisfaction.DISSATISFIED:
-        _append_addition(opinion, f"不满意：{why}", on)  # which only the clerk reads
-        why = NO_SUMMARY
-    feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why)
+    feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why.strip())
     record_feedback(opinion=slip.opinion, feedback=feedback, by=anonymous_author(slip.township_id))
 
 
@@ -76,13 +70,8 @@ def add_details(*, slip: Slip, addition: str, on: date) -> None:
         or len(opinion.remark) + len(text) > MAX_TEXT_LENGTH
     ):
         raise SlipActionRefused("这件事不能再补充了。要反映其他事情，请重新留言。")
-    _append_addition(opinion, text, on)
+    append_addition(opinion, text, on, anonymous_author(opinion.township_id))
     notify_of_addition(opinion)
-
-
-def _append_addition(opinion: Opinion, text: str, on: date) -> None:
-    opinion.remark = f"{opinion.remark}\n{addition_line(text, on)}".strip()
-    save(row=opinion, township=opinion.township_id, by=anonymous_author(opinion.township_id))
 
 
 @transaction.atomic

@@ -26,6 +26,7 @@ from daibiao.lib.qr import svg
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.decisions import SUGGESTIONS, records_of
 from daibiao.records.catalogue.reader import OUTSIDER
+from daibiao.records.matters.additions import parse_additions
 from daibiao.records.matters.feedback import STATES_WITH_RESULT
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.opinion_choices import Result
@@ -38,7 +39,6 @@ from daibiao.records.matters.opinion_rounds import (
 )
 from daibiao.records.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
 from daibiao.records.matters.steps.opinions import OpinionState, state_of_opinion
-from daibiao.records.submissions.additions import parse_additions
 from daibiao.records.submissions.holder_actions import (
     ADDABLE,
     WITHDRAWABLE,

@@ -27,6 +27,7 @@ from daibiao.office.entries.form_texts import build_form_texts
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.unit_replies import is_correctable
 from daibiao.office.entries.workflow_steps import apply_step, required_fields_of
+from daibiao.records.matters.additions import additions_for
 from daibiao.records.matters.assignments import RequestDetails
 from daibiao.records.matters.feedback import ANSWERS, finish_rework
 from daibiao.records.matters.models import Opinion, Rework
@@ -35,7 +36,6 @@ from daibiao.records.matters.opinion_requests import submit_request
 from daibiao.records.matters.selectors import opinions_of_unit
 from daibiao.records.matters.status import DeadlineContext, status_of
 from daibiao.records.matters.steps import WORKFLOWS
-from daibiao.records.submissions.additions import additions_for
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
 from daibiao.web.handling.outcome_fields import outcome_field, outcome_line_field, stated_outcome

@@ -18,10 +18,10 @@ from daibiao.office.entries.record_steps import find_step
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import towns_of
 from daibiao.papers.reports.sheet.cleared_news import ClearedNews, UntaggedNews, without_numbers
+from daibiao.records.matters.additions import parse_additions
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.secrecy import NO_SUMMARY, hide_speaker
 from daibiao.records.matters.summaries import write_summary
-from daibiao.records.submissions.additions import parse_additions
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 from daibiao.web.desk.access import get_desk, must_write
 from daibiao.web.desk.opinions.views import REGISTER_SLUG, get_opinion

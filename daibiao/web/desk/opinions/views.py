@@ -50,7 +50,7 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.registers.search import find_masked_matches
 from daibiao.web.desk.rows.access import get_row, remember_unmasked
-from daibiao.web.desk.rows.opinion_details import feedback_contact
+from daibiao.web.desk.rows.opinion_details import feedback_contact, may_see_secret
 from daibiao.web.form_input import describe_errors, posted_data, status_of
 from daibiao.web.handling.outcome_fields import outcome_field, outcome_line_field, stated_outcome
 
@@ -59,6 +59,8 @@ MAX_CANDIDATES = 30
 SAME_HANDLER = "same"
 
 TEXTAREA_ATTRS = {"rows": 3}
+REASON_IS_KEPT = "不满意的，照本人的话写。只有人大干事能看，承办方看到的是干事另写的摘要"
+REASON_IS_SHOWN = "这里写摘要，主席团、承办方和县里都看得到。不写住处、亲属等能认出本人的话"
 
 
 # Merging (同一件事): opinions about one matter are handled together.
@@ -266,6 +268,18 @@ def _choose_form(request: HttpRequest, opinion: Opinion, last: Rework | None) ->
     return next_rework_form(last)(data, initial={"on": timezone.localdate()})
 
 
+def _adapt_to_secrecy(form: ReworkForm, desk: Desk) -> None:
+    """Say who reads the reason. A correction changes its summary, which is the clerk's to write."""
+    if "why" not in form.fields:
+        return
+    if not isinstance(form, CorrectionForm):
+        form.fields["why"].help_text = REASON_IS_KEPT
+    elif desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
+        form.fields["why"].help_text = REASON_IS_SHOWN
+    else:
+        del form.fields["why"]
+
+
 def next_rework_form(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
     if last is None or last.told_on:
         return ReopenForm
@@ -280,6 +294,8 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     opinion = get_opinion(desk, pk)
     last = opinion.reworks.last()
     form = _choose_form(request, opinion, last)
+    if opinion.secret:
+        _adapt_to_secrecy(form, desk)
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
         try:
@@ -289,6 +305,8 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error(None, str(error))
         else:
             messages.success(request, f"已{title}。")
+            if may_see_secret(desk, opinion) and opinion.awaits_summary:
+                return redirect("opinion-summary", pk=pk)
             return redirect("row", slug=REGISTER_SLUG, pk=pk)
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
     context["call"] = feedback_contact(desk, opinion) if isinstance(form, FeedbackForm) else None

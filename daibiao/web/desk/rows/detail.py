@@ -44,9 +44,9 @@ from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.events.models import Attendance, Event, EventKind, Presence
 from daibiao.records.events.queries import CALLED
 from daibiao.records.homes.models import Reception
+from daibiao.records.matters.additions import additions_for
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.similarity import TABLES as COMPARED
-from daibiao.records.submissions.additions import additions_for
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import (
     get_row,

@@ -10,8 +10,10 @@ from daibiao.core.notifications.models import Notice
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Home
 from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.summaries import write_summary
 from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
 from daibiao.records.submissions.models import Slip
+from tests.support.builders import OPERATOR
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read, submit
 from tests.support.forms import form_having, open_form
@@ -123,3 +125,36 @@ def test_a_remark_that_begins_like_a_pseudonym_is_masked() -> None:
     Opinion.objects.update(remark="匿名，她是裁缝铺老板娘")
     pages = [(roles.chair, page), (roles.chair, f"{page}edit/"), (roles.county, page)]
     assert_unseen("裁缝铺", pages=pages)
+
+
+def hand_over_and_answer(roles: Roles, answer: str = "已复核。") -> int:
+    """Return the key of a confidential opinion that its unit has answered."""
+    key = confide(roles).opinion_id
+    write_summary(opinion=Opinion.objects.get(), summary=SUMMARY, by=OPERATOR)
+    step = open_form(roles.clerk, f"/registers/opinions/{key}/step/to-unit/", "unit")
+    step.send(roles.clerk, unit=roles.handler.name)
+    open_form(roles.unit, f"/unit/opinions/{key}/close/", "answer").send(roles.unit, answer=answer)
+    return key
+
+
+@pytest.mark.slow
+def test_a_reason_that_the_clerk_takes_down_waits_for_its_summary() -> None:
+    roles = Roles()
+    key = hand_over_and_answer(roles)
+    page, anew = f"/registers/opinions/{key}/", f"/opinions/{key}/anew/"
+    pages = [(roles.chair, page), (roles.county, page), (roles.unit, f"/unit/opinions/{key}/")]
+    pages += [(roles.clerk, f"{page}letter/{kind}/") for kind in ("hand-over", "urge")]
+    sent = open_form(roles.clerk, anew, "why").send(roles.clerk, why="我家瓦房漏雨")
+    assert_unseen("瓦房", pages=pages)
+    assert "瓦房" in read(roles.clerk, page)
+    form = open_form(roles.clerk, sent["Location"], "objection")
+    form.send(roles.clerk, objection="复核没有入户")
+    assert "复核没有入户" in read(*pages[2])
+    assert "这里写摘要" in read(roles.clerk, f"{anew}?correct=2")
+    assert 'name="why"' not in read(roles.chair, f"{anew}?correct=2")
+
+    open_form(roles.clerk, anew, "answer").send(roles.clerk, answer="已入户。")
+    told = open_form(roles.chair, anew, "why")
+    told.send(roles.chair, satisfaction="dissatisfied", why="我家羊圈也塌了")
+    assert_unseen("瓦房", "羊圈", pages=pages)
+    assert "羊圈" in read(roles.clerk, page)

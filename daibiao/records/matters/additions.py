@@ -6,6 +6,8 @@ import re
 from datetime import date
 from typing import Protocol
 
+from daibiao.core.registers.actions import save
+from daibiao.core.registers.author import Author
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.masks import mask_phones
@@ -25,6 +27,12 @@ class TextReader(Protocol):
 
 def addition_line(text: str, on: date) -> str:
     return f"{format_month_day(on)}{PREFIX}{' '.join(text.splitlines())}"
+
+
+def append_addition(opinion: Opinion, text: str, on: date, by: Author) -> None:
+    """Add a dated line to the remark, and save the opinion."""
+    opinion.remark = f"{opinion.remark}\n{addition_line(text, on)}".strip()
+    save(row=opinion, township=opinion.township_id, by=by)
 
 
 def parse_additions(opinion: Opinion) -> list[tuple[str, str]]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 from types import SimpleNamespace
 
+from daibiao.records.matters.additions import addition_line, additions_for, parse_additions
 from daibiao.records.matters.models import Opinion
-from daibiao.records.submissions.additions import addition_line, additions_for, parse_additions
 
 
 def test_additions_among_the_offices_notes() -> None:
