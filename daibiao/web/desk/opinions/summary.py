@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.core.audit.acts import undoable
 from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.rules import Question
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.office.entries.record_steps import find_step
 from daibiao.papers.reports.facts.privacy import ResidentNames
@@ -29,10 +30,14 @@ from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.form_input import posted_data, status_of
 
 SOMEBODY = "某某"
+UNCHANGED = "还是本人的原话，只遮了姓名和号码，别人都看得到。请确认凭住处、亲属等认不出本人"
 
 
 class SummaryForm(forms.Form):
-    """What has no summary yet starts from the speaker's words, masked."""
+    """What has no summary yet starts from the speaker's words, masked.
+
+    The form is not valid while such a text is unchanged and not confirmed.
+    """
 
     own_words = forms.CharField(
         label="原话", widget=forms.Textarea({"rows": 3}), help_text="只有您能看；登记有误的才改"
@@ -52,15 +57,33 @@ class SummaryForm(forms.Form):
         super().__init__(data)
         self.added = parse_additions(opinion)
         self.initial = {"own_words": opinion.own_words, "summary": opinion.content}
+        self.proposed: dict[str, str] = {}
+        self.confirmed = data.getlist("confirmed") if data else []
         if opinion.content == NO_SUMMARY:
-            self.initial["summary"] = _masked(opinion.own_words, opinion)
+            self.proposed["summary"] = _masked(opinion.own_words, opinion)
         rework = opinion.reworks.filter(resulted_on=None).first()
         if rework is None:
             del self.fields["objection"]
         elif rework.why != NO_SUMMARY:
             self.initial["objection"] = rework.why
         elif self.added:
-            self.initial["objection"] = _masked(self.added[-1][1], opinion)
+            self.proposed["objection"] = _masked(self.added[-1][1], opinion)
+        self.initial = {**self.initial, **self.proposed}
+
+    def is_valid(self) -> bool:
+        return super().is_valid() and not self.questions
+
+    @property
+    def questions(self) -> list[Question]:
+        """The open question about texts that were sent back as they were proposed, if any."""
+        labels = "和".join(
+            f"“{self.fields[name].label}”"
+            for name, text in self.proposed.items()
+            if self.data.get(name, "").split() == text.split()
+        )
+        question = Question("summary_unchanged", labels + UNCHANGED)
+        is_open = self.is_bound and labels and question.mark not in self.confirmed
+        return [question] if is_open else []
 
 
 def _masked(words: str, opinion: Opinion) -> str:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from daibiao.core.notifications.models import Notice
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Home
+from daibiao.records.matters.feedback import reopen_opinion
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.summaries import write_summary
 from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
@@ -16,7 +17,7 @@ from daibiao.records.submissions.models import Slip
 from tests.support.builders import OPERATOR
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read, submit
-from tests.support.forms import form_having, open_form
+from tests.support.forms import confirm_questions, form_having, open_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-11-20")]
 WORDS = "我叫尚德福，住磨坊隔壁，低保评议不公。"
@@ -158,3 +159,21 @@ def test_a_reason_that_the_clerk_takes_down_waits_for_its_summary() -> None:
     told.send(roles.chair, satisfaction="dissatisfied", why="我家羊圈也塌了")
     assert_unseen("瓦房", "羊圈", pages=pages)
     assert "羊圈" in read(roles.clerk, page)
+
+
+@pytest.mark.slow
+def test_the_speakers_words_become_the_summary_only_when_confirmed() -> None:
+    roles = Roles()
+    slip = confide(roles)
+    address = f"/opinions/{slip.opinion_id}/summary/"
+    form = open_form(roles.clerk, address, "summary")
+    form.send(roles.clerk)
+    assert Opinion.objects.get().awaits_summary
+    assert "“摘要”还是本人的原话" in confirm_questions(roles.clerk, form)
+    assert "磨坊" in Opinion.objects.get().content
+
+    Opinion.objects.update(result="closed", resulted_on=timezone.localdate())
+    reopen_opinion(opinion=slip.opinion, why="我家瓦房漏雨", on=timezone.localdate(), by=OPERATOR)
+    form = open_form(roles.clerk, address, "objection")
+    assert "“哪里不满意”还是本人的原话" in confirm_questions(roles.clerk, form)
+    assert open_form(roles.clerk, address, "objection").send(roles.clerk).status_code == 302
