@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from functools import partial
 from typing import Any
 
 from django.db.models import Field
@@ -29,6 +28,7 @@ from daibiao.records.matters.models.secrecy import (
     OWN_WORDS,
     THE_SPEAKER,
     confidential_fellows,
+    hide_confided_names,
     hide_speaker,
 )
 
@@ -158,7 +158,10 @@ def _confidential_file_names(held: RegisterRow, entries: Sequence[Entry]) -> set
 
 def _without_speaker(act: HistoryEntry, opinion: Opinion, stand_in: str) -> HistoryEntry:
     """The log still holds the texts from before the speaker asked for secrecy."""
-    hide = partial(hide_speaker, opinion=opinion, stand_in=stand_in)
+
+    def hide(text: str) -> str:
+        return hide_confided_names(hide_speaker(text, opinion, stand_in), opinion)
+
     changes = (replace(one, before=hide(one.before), after=hide(one.after)) for one in act.changes)
     return replace(act, changes=tuple(changes), why=hide(act.why))
 

@@ -177,3 +177,11 @@ def test_the_speakers_words_become_the_summary_only_when_confirmed() -> None:
     form = open_form(roles.clerk, address, "objection")
     assert "“哪里不满意”还是本人的原话" in confirm_questions(roles.clerk, form)
     assert open_form(roles.clerk, address, "objection").send(roles.clerk).status_code == 302
+
+
+@pytest.mark.slow
+def test_an_answer_loses_a_name_that_stands_only_in_the_confidential_words() -> None:
+    roles = Roles()
+    key = hand_over_and_answer(roles, "已复核，并告知尚德福。")
+    assert Opinion.objects.get().answer == "已复核，并告知某某。"
+    assert_unseen("尚德福", pages=[(roles.county, f"/registers/opinions/{key}/")])
