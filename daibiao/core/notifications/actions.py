@@ -157,5 +157,11 @@ def recall(*, township: int, key: str) -> Recalled:
     return Recalled(cancelled, gone)
 
 
+def reword(*, notice: Notice, words: str) -> None:
+    """Replace the text of a stored notice; what has gone out through a channel stays as it was."""
+    notice.words = words
+    notice.save(update_fields=["words"])
+
+
 def mark_read(*, user: User) -> int:
     return Notice.objects.filter(user=user, read_at=None).update(read_at=timezone.now())

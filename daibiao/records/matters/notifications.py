@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
+from typing import Any
 
+from django.db.models import Q
 from django.utils import timezone
 
-from daibiao.core.notifications.actions import notify_users
+from daibiao.core.notifications.actions import notify_users, reword
 from daibiao.core.notifications.models import Notice
 from daibiao.core.notifications.recipients import accounts_of, accounts_of_deputies
 from daibiao.core.people.models import HandlingUnit, Person, Role, User
@@ -21,6 +23,7 @@ from daibiao.records.matters.anonymization import anonymize_text
 from daibiao.records.matters.models import Dispute, Opinion, Round, Suggestion
 from daibiao.records.matters.models.handlings import Answer, Request, Wish
 from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from daibiao.records.matters.phone_relays import set_unreached
 from daibiao.records.matters.status import (
     CALLING_DAYS,
@@ -38,6 +41,8 @@ LINKS = {
     (Party.DEPUTY, "suggestions"): "/m/suggestions/{}/",
     (Party.COUNTY, "opinions"): "/county/matters/{}/",
 }
+WITHHELD_TITLE = "（内容保密）"
+WITHHELD_MESSAGE = f"有一条群众意见{WITHHELD_TITLE}的消息，请打开查看。"
 
 
 def link_for(party: Party, register: str, row: int | None) -> str:
@@ -51,6 +56,23 @@ def quote_title(matter: Opinion | Suggestion) -> str:
     if isinstance(matter, Suggestion):
         return f"《{shorten(matter.title)}》"
     return f"“{shorten(anonymize_text(matter, matter.content)).rstrip('。，；')}”"
+
+
+def withdraw_quotes(opinion: Opinion, before: Mapping[str, Any]) -> None:
+    """Take a confidential opinion's former text out of stored messages; `before` has its values.
+
+    A message that leads to the opinion, but quotes it in another form, loses all its words.
+    """
+    former = before.get("content", NO_SUMMARY)
+    if not opinion.secret or former in {opinion.content, NO_SUMMARY}:
+        return
+    quote = quote_title(Opinion(**before))
+    links = {link_for(party, "opinions", opinion.pk) for party in Party}
+    stored = Notice.objects.filter(township=opinion.township_id)
+    for notice in stored.filter(Q(link__in=links) | Q(words__contains=quote)):
+        words = notice.words.replace(quote, WITHHELD_TITLE)
+        is_safe = WITHHELD_TITLE in words or NO_SUMMARY in words
+        reword(notice=notice, words=words if is_safe else WITHHELD_MESSAGE)
 
 
 def notify_holder(

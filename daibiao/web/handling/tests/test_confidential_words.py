@@ -6,11 +6,14 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
+from daibiao.core.notifications.actions import notify_users
 from daibiao.core.notifications.models import Notice
-from daibiao.core.people.models import Person
+from daibiao.core.people.models import Person, User
 from daibiao.core.places.models import Home
+from daibiao.core.registers.status import Holder, Party
 from daibiao.records.matters.feedback import reopen_opinion
 from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.notifications import notify_former_handler
 from daibiao.records.matters.summaries import write_summary
 from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
 from daibiao.records.submissions.models import Slip
@@ -185,3 +188,27 @@ def test_an_answer_loses_a_name_that_stands_only_in_the_confidential_words() -> 
     key = hand_over_and_answer(roles, "已复核，并告知尚德福。")
     assert Opinion.objects.get().answer == "已复核，并告知某某。"
     assert_unseen("尚德福", pages=[(roles.county, f"/registers/opinions/{key}/")])
+
+
+@pytest.mark.slow
+def test_messages_lose_the_words_after_late_secrecy_and_a_corrected_summary() -> None:
+    roles = Roles()
+    roles.letter("村口的桥栏杆断了")
+    key = roles.letter(WORDS).opinion_id
+    page, summary = f"/registers/opinions/{key}/", f"/opinions/{key}/summary/"
+    inboxes = [(one, "/account/notices/") for one in (roles.chair, roles.deputy, roles.unit)]
+    open_form(roles.chair, f"{page}step/to-unit/", "unit").send(
+        roles.chair, unit=roles.handler.name
+    )
+    notify_former_handler(Opinion.objects.get(pk=key), Holder(Party.DEPUTY, key=roles.person.pk))
+    reminder = Notice(township=roles.town, words="催办：住磨坊隔壁…", link=f"/unit/opinions/{key}/")
+    notify_users(users=User.objects.all(), notice=reminder)
+    assert "磨坊" in read(*inboxes[2])
+    open_form(roles.clerk, f"{page}edit/", "content").send(roles.clerk, secret="是")  # noqa: S106
+    assert_unseen("尚德福", "磨坊", pages=inboxes)
+    assert "桥栏杆" in read(*inboxes[1])
+
+    open_form(roles.clerk, summary, "summary").send(roles.clerk, summary="木匠家的低保")
+    assert "木匠" in read(*inboxes[2])
+    open_form(roles.clerk, summary, "summary").send(roles.clerk, summary=SUMMARY)
+    assert_unseen("木匠", pages=inboxes)
