@@ -66,7 +66,7 @@ class _Handling:
 
 
 def _present_handling(opinion: Opinion, today: date) -> _Handling:
-    rework = _open_rework(opinion)
+    rework = next(reversed(opinion.related("reworks")), None)
     return _Handling(
         unit=opinion.unit or (opinion.village if opinion.route == Route.VILLAGE else None),
         handed=known_day(rework.asked_on) if rework else _day_handed_to_unit(opinion),

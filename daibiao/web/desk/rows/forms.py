@@ -37,7 +37,7 @@ from daibiao.office.entries.register_row import RegisterRow
 from daibiao.office.entries.roll import presences
 from daibiao.office.entries.sealed_numbers import unsealed_texts
 from daibiao.records.events.models import ON_LEAVE
-from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.web.browser_drafts import draft_key
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk
@@ -289,7 +289,10 @@ def render_form(
     status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     context = form_context(request, desk, shown, known)
-    return render(request, "desk/rows/form.html", context, status=status)
+    template, row = "desk/rows/form.html", context["row"]
+    if isinstance(row, Opinion) and (reworks := row.related("reworks")):
+        template, context["rework"] = "desk/opinions/first_round_form.html", reworks[-1]
+    return render(request, template, context, status=status)
 
 
 def form_context(

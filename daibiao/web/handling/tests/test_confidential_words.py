@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 from django.test import Client
 from django.utils import timezone
@@ -12,7 +14,7 @@ from daibiao.core.people.models import Person, User
 from daibiao.core.places.models import Home
 from daibiao.core.registers.status import Holder, Party
 from daibiao.records.matters.feedback import reopen_opinion
-from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models import Opinion, Rework
 from daibiao.records.matters.notifications import notify_former_handler
 from daibiao.records.matters.summaries import write_summary
 from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
@@ -212,3 +214,18 @@ def test_messages_lose_the_words_after_late_secrecy_and_a_corrected_summary() ->
     assert "木匠" in read(*inboxes[2])
     open_form(roles.clerk, summary, "summary").send(roles.clerk, summary=SUMMARY)
     assert_unseen("木匠", pages=inboxes)
+
+
+@pytest.mark.slow
+def test_the_form_and_the_slip_say_which_round_they_are_about() -> None:
+    roles = Roles()
+    key = hand_over_and_answer(roles)
+    page, anew = f"/registers/opinions/{key}/", f"/opinions/{key}/anew/"
+    assert "第1次办理" not in read(roles.clerk, f"{page}edit/")
+    open_form(roles.clerk, anew, "why").send(roles.clerk, why="没有入户")
+    Rework.objects.update(due_on=date(2026, 2, 3))
+    open_form(roles.clerk, anew, "answer").send(roles.clerk, answer="已入户。")
+    slip = text_of(roles.clerk.get(f"{page}letter/hand-over/").getvalue())
+    form = read(roles.clerk, f"{page}edit/")
+    assert ("2026年2月3日前" in slip, "第1次办理" in form) == (True, True)
+    assert f'href="{anew}?correct=2"' in form
