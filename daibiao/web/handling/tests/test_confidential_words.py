@@ -19,7 +19,7 @@ from daibiao.records.matters.notifications import notify_former_handler
 from daibiao.records.matters.summaries import write_summary
 from daibiao.records.submissions.actions import RequestInfo, Submission, store_submission
 from daibiao.records.submissions.models import Slip
-from tests.support.builders import OPERATOR
+from tests.support.builders import OPERATOR, a_village
 from tests.support.file_texts import text_of
 from tests.support.five_roles import Roles, read, submit
 from tests.support.forms import confirm_questions, form_having, open_form
@@ -229,3 +229,13 @@ def test_the_form_and_the_slip_say_which_round_they_are_about() -> None:
     form = read(roles.clerk, f"{page}edit/")
     assert ("2026年2月3日前" in slip, "第1次办理" in form) == (True, True)
     assert f'href="{anew}?correct=2"' in form
+
+
+@pytest.mark.slow
+def test_the_unit_is_not_told_the_village() -> None:
+    roles = Roles()
+    page = f"/unit/opinions/{hand_over_and_answer(roles)}/"
+    Opinion.objects.update(village=a_village(roles.town))
+    assert_unseen("柳湾村", pages=[(roles.unit, page), (roles.unit, "/unit/")])
+    Opinion.objects.update(secret=False)
+    assert "柳湾村" in read(roles.unit, page)
