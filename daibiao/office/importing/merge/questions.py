@@ -133,6 +133,8 @@ def describe_field(row: Model, field: Any) -> str:
     value = getattr(row, field.name, None)
     if value is None or value == "":
         return "空"
+    if field.name == "remark" and row.pk and getattr(row, "secret", False):
+        return "保密的备注"  # the presidium imports too
     if field.name == "id_number":
         return f"尾号{value[-4:]}"
     if isinstance(field, ForeignKey):

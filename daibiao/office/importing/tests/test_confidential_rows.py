@@ -72,3 +72,12 @@ def test_the_presidiums_import_does_not_replace_a_confidential_remark(clerk: Cle
     with pytest.raises(ValidationError, match="已有的备注"):
         confirm(wish=desk.import_request(clerk.town, file("已阅")), by=chair)
     assert "裁缝铺" in Opinion.objects.get().remark
+
+
+def test_no_question_quotes_a_confidential_remark(clerk: Clerk) -> None:
+    clerk.load(clerk.file(TITLE, f"{HEADINGS},备注", f"{ROWS[0]},已登记"))
+    clerk.edit(Opinion.objects.get(), remark="她是裁缝铺老板娘")
+    verdict = clerk.load(clerk.file(TITLE, f"{HEADINGS},备注", f"{ROWS[0]},已阅"))
+    (asked,) = questions(verdict)
+    assert "已阅" in asked.problem.message
+    assert "裁缝铺" not in repr(asked)
