@@ -23,6 +23,7 @@ from daibiao.figures.series import by_part
 from daibiao.lib.periods import Period
 from daibiao.office.exports.sheet import sheet_of
 from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import drafted
@@ -470,7 +471,7 @@ def test_a_project_finished_after_signing_marks_no_signed_text(
     report = drafted(town)
     submit(clerk, f"/registers/livelihood-projects/{project.pk}/step/complete/", "completed_on")
     page = f"/report/{report.pk}/"
-    assert clerk.get(f"{page}side/").context["reviewed"].changed
+    assert review_of(report).changed  # opening the unsigned draft would make it follow
     Edition.objects.create(
         report=report, number=1, version=report.version, name=report.name, first=report.first,
         last=report.last, paragraphs=report.paragraphs, figures=[],
