@@ -96,6 +96,7 @@ def test_every_county_page_takes_as_many_queries_with_more_towns() -> None:
     count_after_a_write(client, town, addresses)  # what is loaded once for each process
     with_few = count_after_a_write(client, town, addresses)
     add_towns(range(2, 6))
+    client.get(report)  # the draft follows the new towns' records once
     assert count_after_a_write(client, town, addresses) == with_few
     assert {a: n for a, n in with_few.items() if n > BUDGET.get(a, n)} == {}
 
