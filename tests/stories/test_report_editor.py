@@ -89,4 +89,5 @@ def test_stored_reports_pass_through_the_editor_unchanged(desk: Desk) -> None:
     for report in Report.objects.filter(township__code="qingshan"):
         desk.open(f"/report/{report.pk}/")
         expect(desk.page.locator("#tools")).to_be_visible()
+        report.refresh_from_db()  # a draft follows the records when it is opened
         assert desk.page.evaluate("daibiao.reportEditor.lines") == for_page(draft_of_report(report))
