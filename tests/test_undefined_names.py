@@ -11,7 +11,7 @@ from tests.undefined_names import UndefinedNames
 
 
 @pytest.mark.parametrize(
-    ("template", "context", "missing"),
+    ("template", "given", "missing"),
     [
         ("parts/crumbs.html", {"here": "报告"}, set()),
         ("parts/crumbs.html", {}, {"parts/crumbs.html: here"}),
@@ -19,9 +19,9 @@ from tests.undefined_names import UndefinedNames
     ],
 )
 def test_only_a_name_that_is_not_optional_is_missed(
-    undefined_names: UndefinedNames, template: str, context: dict[str, Any], missing: set[str]
+    undefined_names: UndefinedNames, template: str, given: dict[str, Any], missing: set[str]
 ) -> None:
-    render_to_string(template, context)
+    render_to_string(template, given)
     found = {*undefined_names.found}
     undefined_names.found.clear()
     assert found == missing

@@ -1,4 +1,4 @@
-"""A pytest plugin: a test fails if a template that it renders uses a name that nobody gave it.
+"""A pytest plugin whose fixture fails a test if a template uses a name that nobody gave it.
 
 Django prints nothing for such a name, so a partial that is included without its `row` silently
 loses its content. A name is optional in a template that tests it alone (`{% if hint %}`) or gives
@@ -63,16 +63,14 @@ def _template_being_rendered() -> str:
     return ""
 
 
-@pytest.fixture(scope="session")
-def undefined_names() -> UndefinedNames:
+@pytest.fixture
+def undefined_names() -> Iterator[UndefinedNames]:
+    """Fail the test that asks for it if a template lacked a name."""
     logger, names = logging.getLogger("django.template"), UndefinedNames()
+    level = logger.level
     logger.setLevel(logging.DEBUG)
     logger.addFilter(names)
-    return names
-
-
-@pytest.fixture(autouse=True)
-def templates_get_their_names(undefined_names: UndefinedNames) -> Iterator[None]:
-    undefined_names.found.clear()
-    yield
-    assert sorted(undefined_names.found) == [], "a template uses names that it was not given"
+    yield names
+    logger.removeFilter(names)
+    logger.setLevel(level)
+    assert sorted(names.found) == [], "a template uses names that it was not given"
