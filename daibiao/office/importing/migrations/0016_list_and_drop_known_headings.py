@@ -113,7 +113,7 @@ def describe_sheets(register: str, count: int) -> str:
     return f"{count}种表读作{name}"
 
 
-def list_mappings(apps: Apps, _: object) -> None:
+def list_mappings(apps: Any, _: object) -> None:
     lines = defaultdict(list)
     for heading in apps.get_model("exchange", "KnownHeading").objects.order_by("register", "pk"):
         lines[heading.township_id].append(describe_heading(apps, heading))
