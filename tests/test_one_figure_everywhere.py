@@ -3,10 +3,10 @@
 from collections import Counter
 
 import pytest
+from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
-from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.search.figure_answers import answer_questions

@@ -3,12 +3,12 @@
 from datetime import date
 
 import pytest
+from daibiao.papers.reports.filling.county_tables.heading import time_in_title
 
 from daibiao.figures.codes import filters_of
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.papers.reports.filling.county_tables.heading import time_in_title
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.search.figure_answers import answer_questions
 from daibiao.papers.reports.search.figure_search import search_figures

@@ -6,6 +6,11 @@ from datetime import date
 from io import BytesIO
 
 import pytest
+from daibiao.papers.reports.filling.county_tables.workbooks import (
+    bind_cells,
+    create_table,
+    fill_workbook,
+)
 from django.test import Client
 from openpyxl import load_workbook
 from pydantic import TypeAdapter
@@ -26,11 +31,6 @@ from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.county_tables.workbooks import (
-    bind_cells,
-    create_table,
-    fill_workbook,
-)
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import review_of, wanted
 from daibiao.papers.reports.search.figure_answers import count_values

@@ -10,6 +10,7 @@ from daibiao.core.places.models import Township
 from daibiao.county.block_layouts import FormItem
 from daibiao.county.cell_values import normalize
 from daibiao.county.models import Enclosure, Returned
+from daibiao.county.sheet_headings import figure_of_item
 from daibiao.county.sheet_items import IDENTIFIER, SheetItem
 from daibiao.county.table_requests import ITEM_HEADINGS, ITEM_TAB, UploadedTable
 from daibiao.figures.codes import require_figure
@@ -17,7 +18,6 @@ from daibiao.figures.count import FigureResult
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
 from daibiao.papers.reports.totals.counting import totals_of
 
 
@@ -51,7 +51,7 @@ def count_items(
     A zero is left for the clerk to state, since it may only mean that nothing was recorded.
     """
     named = (item for item in items if "万" not in SheetItem.own(item.name).unit)
-    codes = {item.row: code for item in named if (code := suggest_figure([item.name], []))}
+    codes = {item.row: code for item in named if (code := figure_of_item(item.name))}
     totals = totals_of(town, period, [require_figure(code) for code in set(codes.values())])
     return {row: totals[code] for row, code in codes.items() if totals[code].value}
 

@@ -5,11 +5,11 @@ from datetime import timedelta
 
 from django.utils import timezone
 
+from daibiao.county.sheet_headings import times_above
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Workbook
 from daibiao.lib.sheets.model import Sheet
-from daibiao.papers.reports.filling.county_tables.heading import times_above
 from daibiao.papers.reports.periods import quarter, quarter_of
 from daibiao.text.prose.periods import NamedPeriod, read_period
 

@@ -7,10 +7,10 @@ from decimal import Decimal
 from functools import cached_property, lru_cache
 
 from daibiao.county.cell_values import normalize, parse_number
+from daibiao.county.sheet_headings import figure_of_item
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
 from daibiao.papers.reports.values import format_number
 
 OWN = "own."  # before the name of an item that is no figure
@@ -137,7 +137,7 @@ def item_of_heading(heading: str) -> SheetItem:
     A rate that somebody gives is an own item: the sheet's rates come from their parts.
     """
     own = SheetItem.own(heading)
-    figure = BY_CODE.get(suggest_figure([heading], [])) if own.adds_up else None
+    figure = BY_CODE.get(figure_of_item(heading)) if own.adds_up else None
     if figure is None or figure.kind in {Kind.NAME, Kind.RATE} or "万" in own.unit:
         return own
     return own if _counts_otherwise(own.unit, figure.unit) else SheetItem.of_figure(figure)

@@ -12,7 +12,6 @@ from daibiao.papers.reports.actions import add_chart, dress_report, save_text
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.editing.paragraph_edits import Decision, decide
 from daibiao.papers.reports.filling import sample_template
-from daibiao.papers.reports.filling.county_tables.workbooks import create_table
 from daibiao.papers.reports.paper.letterhead import Dress
 from daibiao.papers.reports.paper.word_files import store_upload
 from daibiao.papers.reports.queries import draft_of_report, review_of, spans
@@ -57,18 +56,9 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
         township=builder.town, year=year, period=quarter.period, span=quarter, form="bulletin"
     )
     start_report(start=bulletin, by=builder.by)
-    upload = read_template(sample_template.sample_file(builder.town.name, year))
-    sample = Start(
-        township=builder.town,
-        year=year,
-        period=period,
-        name=sample_template.NAME,
-        words=upload.text,
-        carried=upload.carried,
-        word_file=store_upload(upload, upload.text),
-        only_fills=True,
-    )
-    start_report(start=sample, by=builder.by)
+    _fill_file(builder, year, "县人大乡镇工作统计表", build_county_workbook())
+    sample = sample_template.sample_file(builder.town.name, year)
+    _fill_file(builder, year, sample_template.NAME, sample)
     speech = Start(township=builder.town, year=year, period=period, form="presidium")
     start_report(start=speech, by=builder.by)
     briefing = Start(township=builder.town, year=year, period=period, form="briefing")
@@ -87,8 +77,21 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
         printed_on=f"{format_day(sent)}印发",
     )
     dress_report(report=report, dress=dress, by=builder.by)
-    name = "县人大乡镇工作统计表"
-    create_table(township=builder.town, name=name, data=build_county_workbook(), by=builder.by)
+
+
+def _fill_file(builder: DemoBuilder, year: int, name: str, content: bytes) -> None:
+    upload = read_template(content)
+    start = Start(
+        township=builder.town,
+        year=year,
+        period=period_of(builder.town, year),
+        name=name,
+        words=upload.text,
+        carried=upload.carried,
+        word_file=store_upload(upload, upload.text),
+        only_fills=True,
+    )
+    start_report(start=start, by=builder.by)
 
 
 def generate_heard_report(builder: DemoBuilder, written: int) -> None:

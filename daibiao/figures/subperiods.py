@@ -2,7 +2,7 @@
 
 They carry no year, so that the same code works for last year's comparison. THIS_YEAR is the last
 year of a term, counted as that year's own report counts it. `since.2021-12-20` reaches back
-beyond the period.
+beyond the period, and so does YEAR_TO_DATE, from 1 January to the period's last day.
 """
 
 import re
@@ -52,6 +52,7 @@ class Stretch(TextChoices):
 
 TIME = Column(field="in", heading="时间", kind=Kind.CHOICE, choices=Stretch)
 THIS_YEAR = "this_year"
+YEAR_TO_DATE = "to_date"
 SINCE = "since."
 _LAST_DAY = 31
 _DAY = r"(?:[1-9]|1[0-2])\.(?:[1-9]|[12][0-9]|3[01])"
@@ -73,7 +74,7 @@ def is_range_of_months(value: str) -> bool:
 
 def is_counted_apart(stretch: str) -> bool:
     """Whether it takes the place of the period, instead of choosing among the period's rows."""
-    return stretch == THIS_YEAR or _first_day(stretch) is not None
+    return stretch in {THIS_YEAR, YEAR_TO_DATE} or _first_day(stretch) is not None
 
 
 def _first_day(stretch: str) -> date | None:
@@ -88,7 +89,7 @@ def stretch_label(stretch: str) -> str:
         return f"{day.year}年{day.month}月{day.day}日以来"
     if _DAYS.fullmatch(stretch):
         return "至".join(f"{day.replace('.', '月')}日" for day in stretch.split("-"))
-    return "今年" if stretch == THIS_YEAR else format_months(stretch)
+    return {THIS_YEAR: "今年", YEAR_TO_DATE: "本年累计"}.get(stretch) or format_months(stretch)
 
 
 def last_year_of(period: Period) -> Period:
@@ -101,6 +102,8 @@ def days_of(stretch: str, period: Period) -> Period:
     """In the year in which the middle of the period lies."""
     if stretch == THIS_YEAR:
         return last_year_of(period)
+    if stretch == YEAR_TO_DATE:
+        return Period.year(period.last.year).until(period.last)
     if day := _first_day(stretch):
         return Period(min(day, period.last), period.last)
     year = (period.first + (period.last - period.first) / 2).year

@@ -1,36 +1,39 @@
 """`daibiao report FILE --each KIND -o FOLDER`: one filled paper for each deputy, group or home."""
 
 import argparse
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.scope_options import ChosenScope
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.filling.papers_for_each import SettledPaper
+from daibiao.papers.reports.filling.papers_for_each import PaperForOne
 
 Write = Callable[[Draft, Path], str]  # returns the layout
 
 
 def validate_folder(folder: Path) -> None:
-    if folder.is_file() or folder.suffix.lower() == ".docx":
+    if folder.is_file() or folder.suffix.lower() in {".docx", ".xlsx"}:
         raise Refused(f"--each 要写出许多份，-o 请写一个文件夹，不是 {folder.name}。")
 
 
 def write_each(
-    settled: SettledPaper,
+    papers: Sequence[PaperForOne],
     chosen: ChosenScope,
     args: argparse.Namespace,
-    write: Write,
+    writer: tuple[Write, str],
     notices: list[str],
 ) -> int:
-    """Write the papers, list those with open blanks, and return the exit code."""
-    papers = [*settled.papers()]
+    """Write the papers, list those with open blanks, and return the exit code.
+
+    `writer` is the function that writes a file, and the files' ending.
+    """
+    write, ending = writer
     args.out.mkdir(parents=True, exist_ok=True)
     listed = []
     for number, paper in enumerate(papers, 1):
-        path = args.out / f"{number:02} {paper.file_name}.docx"
+        path = args.out / f"{number:02} {paper.file_name}.{ending}"
         blanks = [{"start": one.start, "end": one.end, "text": one.text} for one in paper.open]
         layout = write(paper.draft, path)
         listed.append(

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from datetime import date
 from typing import Any
 
+from daibiao.papers.reports.filling.county_tables.workbooks import create_table
 from django.db.models import Model
 from django.utils import timezone
 
@@ -21,7 +22,6 @@ from daibiao.core.registers.row_creation import record
 from daibiao.core.registers.standing import Standing
 from daibiao.demo.reports import build_county_workbook
 from daibiao.office.dossier.models import Objection
-from daibiao.papers.reports.filling.county_tables.workbooks import create_table
 from daibiao.papers.reports.models import CountyTable, Edition, Template
 from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off

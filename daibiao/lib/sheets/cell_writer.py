@@ -4,22 +4,36 @@ Only cell values are edited in the XML, so styles, pictures, print settings and 
 """
 
 import re
-import zipfile
-from collections.abc import Callable, Collection, Mapping
+from bisect import bisect_left
+from collections.abc import Collection, Mapping
+from copy import deepcopy
 from decimal import Decimal
-from io import BytesIO
+from typing import Any
 
 from lxml import etree
 
-from daibiao.lib.sheets.engine import DAMAGED
-from daibiao.lib.sheets.formulas import column_of
-from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.sheets.xlsx_package import Package
+from daibiao.lib.sheets.formulas import column_of, evaluate_formula
+from daibiao.lib.sheets.references import Reference, references_in
+from daibiao.lib.sheets.sheet_xml import (
+    STYLES,
+    EditedWorkbook,
+    Element,
+    column_number,
+    edit_workbook,
+    row_number,
+    sheet_data,
+    tag_like,
+)
 
 Number = int | Decimal
 Cells = Mapping[str, Number | str | None]  # by place: B4; None empties the cell
-_CHAIN = "xl/calcChain.xml"
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
+_NOT_IN_XML = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufffe\uffff]")
+_SPACE = "{http://www.w3.org/XML/1998/namespace}space"
+_YELLOW = "FFFFFF00"
+_UNSOLVED, _TEXT = object(), object()
+MAX_FORMULA_DEPTH = 5
+MAX_SOLVED_FORMULAS = 3000  # of a sheet; a larger one is left to the program that opens it
 
 
 class Percentage(Decimal):
@@ -28,120 +42,133 @@ class Percentage(Decimal):
 
 def fill_cells(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
     """Return the workbook with these cells set, by sheet name. Raises UnreadableFile."""
-    try:
-        with zipfile.ZipFile(BytesIO(data)) as archive:
-            return _rewrite_archive(archive, sheets)
-    except (zipfile.BadZipFile, etree.XMLSyntaxError, KeyError, ValueError, OSError) as error:
-        raise UnreadableFile(DAMAGED) from error
+    with edit_workbook(data) as workbook:
+        for name in workbook.sheet_parts:
+            set_cells(workbook, name, sheets.get(name, {}))
+        return workbook.pack()
 
 
-def _rewrite_archive(archive: zipfile.ZipFile, sheets: Mapping[str, Cells]) -> bytes:
-    package = Package(archive)
-    names = {part: name for name, part in package.sheet_parts()}
-    buffer = BytesIO()
-    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as output:
-        for entry in archive.infolist():
-            content = archive.read(entry)
-            if entry.filename in names:
-                cells = sheets.get(names[entry.filename], {})
-                content = _rewrite_sheet(content, cells, package.display_styles.percentages)
-            elif entry.filename == "xl/workbook.xml":
-                content = _force_recalculation(content)
-            elif entry.filename in {"[Content_Types].xml", "xl/_rels/workbook.xml.rels"}:
-                content = _remove_calc_chain(content)
-            if entry.filename != _CHAIN:
-                output.writestr(entry, content, zipfile.ZIP_DEFLATED)
-    return buffer.getvalue()
-
-
-def _parse(content: bytes) -> etree._Element:
-    return etree.fromstring(content, etree.XMLParser(resolve_entities=False, no_network=True))
-
-
-def _serialize(root: etree._Element) -> bytes:
-    return etree.tostring(root, encoding="UTF-8", standalone=True)
-
-
-def _rewrite_sheet(content: bytes, cells: Cells, percent_styles: Collection[int]) -> bytes:
-    """Return the sheet's XML with `cells` set, and without the stale results of its formulas."""
-    root = _parse(content)
-    for formula in root.iter("{*}f"):
-        cell = formula.getparent()
-        if cell is not None:
-            for value in cell.findall("{*}v"):
-                value.getparent().remove(value)  # type: ignore[union-attr]
-    data = root.find("{*}sheetData")
-    if data is None:
-        raise ValueError("a sheet without cells")
-    for place, new in cells.items():
-        _set_cell(data, place, new, percent_styles)
-    return _serialize(root)
-
-
-def _set_cell(
-    data: etree._Element, place: str, value: Number | str | None, percent_styles: Collection[int]
+def set_cells(
+    workbook: EditedWorkbook, sheet: str, cells: Cells, highlighted: Collection[str] = ()
 ) -> None:
-    match = _PLACE.fullmatch(place)
-    if match is None:
-        raise ValueError(place)
-    row = _find_or_insert(data, "row", int(match[2]), lambda element: int(element.get("r") or 0))
-    row.set("r", match[2])
-    cell = _find_or_insert(
-        row, "c", column_of(match[1]), lambda element: _column(element.get("r") or "")
-    )
-    cell.set("r", place)
+    """Set cells of one sheet, those `highlighted` on yellow, and renew its formulas' results."""
+    data = sheet_data(workbook.sheet(sheet))
+    index, yellow = _CellIndex(data), dict[str, str]()
+    for place, value in cells.items():
+        cell = index.cell_at(place)
+        _set_value(cell, value, workbook.package.display_styles.percentages)
+        if place in highlighted and STYLES in workbook.package.names:
+            style = cell.get("s") or "0"
+            if style not in yellow:
+                yellow[style] = _add_yellow_style(workbook.part(STYLES), int(style))
+            cell.set("s", yellow[style])
+    _renew_results(data)
+
+
+class _CellIndex:
+    """Finds a cell by its place, and inserts a missing row or cell in order."""
+
+    def __init__(self, data: Element) -> None:
+        self._data = data
+        self._rows = {row_number(row): row for row in data.iterfind("{*}row")}
+        self._numbers = sorted(self._rows)
+        self._cells = {str(cell.get("r")): cell for cell in data.iterfind("{*}row/{*}c")}
+
+    def cell_at(self, place: str) -> Element:
+        if place in self._cells:
+            return self._cells[place]
+        match = _PLACE.fullmatch(place)
+        if match is None:
+            raise ValueError(place)
+        row, column = self._row(int(match[2])), column_of(match[1])
+        cell = self._cells[place] = etree.Element(tag_like(row, "c"), r=place)
+        row.insert(sum(column_number(one) < column for one in row.iterfind("{*}c")), cell)
+        return cell
+
+    def _row(self, number: int) -> Element:
+        if number not in self._rows:
+            at = bisect_left(self._numbers, number)
+            self._rows[number] = etree.Element(tag_like(self._data, "row"), r=str(number))
+            self._numbers.insert(at, number)
+            self._data.insert(at, self._rows[number])
+        self._rows[number].attrib.pop("spans", "")
+        return self._rows[number]
+
+
+def _set_value(cell: Element, value: Number | str | None, percent_styles: Collection[int]) -> None:
+    """A text is stored as one whatever it begins with, so that none becomes a formula."""
+    namespace = str(cell.tag).removesuffix("c")
     cell.attrib.pop("t", "")
-    for old in list(cell):
-        cell.remove(old)
+    cell[:] = []
     if isinstance(value, Percentage) and int(cell.get("s") or 0) in percent_styles:
         value = value.scaleb(-2)
     if isinstance(value, str):
         cell.set("t", "inlineStr")
-        etree.SubElement(etree.SubElement(cell, _tag(data, "is")), _tag(data, "t")).text = value
+        text = etree.SubElement(etree.SubElement(cell, f"{namespace}is"), f"{namespace}t")
+        text.text = _NOT_IN_XML.sub("", value)
+        if value != value.strip():
+            text.set(_SPACE, "preserve")
     elif value is not None:
-        etree.SubElement(cell, _tag(data, "v")).text = format(Decimal(value), "f")
+        etree.SubElement(cell, f"{namespace}v").text = format(Decimal(value), "f")
 
 
-def _find_or_insert(
-    parent: etree._Element, name: str, position: int, key: Callable[[etree._Element], int]
-) -> etree._Element:
-    """Return the child at `position`, inserting it in order if it is missing."""
-    tag = _tag(parent, name)
-    children = [(key(child), child) for child in parent.findall(tag)]
-    element = next((child for place, child in children if place == position), None)
-    if element is None:
-        element = etree.Element(tag)
-        parent.insert(sum(place < position for place, _ in children), element)
-    return element
+def _add_yellow_style(styles: Element, like: int) -> str:
+    """Add a copy of a cell style with a yellow ground, and return its index."""
+    fills, formats = styles.find("{*}fills"), styles.find("{*}cellXfs")
+    if fills is None or formats is None or like >= len(formats):
+        return str(like)
+    fill = etree.SubElement(fills, tag_like(styles, "fill"))
+    pattern = etree.SubElement(fill, tag_like(styles, "patternFill"), patternType="solid")
+    etree.SubElement(pattern, tag_like(styles, "fgColor"), rgb=_YELLOW)
+    formats.append(deepcopy(formats[like]))
+    formats[-1].attrib.update({"fillId": str(len(fills) - 1), "applyFill": "1"})
+    for listing in (fills, formats):
+        listing.set("count", str(len(listing)))
+    return str(len(formats) - 1)
 
 
-def _column(place: str) -> int:
-    return column_of(place.rstrip("0123456789"))
+def _renew_results(data: Element) -> None:
+    """Store the result of each sum and plain calculation, for previews; remove any other."""
+    waiting = {next(one.iterancestors()): one.text or "" for one in data.iter("{*}f")}
+    for cell in waiting:
+        cell.attrib.pop("t", "")
+        cell[:] = [child for child in cell if etree.QName(child).localname not in {"v", "is"}]
+    if not 0 < len(waiting) <= MAX_SOLVED_FORMULAS:
+        return
+    rows = _numbers_of(data, waiting)
+    for _ in range(MAX_FORMULA_DEPTH):
+        for cell, formula in [*waiting.items()]:
+            if all(_is_known(found, rows) for found in references_in(formula)):
+                del waiting[cell]
+                number = row_number(cell) - 1
+                if (result := evaluate_formula(formula, rows, number)) is not None:
+                    rows[number][column_number(cell)] = result
+                    etree.SubElement(cell, tag_like(cell, "v")).text = f"{result:.15g}"
 
 
-def _tag(near: etree._Element, name: str) -> str:
-    return f"{{{etree.QName(near).namespace}}}{name}"
+def _numbers_of(data: Element, formulas: Collection[Element]) -> list[list[Any]]:
+    """Return the sheet's rows, with a marker in place of each text and formula."""
+    rows: list[list[Any]] = []
+    for cell in (one for one in data.iterfind("{*}row/{*}c") if len(one)):
+        number, column = row_number(cell), column_number(cell)
+        rows += ([] for _ in range(number - len(rows)))
+        row = rows[number - 1]
+        row += [None] * (column + 1 - len(row))
+        if cell in formulas:
+            row[column] = _UNSOLVED
+        else:
+            row[column] = float(cell.findtext("{*}v") or 0) if cell.get("t", "n") == "n" else _TEXT
+    return rows
 
 
-def _force_recalculation(content: bytes) -> bytes:
-    """Return the workbook's XML, marked to recalculate all formulas when opened."""
-    root = _parse(content)
-    properties = root.find("{*}calcPr")
-    if properties is None:
-        properties = etree.Element(_tag(root, "calcPr"))
-        after = [
-            root.find(f"{{*}}{name}") for name in ("definedNames", "externalReferences", "sheets")
-        ]
-        last = next(element for element in after if element is not None)
-        last.addnext(properties)
-    properties.set("fullCalcOnLoad", "1")
-    return _serialize(root)
-
-
-def _remove_calc_chain(content: bytes) -> bytes:
-    """Remove references to the calculation chain, which may list formulas that were replaced."""
-    root = _parse(content)
-    for child in list(root):
-        if "calcChain" in f"{child.get('PartName')}{child.get('Target')}":
-            root.remove(child)
-    return _serialize(root)
+def _is_known(found: Reference, rows: list[list[Any]]) -> bool:
+    """A range passes over its texts, but a single text cannot be calculated with."""
+    start, end = found.corners[0], found.corners[-1]
+    if found.sheet or start.column is None or end.column is None:
+        return False
+    values = [
+        value
+        for row in rows[start.row - 1 : end.row]
+        for value in row[start.column : end.column + 1]
+    ]
+    return _UNSOLVED not in values and (len(found.corners) > 1 or _TEXT not in values)

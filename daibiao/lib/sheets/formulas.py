@@ -4,6 +4,7 @@ import ast
 import operator
 import re
 from collections.abc import Callable
+from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 _REFERENCE = re.compile(r"\$?([A-Z]{1,3})\$?(\d{1,7})(?::\$?([A-Z]{1,3})\$?(\d{1,7}))?")
@@ -16,7 +17,7 @@ _OPERATORS: dict[type, Callable[[float, float], float]] = {
 }
 _FUNCTIONS: dict[str, Callable[[list[float]], float]] = {
     "SUM": sum,
-    "ROUND": lambda values: round(values[0], int(values[1]) if len(values) > 1 else 0),
+    "ROUND": lambda values: _round_half_up(values[0], int(values[1]) if len(values) > 1 else 0),
     "AVERAGE": lambda values: sum(values) / len(values),
     "MAX": max,
     "MIN": min,
@@ -30,6 +31,11 @@ def column_of(letters: str) -> int:
     for letter in letters:
         number = number * 26 + ord(letter) - 64
     return number - 1
+
+
+def _round_half_up(number: float, places: int) -> float:
+    """Round as a spreadsheet does; Python's own takes 2.5 to 2."""
+    return float(Decimal(f"{number:.15g}").quantize(Decimal(1).scaleb(-places), ROUND_HALF_UP))
 
 
 def evaluate_formula(formula: str, rows: list[list[Any]], row: int) -> float | int | None:
@@ -56,7 +62,7 @@ def _substitute_reference(match: re.Match[str], rows: list[list[Any]]) -> str:
     numbers = [
         _number(rows, r, c)
         for r in range(int(top) - 1, min(int(bottom), len(rows)))
-        for c in range(column_of(left), column_of(right) + 1)
+        for c in range(column_of(left), min(column_of(right) + 1, len(rows[r])))
     ]
     return str([number for number in numbers if number is not None])
 

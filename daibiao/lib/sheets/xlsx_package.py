@@ -67,8 +67,8 @@ class Package:
 
     def sheet_parts(self) -> Iterator[tuple[str, str]]:
         """Name and part of every sheet."""
-        targets = self._relations("xl/workbook.xml")
-        for sheet in self._tree("xl/workbook.xml").iter("{*}sheet"):
+        targets = self.relations("xl/workbook.xml")
+        for sheet in self.tree("xl/workbook.xml").iter("{*}sheet"):
             part = next((targets[str(v)] for k, v in sheet.items() if str(k).endswith("}id")), "")
             if part in self.names and "worksheets" in part:
                 yield str(sheet.get("name")), part
@@ -149,7 +149,7 @@ class Package:
 
     def styles(self) -> etree._Element | None:
         """Return the parsed styles.xml, or None if it is missing."""
-        return self._tree("xl/styles.xml") if "xl/styles.xml" in self.names else None
+        return self.tree("xl/styles.xml") if "xl/styles.xml" in self.names else None
 
     def _struck_styles(self) -> set[int]:
         tree = self.styles()
@@ -177,7 +177,7 @@ class Package:
         if not part or b"<strike" not in self.archive.read(part):
             return {}
         remaining: dict[int, str] = {}
-        for i, item in enumerate(self._tree(part).iterfind("{*}si")):
+        for i, item in enumerate(self.tree(part).iterfind("{*}si")):
             runs = item.findall("{*}r")
             if any(_is_struck(run.find("{*}rPr")) for run in runs):
                 rest = [run for run in runs if not _is_struck(run.find("{*}rPr"))]
@@ -190,33 +190,33 @@ class Package:
         if not part or b"Wingdings" not in self.archive.read(part):
             return {}
         drawn = {}
-        for item in self._tree(part).iterfind("{*}si"):
+        for item in self.tree(part).iterfind("{*}si"):
             runs = [(run.findtext("{*}t") or "", _font_of(run)) for run in item.findall("{*}r")]
             drawn["".join(text for text, _ in runs)] = "".join(as_drawn(*run) for run in runs)
         return {stored: text for stored, text in drawn.items() if stored != text}
 
     def _add_comments(self, part: str, scan: Scan) -> None:
-        for target in self._relations(part).values():
+        for target in self.relations(part).values():
             if target not in self.names or "omment" not in target or not target.endswith(".xml"):
                 continue
-            for note in self._tree(target).iter("{*}comment", "{*}threadedComment"):
+            for note in self.tree(target).iter("{*}comment", "{*}threadedComment"):
                 place = re.fullmatch(r"([A-Z]+)(\d+)", str(note.get("ref")))
                 text = "".join(part.text or "" for part in note.iter("{*}t", "{*}text")).strip()
                 if place and text:
                     spot = (int(place[2]) - 1, column_of(place[1]))
                     scan.comments[spot] = re.sub(r"^[^\n:：]{1,12}[:：]\s*\n", "", text)
 
-    def _relations(self, part: str) -> dict[str, str]:
+    def relations(self, part: str) -> dict[str, str]:
         folder, name = posixpath.split(part)
         path = f"{folder}/_rels/{name}.rels"
         if path not in self.names:
             return {}
         return {
             str(relation.get("Id")): _resolve_path(folder, str(relation.get("Target")))
-            for relation in self._tree(path)
+            for relation in self.tree(path)
         }
 
-    def _tree(self, part: str) -> etree._Element:
+    def tree(self, part: str) -> etree._Element:
         parser = etree.XMLParser(resolve_entities=False, no_network=True, huge_tree=False)
         try:
             return etree.fromstring(self.archive.read(part), parser=parser)

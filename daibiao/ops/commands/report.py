@@ -26,6 +26,7 @@ from daibiao.ops.link_options import (
 )
 from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.report_for_each import validate_folder, write_each
+from daibiao.ops.report_lists import FilledLists
 from daibiao.ops.report_remarks import PaperRemarks
 from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
@@ -34,8 +35,9 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.offer_marks import with_offers
+from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
 from daibiao.papers.reports.filling.paper_scope import scope_of
-from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
+from daibiao.papers.reports.filling.papers_for_each import PaperForOne, SettledPaper, subjects_in
 from daibiao.papers.reports.filling.renewal import (
     LinkedRenewal,
     renew_for,
@@ -72,11 +74,15 @@ from daibiao.text.documents.paper import Paper
 from daibiao.text.proofreading.typos.bigrams import reduced_notice
 
 MAX_CLAUSE_CHARS = 14
+WORKBOOK = ".xlsx"
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
-        "file", type=Path, metavar="FILE", help="往年的报告，作模板（.docx .doc .wps .pdf .txt）"
+        "file",
+        type=Path,
+        metavar="FILE",
+        help="模板、县里的表或往年的报告（.docx .xlsx .doc .wps .xls .et .pdf .txt）",
     )
     add_town_year(parser)
     add_scope_options(parser)
@@ -85,7 +91,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--out",
         type=Path,
         metavar="OUT",
-        help="写到哪里（.docx .pdf .html .txt）",
+        help="写到哪里（.docx .xlsx .pdf .html .txt）",
     )
     parser.add_argument(
         "--layout",
@@ -120,7 +126,10 @@ def _validate(args: argparse.Namespace) -> None:
     if not wants_only_sheet(args):
         if args.out is None:
             raise Refused("请用 -o 写明写到哪里。")
-        (validate_folder if args.each else writer_for)(args.out)
+        if args.each:
+            validate_folder(args.out)
+        elif args.out.suffix.lower() != WORKBOOK:
+            writer_for(args.out)
         if args.comments and (args.each or args.out.suffix.lower() != ".docx"):
             raise Refused("--comments 只用于一份 Word 文件：-o 请写 .docx，不要加 --each。")
 
@@ -130,9 +139,11 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     town = find_town(args.town)
     announce("正在读台账、填数", args)
     past = read_template(args.file)
+    _require_fitting_format(past, args)
     chosen = _scope(town, args, past.text)
-    report, context, notices = _fill(past, chosen, args)
-    draft, linked = draft_of(report, past.carried), None
+    form = open_form(past.text, past.carried, chosen.scope, Author.operator())
+    report, context, notices = _fill(past, form, chosen, args)
+    draft, linked = draft_of(report, form.structure), None
     if args.sheet or args.answer or args.model:
         linking = UnstoredLinking(draft, Facts(chosen.scope))
         answer = obtain_answer(linking, args)
@@ -144,18 +155,23 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     write = partial(_write, past=past, layout=args.layout, notices=notices)
     links = linked.links if linked else NO_LINKS
     if args.each:
-        places = places_of_template(past.text, draft)
+        places = places_of_template(form.text, draft)
         settled = SettledPaper(draft, Facts(chosen.scope), links, places, Author.operator())
-        return write_each(settled, chosen, args, write, notices)
+        papers = [_with_own_lists(one, form, chosen) for one in settled.papers()]
+        ending = past.ending if args.layout == "own" else "docx"
+        return write_each(papers, chosen, args, (write, ending), notices)
     facts = Facts(chosen.scope)
-    remarks = PaperRemarks(past.text, draft, facts, linked.answer if linked else LinkAnswer())
+    remarks = PaperRemarks(form.text, draft, facts, linked.answer if linked else LinkAnswer())
     report = remarks.with_verdicts(report)
     blanks = OpenBlanks.of(report, draft, facts, links, context.meant)
     written, guessed = with_offers(
         draft, (row for row, _ in blanks.rows), as_plain_numbers=args.accept_suggestions
     )
-    layout = write(written, args.out, highlighted=guessed)
-    notices += remarks.add_comments_to(args.out, blanks, written) if args.comments else []
+    lists = FilledLists.of(
+        form, written, guessed, chosen.scope, takes_offers=args.accept_suggestions
+    )
+    layout = write(lists.draft, args.out, highlighted=lists.highlighted)
+    notices += remarks.add_comments_to(args.out, blanks, lists.draft) if args.comments else []
     left_out, left = past.left_out if layout == "standard" else (), left_in(town, args.year)
     if args.json:
         more = {"unwritten": left.as_json(), "left_out": left_out, "notices": notices}
@@ -163,28 +179,47 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
         result["layout"] = layout
         for entry, place in zip(result["open"], report.open, strict=True):
             entry.update(_offers_json(blanks.row_at(place), is_accepted=args.accept_suggestions))
-        placed = _in_plain_offsets(result | remarks.as_json(), past, args.file)
+        placed = _in_plain_offsets(lists.add_to(result) | remarks.as_json(), past, args.file)
         print_json(placed | chosen.as_json() | more)
     else:
         print_line(str(chosen))
-        print_summary(report, context, args.out, linked, is_tidied=layout == "standard")
+        print_summary(report, context, args.out, linked, lists, is_tidied=layout == "standard")
+        lists.print()
         _print_open(report, blanks, is_accepted=args.accept_suggestions)
         remarks.print(*(f"没有带过来  {thing}" for thing in left_out), *notices)
         warn_of_unwritten(left)
     has_remark = linked and linked.answer.remarks
-    return 1 if report.open or report.findings or left or past.lacks_text or has_remark else 0
+    is_open = report.open or lists.open_count
+    return 1 if is_open or report.findings or left or past.lacks_text or has_remark else 0
+
+
+def _require_fitting_format(past: UploadedReport, args: argparse.Namespace) -> None:
+    is_own = past.is_word_file and past.ending == "xlsx" and args.layout == "own"
+    if args.out and not args.each and args.out.suffix.lower() == WORKBOOK and not is_own:
+        raise Refused("只有 Excel 的表能填成 .xlsx，也不能重新排版。-o 请写 .docx。")
+
+
+def _with_own_lists(paper: PaperForOne, form: OpenedForm, chosen: ChosenScope) -> PaperForOne:
+    """Return one subject's paper with the form's lists, narrowed to that subject."""
+    if not form.lists:
+        return paper
+    scope = replace(chosen.scope, row=paper.subject.row)
+    draft, _ = form.with_lists(paper.draft, scope)
+    return replace(paper, draft=draft, open=open_places(draft))
 
 
 def _fill(
-    past: UploadedReport, chosen: ChosenScope, args: argparse.Namespace
+    past: UploadedReport, form: OpenedForm, chosen: ChosenScope, args: argparse.Namespace
 ) -> tuple[Composed, ReportContext, list[str]]:
     """Return the filled text, what was counted for it, and the notices so far."""
     job = template_job(past.text, args.year, is_own_file=past.is_word_file, is_asked=args.renew)
-    job = replace(job, labelled=SubjectColumns(Facts(chosen.scope), Author.operator()).edits)
-    report, context = renew_for(chosen.scope, args.year, past.text, past.carried.pictures, job)
+    labelled = SubjectColumns(Facts(chosen.scope), Author.operator()).edits
+    job = replace(job, labelled=labelled, chosen=form.chosen)
+    report, context = renew_for(chosen.scope, args.year, form.text, form.structure.pictures, job)
     notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
     notices += filter(None, [hidden_content_notice(past.package)]) if past.is_word_file else ()
-    if job.renews is False and not any(piece.edit for piece in report.edited.pieces):
+    has_edits = form.lists or any(piece.edit for piece in report.edited.pieces)
+    if job.renews is False and not has_edits:
         notices.append("文件里没有要填的空，没有改动。要按台账更新写好的数字，请加 --renew。")
     return report, context, notices
 
@@ -211,10 +246,12 @@ def _write(
     highlighted: Spans = (),
 ) -> str:
     """Write the paper and return its layout. Why it is not the file's own is added to `notices`."""
-    if past.is_word_file and layout == "own" and out.suffix.lower() == ".docx":
+    if past.is_word_file and layout == "own" and out.suffix.lower() == f".{past.ending}":
         try:
             write_atomically(out, fill_own_file(past.package, draft, highlighted))
         except CannotCarry as error:
+            if out.suffix.lower() == WORKBOOK:
+                raise
             notices.append(str(error))
         else:
             return "own"
@@ -224,7 +261,7 @@ def _write(
 
 def _in_plain_offsets(document: dict[str, Any], past: UploadedReport, file: Path) -> dict[str, Any]:
     """Return the document with the offsets of `slots`, where an empty cell takes no room."""
-    if BLANK not in past.text and not past.carried.margins:
+    if past.ending == "xlsx" or (BLANK not in past.text and not past.carried.margins):
         return document
     alignment = Alignment(past.text, read_uploaded_report(file).text)
     for place in (
@@ -338,15 +375,16 @@ def print_summary(
     context: ReportContext,
     out: Path,
     linked: LinkedRenewal | None,
+    lists: FilledLists,
     *,
     is_tidied: bool = True,
 ) -> None:
     print_line(f"已写好：{out}")
     if linked:
         print_line(str(linked.answer))
-    filled = len(report.bound) + len(report.filled_without_figure)
+    filled = len(report.bound) + len(report.filled_without_figure) + lists.filled_count
     filled += len(linked.filled) if linked else 0
-    print_line(f"取自台账的数字 {filled} 处，还空着 {len(report.open)} 处")
+    print_line(f"取自台账的数字 {filled} 处，还空着 {len(report.open) + lists.open_count} 处")
     print_line(f"要看的 {len(report.findings)} 处")
     if is_tidied and report.tidy.done:
         print_line(f"原稿整理过：{'，'.join(report.tidy.done)}")

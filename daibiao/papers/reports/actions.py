@@ -4,6 +4,7 @@ Each reads and computes first. Only `write_draft` takes the write lock, and chec
 """
 
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 
 from django.db import transaction
@@ -56,6 +57,9 @@ from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.forms.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.linking.carrying import carry_links
 from daibiao.papers.reports.links import Link, Linker, Links, Operand, load_links
+from daibiao.papers.reports.lists.cells import TooManyRows
+from daibiao.papers.reports.lists.following import follow_lists
+from daibiao.papers.reports.lists.stored_sheets import write_stored_sheet
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.paper.letterhead import Dress
 from daibiao.papers.reports.queries import (
@@ -229,6 +233,9 @@ def follow_records(report: Report) -> None:
         return
     if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
         return
+    with suppress(Conflict, TooManyRows):  # the pane of the lists says why they stand still
+        write_stored_sheet(report, _PROGRAM)
+        follow_lists(report, _PROGRAM)
     draft, changes, reworded = _by_todays_records(report, is_asked=False)
     if changes or reworded:
         moved = _with_earlier_moves(report, changes)

@@ -16,7 +16,7 @@ from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import Sheet
 from daibiao.papers.reports.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.margin_notes import with_notes
@@ -24,11 +24,12 @@ from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import as_stored
-from daibiao.papers.reports.drafts.template_places import dump_places
+from daibiao.papers.reports.drafts.template_places import dump_places, follow_edit
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_event
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
@@ -37,9 +38,11 @@ from daibiao.papers.reports.forms.carry_over import carry_over
 from daibiao.papers.reports.forms.described import OTHER, described_form
 from daibiao.papers.reports.forms.last_year_marks import with_shortcomings_marked
 from daibiao.papers.reports.forms.outline import with_current_occasion
+from daibiao.papers.reports.lists.settings import dump_lists
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.masking import hide_in_draft
 from daibiao.papers.reports.paper.pictures import picture_files
+from daibiao.papers.reports.paper.word_files import read_word_file, word_file_of
 from daibiao.papers.reports.periods import Span, custom_span
 from daibiao.papers.reports.queries import draft_of_report, earlier_of
 from daibiao.papers.reports.renewing.compose import Job, is_template
@@ -47,6 +50,7 @@ from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.sheet.fact_book import FactBook
 from daibiao.papers.reports.sheet.past_report import digest_of
+from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.drafting import DraftedPaper, draft_paper, period_for
 from daibiao.papers.reports.writing.stored_items import with_stored_items
@@ -125,6 +129,7 @@ class Start:
 
 def start_report(*, start: Start, by: Author) -> Report:
     """A new report with its numbers counted. Raises NotAllowed, Refused, ValidationError."""
+    start = _from_own_file(start)
     report = Report(
         township=start.township,
         county=start.county,
@@ -142,7 +147,9 @@ def start_report(*, start: Start, by: Author) -> Report:
     if start.earlier and start.earlier.place != report.place:
         raise NotAllowed(NotAllowed.__doc__)
     with snapshot():
-        drafted = _initial_draft(start, report.place, by)
+        scope = Scope(report.place, start.period, start.book, start.row)
+        form = open_form(start.words, start.carried, scope, by)
+        drafted = _initial_draft(start, form, scope, by)
         generated = {sentence.identity for sentence in sentences_of(drafted.draft)}
         if start.form in BY_SLUG and not (start.earlier or start.for_model):
             drafted = with_stored_items(BY_SLUG[start.form], drafted)
@@ -152,12 +159,17 @@ def start_report(*, start: Start, by: Author) -> Report:
         notes = unmarked_notes(sentences_of(draft) if is_checked else quoted)
         if start.written:
             draft, notes = link_numbers(draft, notes, FactBook(drafted.facts))
+        places = places_of_template(form.text, draft) if start.words else []
+        if form.lists:
+            rest, (draft, lists) = draft, form.with_lists(draft, scope)
+            places = follow_edit(places, rest.text, draft.text)
+            notes = carry_notes(notes, rest, draft)
+            report.lists = dump_lists(one.settings for one in lists)
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.register_slug, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
     report.name, report.paragraphs = name[:MAX_NAME_CHARS], with_notes(as_stored(draft), notes)
-    if start.words:
-        report.places = dump_places(places_of_template(start.words, draft))
+    report.places, report.form_key = dump_places(places), form.key
     report.source = start.source.dump()
     report.full_clean()
     _store(report, start, drafted, by)
@@ -184,17 +196,39 @@ def _store(report: Report, start: Start, drafted: DraftedPaper, by: Author) -> N
         )
 
 
-def _initial_draft(start: Start, place: Township | County, by: Author) -> DraftedPaper:
-    scope = Scope(place, start.period, start.book, start.row)
+def _from_own_file(start: Start) -> Start:
+    """Return the start with the empty form in place of an earlier paper that was filled into one."""
+    earlier = start.earlier
+    if not (earlier and earlier.form_key and earlier.township == start.township):
+        return start
+    package = read_word_file(earlier)
+    if package is None:
+        return start
+    upload = read_template(package)
+    return replace(
+        start,
+        earlier=None,
+        words=upload.text,
+        carried=upload.carried,
+        pictures=picture_files(earlier).values(),
+        word_file=word_file_of(earlier),
+        only_fills=True,
+        book=earlier.book,
+        row=earlier.row,
+    )
+
+
+def _initial_draft(start: Start, form: OpenedForm, scope: Scope, by: Author) -> DraftedPaper:
+    place = scope.place
     if start.written:
         return DraftedPaper(hide_in_draft(start.written, mask_id_numbers), recent_facts(scope))
     facts = Facts(scope)
     if start.earlier:
         return _from_earlier(start.earlier, start.year, scope)
     if start.words:
-        job = replace(start.job, labelled=SubjectColumns(facts, by).edits)
-        composed, _ = renew_for(scope, start.year, start.words, start.carried.pictures, job)
-        draft = draft_of(composed, start.carried)
+        job = replace(start.job, labelled=SubjectColumns(facts, by).edits, chosen=form.chosen)
+        composed, _ = renew_for(scope, start.year, form.text, form.structure.pictures, job)
+        draft = draft_of(composed, form.structure)
         reported = parse(composed.template).reported_year() or start.year
         is_past = (reported < start.year and not scope.is_several_years) or MARK in draft.text
         if is_past and job.renews is not False and not is_template(composed.template):

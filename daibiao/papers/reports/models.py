@@ -41,7 +41,8 @@ class Template(SealingModel):
     `headings` maps line numbers to Word's heading levels. `beside` holds the positions of pictures
     and notes (`uploads/structure.py`); the pictures are attachments of this row. A county's
     template is offered to all its towns, which own the reports started from it. `is_borrowed`
-    is None unless the clerk said whose text it is.
+    is None unless the clerk said whose text it is. A county's form has its `form_key`, and the
+    `lists` as the county has linked them; see `Report`.
     """
 
     township = models.ForeignKey(
@@ -55,6 +56,8 @@ class Template(SealingModel):
     headings = models.JSONField("标题级别", default=dict, blank=True)
     beside = models.JSONField("图片和脚注的位置", default=dict, blank=True)
     is_borrowed = models.BooleanField("借来的", null=True, blank=True)
+    form_key = models.CharField("表的特征", max_length=32, blank=True, default="")
+    lists = models.JSONField("各行各列的对应", default=list, blank=True)
     kept_at = models.DateTimeField("收入时间", auto_now_add=True)
     deleted_at = models.DateTimeField("删除时间", null=True, blank=True)
 
@@ -126,33 +129,6 @@ class ProofreadingSettings(SealingModel):
         return "校对设置"
 
 
-class CountyTable(SealingModel):
-    """An Excel form to fill, attached to this row. `cells` lists [sheet, cell, figure code].
-
-    `typed` lists [sheet, cell, first day, last day, number]: a typed number holds for one period.
-    """
-
-    township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
-    name = models.CharField("名称", max_length=100)
-    cells = models.JSONField("哪一格填哪个数", default=list, blank=True)
-    typed = models.JSONField("手填的数", default=list, blank=True)
-    kept_at = models.DateTimeField("收入时间", auto_now_add=True)
-
-    class Meta:
-        verbose_name = "上级要的表"
-        ordering = ["name", "pk"]
-        constraints = [
-            models.UniqueConstraint(
-                fields=["township", "name"],
-                name="county_table_named_once_in_a_township",
-                violation_error_message="已有同名的表，请换个名称，或者先删去旧的",
-            )
-        ]
-
-    def __str__(self) -> str:
-        return self.name
-
-
 class RequestPurpose(StrEnum):
     """What a report's `ModelRequest` asks for."""
 
@@ -177,6 +153,10 @@ class Report(SealingModel):
     `form` is the built-in outline it started from, and `dress` its letterhead. `book` and `row`
     name the event or deputy that it is about. `about` is the clerk's line on what a model is to
     write, which a paper without an outline must have. `requirement` is whatever else she tells it.
+
+    A form has the settings of its `lists` (`lists/settings.py`), and a `form_key` by which the next
+    paper on it finds this one's links. `sheet_cells` are the links and typed numbers of an Excel
+    form that an upgrade made a paper, until it is first opened (`lists/stored_sheets.py`).
 
     `version` increases with each write, for optimistic locking. `pressed` holds the last action and
     the text before it, for undo until the next write. The `held_…` fields are the editing lock.
@@ -206,6 +186,9 @@ class Report(SealingModel):
     requirement = models.TextField("上级的通知", blank=True, default="")
     dress = models.JSONField("版头和版记", default=dict, blank=True)
     paragraphs = models.JSONField("正文", default=list)
+    form_key = models.CharField("表的特征", max_length=32, blank=True, default="")
+    lists = models.JSONField("各行各列的对应", default=list, blank=True)
+    sheet_cells = models.JSONField("还没有读入的表的各格", default=dict, blank=True)
     version = models.PositiveIntegerField("第几次保存", default=1)
     pressed = models.JSONField("上一次改动", default=dict, blank=True)
     held_user = models.PositiveBigIntegerField("正在改的账号", null=True, blank=True)

@@ -11,6 +11,9 @@ BLANK = "__"
 MAX_GAP_CHARS = 8  # longer lines of underscores would not be read as a cell's number
 _REMARKS = re.compile(r"备\s*注|说\s*明")
 _VALUE = re.compile(r"[\d.]+|[xX×]+")
+_EXAMPLE = re.compile(r"[（(]?(?:填[写表]|[示样举范])*例如?(?:[\d：:）)]|$)")
+_SERIAL = re.compile(r"[0-9]{1,4}[.．、]?")
+_UNFILLED = re.compile(r"[_＿…⋯.\s]*|[xX×]{2,}")
 Cells = Sequence[str | None]  # None stands for a place that a merged cell covers
 
 
@@ -54,6 +57,18 @@ def mark_gaps(sources: Sequence[Source]) -> Iterator[str]:
             yield words
 
 
+def is_spare_row(cells: Sequence[str]) -> bool:
+    """Whether a row waits for a record: it has at most a serial number, blanks or an ellipsis."""
+    first, *others = [cell.strip() for cell in cells] or [""]
+    is_unnamed = _SERIAL.fullmatch(first) or _UNFILLED.fullmatch(first)
+    return bool(is_unnamed) and all(map(_UNFILLED.fullmatch, others))
+
+
+def is_example_row(cells: Cells) -> bool:
+    """Whether a row only shows how the list is to be filled in."""
+    return bool(_EXAMPLE.match(next((cell.strip() for cell in cells if cell), "")))
+
+
 def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:
     """Yield the row and column of each empty cell that has a heading above it or a label before it.
 
@@ -65,7 +80,7 @@ def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:
     heads, later_heads, has_entry = rows[0], rows[0], False
     for number, row in enumerate(rows):
         is_spare = not any(cell and cell.strip() for cell in row)
-        if is_spare and has_entry:
+        if (is_spare and has_entry) or is_example_row(row):
             continue
         has_entry = not _is_heading(rows, number)
         for column, cell in enumerate(row):

@@ -6,11 +6,17 @@ from pathlib import Path
 from daibiao.text.documents.blanks import mark_empty_cells
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.parsed_document import ParsedDocument, document_from_lines
-from daibiao.text.documents.reader_doc import convert_to_docx, read_plain_doc, with_cells_apart
+from daibiao.text.documents.reader_doc import (
+    convert_to_docx,
+    convert_to_xlsx,
+    read_plain_doc,
+    with_cells_apart,
+)
 from daibiao.text.documents.reader_docx import docx_lines
 from daibiao.text.documents.reader_html import html_lines, is_html
 from daibiao.text.documents.reader_pdf import read_pdf
 from daibiao.text.documents.reader_text import plain_text
+from daibiao.text.documents.reader_xlsx import is_workbook, read_workbook
 
 MAX_FILE_BYTES = 30_000_000
 MAX_TEXT_CHARS = 100_000  # characters: two hundred pages
@@ -42,7 +48,8 @@ def read(source: Path | bytes) -> str:
 def parse_document(source: Path | bytes, *, with_blanks: bool = False) -> ParsedDocument:
     """Return a file's text and structure. Raises UnreadableDocument.
 
-    `with_blanks` is for a file to fill: underlined gaps and empty cells read as underscores.
+    `with_blanks` is for a file to fill: underlined gaps and empty cells read as underscores, and
+    it may be an Excel form.
     """
     data = source if isinstance(source, bytes) else read_bytes(source)
     if len(data) > MAX_FILE_BYTES:
@@ -79,6 +86,8 @@ def read_bytes(path: Path) -> bytes:
 
 def _parse_by_signature(data: bytes, *, with_blanks: bool) -> ParsedDocument:
     if data.startswith(b"PK"):
+        if with_blanks and is_workbook(data):
+            return read_workbook(data)
         return _docx(data, with_blanks=with_blanks)
     if data.startswith(_OLE):
         return _ole(data, with_blanks=with_blanks)
@@ -101,6 +110,9 @@ def _docx(data: bytes, *, with_blanks: bool) -> ParsedDocument:
 
 def _ole(data: bytes, *, with_blanks: bool) -> ParsedDocument:
     if "WordDocument".encode("utf-16-le") not in data:
+        is_form = with_blanks and "Workbook".encode("utf-16-le") in data
+        if is_form and (converted := convert_to_xlsx(data)):
+            return read_workbook(converted)
         raise UnreadableDocument(_ole_error_message(data))
     converted = convert_to_docx(data)
     if not converted:

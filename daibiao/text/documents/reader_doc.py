@@ -36,22 +36,31 @@ def find_converter() -> str | None:
 
 def convert_to_docx(data: bytes) -> bytes | None:
     """Return the file as .docx, or None if LibreOffice is missing or fails."""
+    return _convert(data, "doc", "MS Word 97")
+
+
+def convert_to_xlsx(data: bytes) -> bytes | None:
+    """Return an .xls or .et file as .xlsx, or None if LibreOffice is missing or fails."""
+    return _convert(data, "xls", "MS Excel 97")
+
+
+def _convert(data: bytes, ending: str, import_filter: str) -> bytes | None:
     if not (converter := find_converter()):
         return None
     with TemporaryDirectory(ignore_cleanup_errors=True) as name:
         folder = Path(name)
         (folder / "user").mkdir()
         (folder / "user" / "registrymodifications.xcu").write_text(_PROFILE, "utf-8")
-        (folder / "paper.doc").write_bytes(data)
+        (folder / f"paper.{ending}").write_bytes(data)
         command = [converter, f"-env:UserInstallation={folder.as_uri()}", "--headless"]
-        command += ["--infilter=MS Word 97", "--convert-to", "docx", "paper.doc"]
+        command += [f"--infilter={import_filter}", "--convert-to", f"{ending}x", f"paper.{ending}"]
         try:
             launcher = start_group(command, cwd=folder)
             try:
                 failed = launcher.wait(TIMEOUT_SECONDS)
             finally:
                 end_group(launcher)  # soffice only starts the program that does the work
-            return None if failed else (folder / "paper.docx").read_bytes()
+            return None if failed else (folder / f"paper.{ending}x").read_bytes()
         except OSError, subprocess.SubprocessError:
             return None
 

@@ -1,6 +1,6 @@
 """The rows of a Word table as lines in which every value stands in its own column."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from daibiao.text.documents.blanks import BLANK, Source, find_blank_cells
 from daibiao.text.documents.ooxml import Node, attribute, child, children, local_name, value
@@ -13,6 +13,7 @@ MIN_COLUMN_TWIPS = 170  # three millimetres
 MIN_BODY_PARAGRAPHS = 3
 MAX_HEADING_CHARS = 30
 _WRAPPER_TAGS = {"sdt", "sdtContent", "customXml"}
+Span = tuple[Node, int, int]
 
 
 def rows(
@@ -22,18 +23,18 @@ def rows(
 
     A merged cell has its words in its first place, and a mark in each other that it covers.
     """
-    all_rows = list(_unwrapped_children(table, "tr"))
-    columns = _columns(table, all_rows)
+    all_rows = {row: [*_cell_spans(row)] for row in _unwrapped_children(table, "tr")}
+    columns = _columns(table, all_rows.values())
     grid: list[list[str | None]] = []
     empty: dict[tuple[int, int], Source] = {}
-    for row in all_rows:
+    for row, spans in all_rows.items():
         if child(row, "trPr", "hidden") is not None:
             collector.leave_out(row, HIDDEN)
             continue
         cells: list[str | None] = []
-        for cell, start, end in _cell_spans(row):
+        for cell, start, end in spans:
             cells += [""] * (columns[start] - len(cells))
-            words = " ".join(filter(None, lines(cell))).replace("\t", " ")
+            words = _words_of_cell(cell, [*filter(None, lines(cell))], collector)
             join, place = None if words.strip() else _join_of(cell), (len(grid), len(cells))
             if join:
                 words = collector.add_inset(join)
@@ -52,7 +53,22 @@ def rows(
     for cells in grid:
         line = "\t".join(INSET_MARK if cell is None else cell for cell in cells).rstrip("\t")
         # its tab keeps a row in the table though only its first cell is filled
-        yield f"{line}\t" if line and cells[1:] and "\t" not in line else line
+        has_cells = cells[1:] and (line or collector.with_blanks)
+        yield from (f"{line}\t" if has_cells and "\t" not in line else line).split("\n")
+
+
+def _words_of_cell(cell: Node, lines: Sequence[str], collector: InsetCollector) -> str:
+    """To be filled, a table inside a cell keeps its rows, as lines below the outer row's."""
+    if collector.with_blanks and child(cell, "tbl") is not None and "\t" in "".join(lines):
+        return "\n" + "\n".join(lines) + "\n"
+    return " ".join(lines).replace("\t", " ")
+
+
+def cells_by_column(table: Node, wanted: Sequence[Node]) -> Iterator[dict[int, Node]]:
+    """Yield the cells of some rows, each by the column in which `rows` puts its words."""
+    spans = {row: [*_cell_spans(row)] for row in _unwrapped_children(table, "tr")}
+    columns = _columns(table, spans.values())
+    return ({columns[start]: cell for cell, start, _ in spans[row]} for row in wanted)
 
 
 def is_frame(table: Node, *, with_blanks: bool = False) -> bool:
@@ -85,7 +101,7 @@ def _unwrapped_children(node: Node, name: str) -> Iterator[Node]:
             yield from _unwrapped_children(each, name)
 
 
-def _cell_spans(row: Node) -> Iterator[tuple[Node, int, int]]:
+def _cell_spans(row: Node) -> Iterator[Span]:
     """Each cell with the lines of Word's grid at which it begins and ends."""
     at = min(_count(value(row, "trPr", "gridBefore")), MAX_COLUMNS)
     for cell in _unwrapped_children(row, "tc"):
@@ -94,14 +110,14 @@ def _cell_spans(row: Node) -> Iterator[tuple[Node, int, int]]:
         yield cell, start, at
 
 
-def _columns(table: Node, all_rows: Sequence[Node]) -> list[int]:
+def _columns(table: Node, spans: Iterable[Sequence[Span]]) -> list[int]:
     """For each line of the grid, how many columns lie before it.
 
     Where the borders of two rows miss each other by a hair, Word keeps a column that nobody sees.
     """
     grid = child(table, "tblGrid")
     widths = [] if grid is None else [attribute(each, "w") for each in children(grid, "gridCol")]
-    places = {(start, end) for row in all_rows for _, start, end in _cell_spans(row)}
+    places = {(start, end) for row in spans for _, start, end in row}
     borders = {line for place in places for line in place}
     columns, wide, last = [0], 0, 0
     for line in range(1, max(borders, default=0) + 1):

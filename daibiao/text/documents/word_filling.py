@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from copy import deepcopy
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from io import BytesIO
 from unicodedata import normalize
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
@@ -13,10 +13,12 @@ from zlib import error as ZlibError  # noqa: N812 - it is a class
 from lxml import etree
 
 from daibiao.text.documents.blanks import Source
+from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
 from daibiao.text.documents.ooxml import Node, child, children, local_name
 from daibiao.text.documents.parsed_document import document_from_lines
 from daibiao.text.documents.reader_docx import MAX_UNPACKED_BYTES, docx_lines
 from daibiao.text.documents.reader_insets import INSET_MARK
+from daibiao.text.documents.word_rows import is_covered, rows_for_list, words_in
 from daibiao.text.documents.word_xml import OPEN_COLOUR
 
 _SPACE = "{http://www.w3.org/XML/1998/namespace}space"
@@ -37,28 +39,15 @@ _AFTER_HIGHLIGHT = frozenset(
 Origin = tuple[Source, int]  # with the character's index in its text
 
 
-class NotFillable(Exception):
-    """The file cannot hold these words, or it is damaged."""
-
-
-@dataclass(frozen=True)
-class Replacement:
-    """`text` takes the place of `start:end`. One that `drops_line` also removes its paragraph."""
-
-    start: int
-    end: int
-    text: str
-    drops_line: bool = False
-    is_highlighted: bool = False
-
-
-def replace_words(package: bytes, replacements: Sequence[Replacement]) -> bytes:
-    """Return the file with the replacements, which are in order and do not overlap.
+def replace_words(
+    package: bytes, replacements: Sequence[Replacement], lists: Sequence[ListRows] = ()
+) -> bytes:
+    """Return the file with the replacements, in order and apart, and with the rows of its lists.
 
     Their offsets are in its text as read `with_blanks`. The result is read again, so that a file
     never says anything but what was asked for. Raises NotFillable, UnreadableDocument.
     """
-    if not replacements:
+    if not (replacements or lists):
         return package
     lines, collector = docx_lines(package, with_blanks=True)
     text = document_from_lines(lines, collector).text
@@ -83,7 +72,38 @@ def replace_words(package: bytes, replacements: Sequence[Replacement]) -> bytes:
     read_again = document_from_lines(*docx_lines(filled, with_blanks=True)).text
     if _bare(read_again) != _bare(_replaced(text, replacements)):
         raise NotFillable
-    return filled
+    if not lists:
+        return filled
+    for one in lists:
+        roots.add(_write_rows(one, origins[one.start]).getroottree().getroot())
+    return pack(package, {name: root for name, root in collector.roots.items() if root in roots})
+
+
+def _write_rows(listed: ListRows, origin: Origin | None) -> Node:
+    """Write a list from the row that holds `origin` on, and return that row. Raises NotFillable."""
+    node = origin[0].node if origin else None
+    first = None if node is None else next(node.iterancestors("{*}tr"), None)
+    if first is None:
+        raise NotFillable
+    rows = rows_for_list(first, len(listed.rows))
+    for number, (cells, texts) in enumerate(zip(rows, listed.rows, strict=True)):
+        for column, text in enumerate(texts):
+            cell, words = cells.get(column), _NOT_IN_XML.sub("", text)
+            if cell is not None and words != words_in(cell).strip() and not is_covered(cell):
+                is_marked = words and listed.is_highlighted(number, column)
+                _write_cell(cell, f"{_HIGHLIGHT}{words}{_HIGHLIGHT}" if is_marked else words)
+    return first
+
+
+def _write_cell(cell: Node, words: str) -> None:
+    """Put words in place of all that a cell says. One that Word numbers itself stays empty."""
+    texts, paragraph = [*cell.iter("{*}t")], next(cell.iter("{*}p"), None)
+    if paragraph is None or (words.isdecimal() and child(paragraph, "pPr", "numPr") is not None):
+        return
+    for text in texts:
+        text.text = ""
+        _release_control(text)
+    _write(Source(texts[0] if texts else paragraph, ""), words)
 
 
 def find_origins(text: str, sources: Iterable[Source]) -> list[Origin | None]:

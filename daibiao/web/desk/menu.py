@@ -155,7 +155,6 @@ MENU = (
             part("年度报告", "report"),
             part("统计数据", "figures"),
             part("统计图表", "charts", needs=ANY_RECORD, keywords="图表 走势 大屏"),
-            part("上级报表", "report-tables"),
             part(
                 "迎检台账",
                 "binder",

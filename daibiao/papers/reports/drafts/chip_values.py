@@ -15,6 +15,7 @@ from daibiao.papers.reports.drafts.draft import (
     chip,
     piece_text,
 )
+from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.rounding import following, says_truly
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
 from daibiao.papers.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
@@ -46,6 +47,8 @@ def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | 
         return context.known.town
     if placed.chip.code == HOMES_FIGURE:
         return _home_names(draft, placed, context)
+    if is_list_code(placed.chip.code):
+        return placed.chip.text
     if placed.chip.code == COLUMN_SUM:
         return _column_sum(draft, placed, context)
     if _is_exact_amount(placed.chip, context):

@@ -17,6 +17,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
 from daibiao.papers.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
     NoteKind,
@@ -229,7 +230,8 @@ def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
     before = {placed.chip for placed in stored.chips}
     new = [placed.chip for placed in draft.chips if placed.chip not in before]
     for chip in new:
-        if not (figure_of(chip.code) or valid_citation(chip.code) or chip.code == COLUMN_SUM):
+        is_of_table = chip.code == COLUMN_SUM or is_list_code(chip.code)
+        if not (figure_of(chip.code) or valid_citation(chip.code) or is_of_table):
             raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
     if not new:
         return draft

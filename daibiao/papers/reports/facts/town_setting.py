@@ -74,10 +74,20 @@ def _chair(town: Township, period: Period) -> str:
 
 
 def _frame(scope: Scope, text: str, *, is_past: bool) -> Frame:
-    year = None if is_past else scope.year
-    years = scope.period.book_years if scope.is_several_years else None
-    reviews_term = not years and reviewed_years(text, year) is not None
-    return Frame(year=year, years=years, reviews_term=reviews_term, months=_months(scope.period))
+    frame, year = frame_of(scope), None if is_past else scope.year
+    reviews_term = not frame.years and reviewed_years(text, year) is not None
+    return replace(frame, year=year, reviews_term=reviews_term)
+
+
+def frame_of(scope: Scope) -> Frame:
+    """Return the frame of a paper that is counted for this scope, whatever its text says."""
+    first = scope.period.first
+    return Frame(
+        year=scope.year,
+        years=scope.period.book_years if scope.is_several_years else None,
+        months=_months(scope.period),
+        begins_late=first.year == scope.year and first.month > 1 and not scope.is_year,
+    )
 
 
 def _months(period: Period) -> str:

@@ -8,8 +8,8 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.template_places import TemplatePlace
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
-from daibiao.papers.reports.filling.row_owners import Owner, code_for, figures_countable_for
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,

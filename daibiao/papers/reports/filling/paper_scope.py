@@ -22,6 +22,7 @@ from daibiao.papers.reports.reader.session_names import (
     sessions_named_in,
 )
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells, kind_of
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.reader.town_names import load_town_names
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names, Role, words_of
@@ -177,6 +178,10 @@ def propose_span(text: str, spans: Sequence[Span]) -> Span:
         since = custom_span(date(reviewed.since, 1, 1), office.period.last)
         return next((one for one in terms if one.period.first.year == reviewed.since), since)
     title = "".join(line.text for line in title_lines(parse(text).lines)).partition("。")[0]
+    part = None if is_title_of_plan(title) else period_of_form(text).part_of(year)
+    if part and part.last.year == year and "。" not in text.partition("\t")[0]:
+        own = custom_span(part.first, part.last)
+        return next((span for span in spans if span.period == part), own)
     times = [word.meaning for word in words_of(title, 0, len(title)) if word.role is Role.WHEN]
     months = next((one for one in times if "-" in one), "")
     if months not in PARTS_OF_A_YEAR or is_title_of_plan(title):

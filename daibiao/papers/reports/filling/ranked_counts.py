@@ -7,8 +7,8 @@ from functools import cached_property
 from daibiao.figures.codes import figure_of, without_subject
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
-from daibiao.papers.reports.filling.row_owners import Owner, code_for
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.links import Link, Linker, Links, Operand
 from daibiao.papers.reports.reader.selection import Selection

@@ -49,6 +49,9 @@ def renew_for(
     """Renew an uploaded text. Sentences from the town's signed editions keep their figures."""
     signed = [] if scope.subject else signed_texts(scope.place, year)
     settled = recognize_sentences(text, signed, scope.period)
+    taken = {chosen.start for chosen in job.chosen}
+    others = (chosen for chosen in settled.chosen if chosen.start not in taken)
+    settled = replace(settled, chosen=(*job.chosen, *others))
     may_be_past = job.renews is not False and not scope.is_several_years
     is_past = may_be_past and is_of_another_year(text, year)
     codes = (chosen.code for chosen in settled.chosen)

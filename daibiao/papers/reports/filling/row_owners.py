@@ -1,30 +1,11 @@
 """Whom a table's row or column counts: the deputy, group, home or village that it names."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
-from functools import cache
 
 from daibiao.core.places.models import Township, Village
-from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.codes import (
-    base_of,
-    figure_of,
-    filter_columns,
-    filtered_code,
-    filters_of,
-    name_kind_of,
-    of_subject,
-    without_subject,
-)
-from daibiao.figures.comparisons import AGAINST
-from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.register_queries.query import Query, is_query, parse_code
 from daibiao.figures.subjects import Subject
+from daibiao.papers.reports.facts.owner_codes import Owner
 from daibiao.papers.reports.filling.paper_scope import subjects_of
-
-Owner = Subject | str  # a village is known by its name
-_VILLAGE_COLUMNS = frozenset({"village", "person__village"})
-_NAMES_A_ROW = frozenset({"village", "home", "person", "group"})
 
 
 def owners_by_label(town: Township) -> dict[str, Owner]:
@@ -39,53 +20,3 @@ def first_owner(owners: Mapping[str, Owner], labels: Iterable[str]) -> Owner | N
         if label in owners:
             return owners[label]
     return None
-
-
-def code_for(owner: Owner | None, code: str) -> str:
-    """Return the code as it counts for this owner, in place of any other; "" if it cannot."""
-    whole = figure_of(base_of(code)) if figure_of(code) else None
-    if whole is None or owner is None:
-        return ""
-    if isinstance(owner, Subject):
-        return of_subject(code, owner)
-    if query := _query_of(code):
-        columns = [key for key in query.register.columns if key in _VILLAGE_COLUMNS]
-        narrowed = replace(
-            query, conditions={**query.conditions, **{key: [owner] for key in columns[:1]}}
-        )
-        return narrowed.code if columns and figure_of(narrowed.code) else ""
-    villages = [one for one in filter_columns(whole) if name_kind_of(whole, one) == "village"]
-    filters = {one.column.field: one.value for one in filters_of(code)}
-    return filtered_code(code, filters | {villages[0].field: owner}) if villages else ""
-
-
-def without_owner(code: str) -> str:
-    """Return a row's code without the name that narrows it to that row."""
-    code = without_subject(code)
-    if query := _query_of(code):
-        kept = {key: one for key, one in query.conditions.items() if key not in _VILLAGE_COLUMNS}
-        return replace(query, conditions=kept).code
-    whole = figure_of(base_of(code))
-    if whole is None or base_of(code) == code:
-        return code
-    others = (
-        one for one in filters_of(code) if name_kind_of(whole, one.column) not in _NAMES_A_ROW
-    )
-    return filtered_code(code, {one.column.field: one.value for one in others})
-
-
-def _query_of(code: str) -> Query | None:
-    return parse_code(code) if is_query(code) and AGAINST not in code else None
-
-
-def figures_countable_for(owner: Owner, first: Iterable[str] = ()) -> list[Figure]:
-    """Return the town's figures that can be narrowed to the owner, those of `first` first."""
-    offered = (without_owner(code) for code in first if figure_of(code))
-    kind = replace(owner, offset=0) if isinstance(owner, Subject) else "村"
-    codes = [*(code for code in offered if code_for(owner, code)), *_countable_for(kind)]
-    return [*filter(None, map(figure_of, dict.fromkeys(codes)))]
-
-
-@cache
-def _countable_for(owner: Owner) -> list[str]:
-    return [one.code for one in FIGURES if one.kind is not Kind.NAME and code_for(owner, one.code)]

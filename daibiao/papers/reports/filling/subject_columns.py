@@ -11,8 +11,9 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.own_columns import OwnColumn, own_columns, record_kind_of, rows_of
+from daibiao.papers.reports.facts.owner_codes import Owner
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.row_owners import Owner, first_owner, owners_by_label
+from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
 from daibiao.papers.reports.reader.tables.form_cells import (
     FormCell,
     bare_label,

@@ -8,6 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
 from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, chip, merge_text
+from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, blank_for, replaced_values
 from daibiao.papers.reports.reader.tables.form_cells import FormCell, form_cells
@@ -111,7 +112,8 @@ class TemplateBlanks:
                 mark = place.blank or blank_for(text, start, end, [place])
                 yield self._blank(start, end, mark, touched[0].chip if touched else None)
         for placed in chips:
-            if placed.chip.code not in NAME_FIGURES and placed.start < placed.end:
+            is_own = placed.chip.code in NAME_FIGURES or is_list_code(placed.chip.code)
+            if not is_own and placed.start < placed.end:
                 mark = blank_for(text, placed.start, placed.end, self._places)
                 yield self._blank(placed.start, placed.end, mark, placed.chip)
         for one in still_open:

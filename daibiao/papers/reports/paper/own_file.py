@@ -1,14 +1,22 @@
-"""Write a report's text into the Word file that it was started from."""
+"""Write a report's text into the Word or Excel file that it was started from."""
 
-from collections.abc import Iterator, Sequence
+from bisect import bisect_right
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
 
 from daibiao.lib.refusal import Refused
 from daibiao.lib.word_changes import find_changes, pair_lines, starts_of
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import code_of_row, find_header, rows_below
 from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row
 from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
+from daibiao.text.documents.reader_xlsx import is_workbook
+from daibiao.text.documents.sheet_filling import fill_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content
-from daibiao.text.documents.word_filling import NotFillable, Replacement, replace_words
+from daibiao.text.documents.word_filling import replace_words
 from daibiao.text.prose.normalization.tidy import tidy_text
 
 Spans = Sequence[tuple[int, int]]
@@ -19,7 +27,7 @@ class CannotCarry(Refused):
     """The text has been changed in a way that the file cannot follow."""
 
     def __init__(self, what: str) -> None:
-        super().__init__(f"{what}，放不回原来的 Word 文件，只能按公文版式重新排版。")
+        super().__init__(f"{what}，放不回原来的文件，只能按公文版式重新排版。")
 
 
 def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> bytes:
@@ -27,21 +35,27 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
     What was only tidied on reading, such as indents and the width of a comma, stays as it was.
     What is new within the `highlighted` spans of the draft is marked in yellow. What its pages do
-    not show is left out.
+    not show is left out. A list gets as many rows as the draft has.
     """
     try:
         given = read_template(package)
         pictures = [inset.key for inset in given.carried.held if inset.key]
         if pictures != [inset.key for _, inset in draft.insets if inset.key]:
             raise CannotCarry("正文里增删了图片")
-        filled = replace_words(package, [*_replacements(given.text, draft, highlighted)])
-        return without_hidden_content(filled).package
+        lists = [*_lists(given.text, draft)]
+        replacements = [*_replacements(given.text, draft, highlighted, lists)]
+        rows = [one.as_rows(draft, highlighted) for one in lists if one.paragraphs]
+        if is_workbook(package):
+            return fill_workbook(package, replacements, rows)
+        return without_hidden_content(replace_words(package, replacements, rows)).package
     except (NotFillable, UnreadableDocument) as error:
         raise CannotCarry("正文改到了自动编号或原文件里不能改的地方") from error
 
 
 def hidden_content_notice(package: bytes) -> str:
     """Return a sentence on what filled copies of the file leave out; "" if it hides nothing."""
+    if is_workbook(package):
+        return ""
     try:
         removed = without_hidden_content(package).removed
     except NotFillable, UnreadableDocument:
@@ -49,15 +63,63 @@ def hidden_content_notice(package: bytes) -> str:
     return f"原文件里的{'、'.join(removed)}和作者姓名不带进填好的文件。" if removed else ""
 
 
-def _replacements(text: str, draft: Draft, highlighted: Spans) -> Iterator[Replacement]:
+@dataclass(frozen=True)
+class _List:
+    """The spare rows at the offsets `span` of a file's text, and the `paragraphs` that fill them."""
+
+    span: range
+    first_blank: int
+    paragraphs: range
+
+    def as_rows(self, draft: Draft, highlighted: Spans) -> ListRows:
+        rows = [draft.paragraphs[at].text.split("\t") for at in self.paragraphs]
+        first, last = draft.starts[self.paragraphs[0]], draft.starts[self.paragraphs[-1]]
+        marked = set()
+        for start, _ in (span for span in highlighted if first <= span[0]):
+            at = bisect_right(draft.starts, start) - 1
+            if draft.starts[at] <= last:
+                column = draft.text.count("\t", draft.starts[at], start)
+                marked.add((at - self.paragraphs[0], column))
+        cells = [["" if cell == BLANK else cell for cell in row] for row in rows]
+        return ListRows(self.first_blank, cells, marked)
+
+
+def _lists(text: str, draft: Draft) -> Iterator[_List]:
+    """Yield each run of spare rows whose place in the draft has records, or another number of rows."""
+    lines, done = text.split("\n"), 0
+    starts = starts_of(lines)
+    is_spare = ["\t" in line and is_spare_row(line.split("\t")) for line in lines]
+    for spare, group in groupby(range(len(lines)), key=is_spare.__getitem__):
+        run = [*group]
+        above = (lines[at] for at in reversed(range(run[0])))
+        header = next((line for line in above if not is_example_row(line.split("\t"))), "")
+        has_header = spare and BLANK in lines[run[0]] and "\t" in header and BLANK not in header
+        if has_header and (found := find_header(draft, header, done)) is not None:
+            rows = rows_below(draft, found)
+            done = rows.stop
+            has_records = any(code_of_row(draft.paragraphs[at]) for at in rows)
+            if has_records or len(rows) != sum(bool(lines[at].strip()) for at in run):
+                span = range(starts[run[0]], starts[run[-1]] + len(lines[run[-1]]))
+                yield _List(span, text.index(BLANK, span.start), rows)
+
+
+def _replacements(
+    text: str, draft: Draft, highlighted: Spans, lists: Collection[_List]
+) -> Iterator[Replacement]:
+    """Yield the changes outside the lists."""
     tidy = tidy_text(text)
     lines = tidy.text.split("\n")
     old = [
         (start + len(line) - len(line.lstrip(_INDENT)), line.strip(_INDENT))
         for start, line in zip(starts_of(lines), lines, strict=True)
-        if line.strip()
+        if line.strip() and not any(tidy.back(start, start)[0] in one.span for one in lists)
     ]
-    kept = [n for n, one in enumerate(draft.paragraphs) if one.text.strip() and not one.is_pictured]
+    kept = [
+        number
+        for number, paragraph in enumerate(draft.paragraphs)
+        if not any(number in one.paragraphs for one in lists)
+        if paragraph.text.strip() and not paragraph.is_pictured
+    ]
     new = [draft.paragraphs[number].text for number in kept]
     pairs = pair_lines([line for _, line in old], new)
     if len(pairs) < len(new):
@@ -86,4 +148,6 @@ def with_hidden_words(package: bytes, text: str, hidden: str) -> bytes:
     """
     pairs = zip(text, hidden, strict=True)
     masks = [Replacement(at, at + 1, new) for at, (old, new) in enumerate(pairs) if old != new]
+    if is_workbook(package):
+        return fill_workbook(package, masks) if masks else package
     return replace_words(package, masks)

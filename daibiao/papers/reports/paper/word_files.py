@@ -1,4 +1,4 @@
-"""Keep the Word file of a template, of the reports started from it, and of their editions."""
+"""Keep the Word or Excel file of a template, of the reports started from it, and of their editions."""
 
 from contextlib import suppress
 
@@ -21,19 +21,20 @@ from daibiao.papers.reports.paper.own_file import (
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.records.catalogue.reader import Reader
 from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import NotFillable
 from daibiao.text.documents.reader_docx import all_words
+from daibiao.text.documents.reader_xlsx import all_cell_words, is_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content
-from daibiao.text.documents.word_filling import NotFillable
 
-FILE_NAME = "原文件.docx"  # the uploaded name may be a person's
+FILE_NAME = "原文件"  # it gets its ending from its content; the uploaded name may be a person's
 
 
 class NotForThisReader(Refused):
-    """原来的 Word 文件里有您的账号不能看的内容，只能按公文版式导出。"""
+    """原来的文件里有您的账号不能看的内容，只能按公文版式导出。"""
 
 
 def store_upload(upload: UploadedReport, shown_text: str) -> Attachment | None:
-    """Store an uploaded .docx with the masks of `shown_text` and of identity numbers.
+    """Store an uploaded .docx or .xlsx with the masks of `shown_text` and of identity numbers.
 
     Any other file gives None, and so does one with macros.
     """
@@ -60,7 +61,15 @@ def store_word_file(content: bytes) -> Attachment:
 
 
 def word_file_of(row: Model) -> Attachment | None:
-    return next((file for file in files_of(row) if file.kind == FileKind.WORD), None)
+    """Return the row's own file, in Word or Excel."""
+    kinds = {FileKind.WORD, FileKind.SHEET}
+    return next((file for file in files_of(row) if file.kind in kinds), None)
+
+
+def own_ending(row: Model) -> str:
+    """Return the ending of the row's own file; docx if it has none."""
+    file = word_file_of(row)
+    return "xlsx" if file and file.kind == FileKind.SHEET else "docx"
 
 
 def read_word_file(row: Model) -> bytes | None:
@@ -93,6 +102,6 @@ def require_readable(content: bytes, reader: Reader) -> None:
     """Raise NotForThisReader if any words of the file, even a comment's, would be hidden."""
     if reader.sees_everything:
         return
-    words = all_words(content)
+    words = all_cell_words(content) if is_workbook(content) else all_words(content)
     if words is None or reader.clear(words) != words:
         raise NotForThisReader(NotForThisReader.__doc__)

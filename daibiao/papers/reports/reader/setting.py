@@ -24,6 +24,7 @@ class Frame:
     years: tuple[int, int] | None = None
     reviews_term: bool = False
     months: str = ""
+    begins_late: bool = False  # so that the year so far is more than the period
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -26,6 +26,7 @@ from daibiao.papers.reports.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.papers.reports.renewing.numbers import bindings_of, number_edit
 from daibiao.papers.reports.renewing.prior_bindings import (
     NO_PRIOR_BINDINGS,
+    ChosenFigure,
     PriorBindings,
     word_edits,
 )
@@ -118,12 +119,13 @@ class Job:
 
     It `renews` the written years and numbers; None leaves that to the look of the text. Nothing is
     cleaned out of one that `is_own_file`. `labelled` gives the edits of the blanks that a label
-    settles, such as 性别.
+    settles, such as 性别, and `chosen` are the figures that its cells had when it was last filled.
     """
 
     renews: bool | None = None
     is_own_file: bool = False
     labelled: Callable[[str], Iterable[Edit]] = lambda _: ()
+    chosen: tuple[ChosenFigure, ...] = ()
 
 
 ANY_TEXT = Job()

@@ -15,6 +15,7 @@ from daibiao.text.documents.parsed_document import ParsedDocument, describe_omis
 from daibiao.text.documents.reader import parse_document, read_bytes
 from daibiao.text.documents.reader_docx import read_picture_part
 from daibiao.text.documents.reader_insets import EmbeddedPicture, Omission
+from daibiao.text.documents.reader_xlsx import is_workbook
 from daibiao.text.prose.lexicon.times import SESSION
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 from daibiao.text.prose.quantities.slots import find_slots
@@ -68,7 +69,7 @@ def _strip_spaces(words: str) -> str:
 class UploadedReport:
     """A parsed upload. `pictures` is keyed by digest; `left_out` says what was lost and where.
 
-    One that `is_word_file` can be given back filled, and then loses nothing.
+    One that `is_word_file`, or is an Excel form, can be given back filled and loses nothing.
     """
 
     text: str
@@ -77,8 +78,13 @@ class UploadedReport:
     left_out: tuple[str, ...] = ()
     notice: str = ""
     lacks_text: bool = False
-    package: bytes = field(default=b"", compare=False, repr=False)  # the .docx, if it was one
+    package: bytes = field(default=b"", compare=False, repr=False)  # the .docx or .xlsx
     is_word_file: bool = False
+
+    @property
+    def ending(self) -> str:
+        """That of the file which is given back filled."""
+        return "xlsx" if is_workbook(self.package) else "docx"
 
     @property
     def shown(self) -> dict[str, PaperPicture]:
@@ -117,6 +123,8 @@ def read_template(source: Path | bytes) -> UploadedReport:
 
 def _format_notice(data: bytes, document: ParsedDocument) -> str:
     if document.package and document.package is not data:
+        if is_workbook(document.package):
+            return "旧版 Excel 文件已转成 .xlsx 再填，请看一看版式有没有走样。"
         return "旧版 Word 文件已转成 .docx 再填，请看一看版式有没有走样。"
     if data.startswith(b"%PDF-"):
         return "PDF 不能填回原文件，只能重新排版。要保留版式，请用它的 Word 原稿。"

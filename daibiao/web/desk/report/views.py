@@ -4,11 +4,10 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cache, partial
 from http import HTTPStatus
-from pathlib import PurePath
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
@@ -30,16 +29,14 @@ from daibiao.papers.reports.drafts.review import review, unreviewed
 from daibiao.papers.reports.drafts.sentences import written_spans
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.editing_lock import holder_of
-from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
 from daibiao.papers.reports.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.filling.county_tables.workbooks import MAX_WORKBOOK_BYTES, create_table
 from daibiao.papers.reports.filling.value_choices import find_totals
 from daibiao.papers.reports.forms import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.forms.described import OTHER
 from daibiao.papers.reports.forms.form import parts_in
-from daibiao.papers.reports.models import CountyTable, Edition, Report
+from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.paper.word_files import word_file_of
 from daibiao.papers.reports.queries import (
     deleted_of,
@@ -65,7 +62,7 @@ from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.account_notes import account_context
 from daibiao.web.desk.report.draft_html import evidence_url_builder, render_draft
 from daibiao.web.desk.report.editor_payload import build_editor_payload
-from daibiao.web.desk.report.forms import FILE, NewReportForm
+from daibiao.web.desk.report.forms import NewReportForm
 from daibiao.web.desk.report.paragraphs import decisions_context
 from daibiao.web.desk.report.sidebar import build_sidebar
 from daibiao.web.desk.report_notices import desk_notices, request_notices
@@ -176,8 +173,6 @@ def create_report(request: HttpRequest) -> HttpResponse:
         if not desk.may_write:
             raise PermissionDenied("您的账号只能看，不能起草报告。")
         form.only_fills = FILL in request.GET
-        if form.only_fills and (table := _as_county_table(request, desk, form)):
-            return redirect("report-table", table.pk)
         if form.is_valid() and (report := _start(request, form)):
             page = "report-values" if FILL in request.GET else _next_page(report, form)
             return redirect(page, report.pk)
@@ -198,23 +193,6 @@ def create_report(request: HttpRequest) -> HttpResponse:
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
-
-
-def _as_county_table(request: HttpRequest, desk: Desk, form: NewReportForm) -> CountyTable | None:
-    """Store an Excel form as 上级报表 does. Why it was refused becomes the form's error."""
-    file = request.FILES.get("file")
-    is_chosen = form["source"].data == FILE
-    if not (is_chosen and file and (file.name or "").lower().endswith((".xlsx", ".xls", ".et"))):
-        return None
-    name, data = PurePath(file.name or "").stem[:MAX_NAME_CHARS], file.read(MAX_WORKBOOK_BYTES + 1)
-    try:
-        table = create_table(township=desk.town, name=name, data=data, by=desk.author)
-    except (Refused, ValidationError) as error:
-        form.errors.clear()
-        form.add_error("file", getattr(error, "messages", str(error)))
-        return None
-    messages.success(request, f"已存入“上级报表”，自动连上{len(table.cells)}格，请核对。")
-    return table
 
 
 def _next_page(report: Report, form: NewReportForm) -> str:

@@ -26,6 +26,7 @@ _TOWN = lazy_re("(?:填报)?单位(?:名称)?|(?:乡镇|街道|乡镇街道)(?:�
 _NAMING = lazy_re("名称$|姓名$|村名?$|^(?:代表|代表之家|代表小组|小组|站点|项目)$")
 _NAMELIKE_HEADINGS = frozenset({"年龄", "年度", "党派", "文化", "代表团", "关系", "应发", "金额"})
 _TOTAL = lazy_re("[合总]计")
+_TICK_BOX = lazy_re("[□☐☑]")
 _FORMS = ("表", "卡", "册", "清单")
 _REMARKS = frozenset({"注", "附注"})
 _LABEL_ENDS = ("：", ":")
@@ -208,6 +209,8 @@ def _sections(rows: Sequence[tuple[int, list[Cell]]]) -> Iterator[list[FormCell]
             else:
                 first = _words(row[0]) or first  # a first cell may span several rows
                 cells += _list_cells(line, row, heads, first)
+        elif any(_TICK_BOX.search(cell.text) for cell in row):
+            continue  # a question with its answers heads no column
         elif heads and not cells and not (row[0].text and all(one.text for one in heads[-1])):
             heads.append(row)
         elif words[1:] and (not heads or 2 * sum(map(_is_label, words)) > len(words)):
@@ -262,7 +265,7 @@ def _card_cells(line: int, row: Sequence[Cell]) -> Iterator[FormCell]:
 def _list_cells(
     line: int, row: Sequence[Cell], heads: Sequence[Sequence[Cell]], first: str
 ) -> Iterator[FormCell]:
-    above = [_headings(heads, column) for column in range(len(row))]
+    above = [headings_over(heads, column) for column in range(len(row))]
     nearest = ["".join(one[-1:]) for one in above]
     named = [at for at, cell in enumerate(row) if cell.text and not _is_entry(cell)]
     naming = named or [
@@ -285,7 +288,7 @@ def _list_cells(
             )
 
 
-def _headings(heads: Sequence[Sequence[Cell]], column: int) -> tuple[str, ...]:
+def headings_over(heads: Sequence[Sequence[Cell]], column: int) -> tuple[str, ...]:
     """A heading that is merged over several columns stands in the first of them."""
     found: list[str] = []
     for number, head in enumerate(heads):

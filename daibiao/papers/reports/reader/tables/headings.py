@@ -49,8 +49,6 @@ HOMES_LABEL = re.compile("(?:人大)?代表(?:之家|联络站)")
 _EXISTING = "现有"
 _ALL_DEPUTIES = lazy_re("^(?:代表情况)?(?:人大)?代表总人?数?$")
 _WHOLE_YEAR = lazy_re("[本今全当]年|年度")
-_QUARTERS = frozenset({"1-3", "4-6", "7-9", "10-12"})
-_THIS_QUARTER = ("本季", "本季度", "本季度数", "本季度完成", "当季")
 _SEATS = lazy_re("[名缺]额")
 _OF_DISTRICTS = lazy_re(
     "(?:本[级届]|乡镇|[镇乡]|人大|代表|应选)+名额总?数?|(?:本[级届]|乡镇|[镇乡]|人大|代表)+(?P<vacant>缺额)数?"
@@ -164,11 +162,6 @@ def _figure_of_districts(words: str, units: Sequence[str]) -> tuple[str, str]:
 def without_item_mark(label: str) -> str:
     """Return a heading without its number or 其中：."""
     return _A_PART.sub("", _ITEM.sub("", label))
-
-
-def quarter_headings(months: str) -> dict[str, str]:
-    """Map 本季度 and the like to a heading that names no time, in a form for one quarter."""
-    return dict.fromkeys(_THIS_QUARTER if months in _QUARTERS else (), "本期")
 
 
 def names_other_time(label: str) -> bool:

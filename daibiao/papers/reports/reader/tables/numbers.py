@@ -21,7 +21,7 @@ from daibiao.papers.reports.reader.label_counts import (
 )
 from daibiao.papers.reports.reader.paragraphs import Paragraph
 from daibiao.papers.reports.reader.selection import Selection
-from daibiao.papers.reports.reader.setting import Frame, TownSetting
+from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, FormCell, form_cells
 from daibiao.papers.reports.reader.tables.headings import (
     MEASURES,
@@ -30,7 +30,6 @@ from daibiao.papers.reports.reader.tables.headings import (
     names_other_time,
     names_whole_year,
     nouns_in,
-    quarter_headings,
 )
 from daibiao.papers.reports.reader.tables.labels import (
     NIL_MARKS,
@@ -38,6 +37,7 @@ from daibiao.papers.reports.reader.tables.labels import (
     labelled_numbers,
     with_full_name,
 )
+from daibiao.papers.reports.reader.tables.time_headings import split_time
 from daibiao.text.prose.cells import (
     PLAIN_NUMBER,
     Cell,
@@ -58,6 +58,8 @@ _MIN_CERTAIN_YUAN = 1000
 _REVIEW_MARK = "【待核】"  # a draft has it behind the numbers that nobody has confirmed
 
 _SUM = re.compile(r"(?:合\s*计|总\s*计)")
+# The classifier passes these words over, and offers the deputies who hold a seat.
+_OF_AN_ELECTION = re.compile("[名差缺]额|候选")
 _REST = ("其他", "其它", "其余")
 _MONTHS = re.compile(r"(?P<figure>[^@+]+)@in=(?P<first>\d+)(?:-(?P<last>\d+))?")
 _A_YEAR = list(range(1, 13))
@@ -68,6 +70,7 @@ _SIGNS = frozenset("+-＋－−")  # before what changed since last year
 _A_CHANGE = re.compile("^[+＋↑↓▲▼]|持平")
 _COMPARED = "这是去年比出来的，请按今年的数改写"
 _NOT_OF_THE_TERM = "这一格说的是其中一年，统计期间是几年合计"
+_NOT_OF_THE_PERIOD = "这一格说的时间不在统计期间内，或者台账里分不出这段时间的数"
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
@@ -197,7 +200,7 @@ def _cell_bindings(
     names, frame = town.names, town.frame
     measured = {slot.start: slot for slot in measured_cells(text, slots)}
     text = without_measures(text, measured.values())
-    taken, time_words = {slot.start for slot in slots} - {*measured}, _time_words(text, frame)
+    taken, time_words = {slot.start for slot in slots} - {*measured}, _time_words(text)
     all_cells = {one.start: one for cells in form_cells(text) for one in cells}
     blanks = {start: one for start, one in all_cells.items() if one.is_blank}
     card_names = {start: one.card_name for start, one in all_cells.items()}
@@ -208,15 +211,18 @@ def _cell_bindings(
         figures, problems = dict[int, str](), dict[int, str]()
         numbers = [one for one in _labelled(rows, blanks, names) if taken.isdisjoint(one[0].places)]
         for cell, labels in numbers if is_whole else ():
-            read_labels = [time_words.get(label, in_yuan(label)) for label in labels]
+            untimed, time = split_time(labels, frame)
+            read_labels = [time_words.get(label, in_yuan(label)) for label in untimed]
             if cell.start in measured:
                 read_labels.append(unit_heading(measured[cell.start]))
             blank = blanks.get(cell.start)
             about = [] if blank and not blank.above else subject  # a card's title counts nothing
-            why = _why_no_count(blank, labels, town)
+            why = _why_no_count(blank, untimed, town) if time.is_countable else _NOT_OF_THE_PERIOD
             readings = _under_name(card_names.get(cell.start), read_labels, town)
             match = ("", why) if why else _first_match(readings, about, names)
-            figures[cell.start], problems[cell.start] = match
+            code = time.narrow(match[0]) if match[0] else ""
+            figures[cell.start] = code
+            problems[cell.start] = _NOT_OF_THE_PERIOD if match[0] and not code else match[1]
         figures = _with_totals(rows, figures)
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
@@ -279,6 +285,7 @@ def _for_its_rows(
     offers = tuple(link_to(code) for code, left in narrowed if not left)
     is_sure = bool(offers and links[0]) and guesses[0][1] >= LIKELY_PROBABILITY
     is_likely = is_sure and not selection.doubt and not any(map(names_other_time, labels))
+    is_likely = is_likely and not any(map(_OF_AN_ELECTION.search, labels))
     return replace(binding, offers=offers, is_likely=is_likely, selection=selection)
 
 
@@ -311,10 +318,10 @@ def _names_part_of_term(labels: Iterable[str]) -> bool:
     return any(word.role is Role.WHEN and not is_several_years(word) for word in words)
 
 
-def _time_words(text: str, frame: Frame) -> dict[str, str]:
-    """Headings that name the report's quarter, its year, or the year before."""
+def _time_words(text: str) -> dict[str, str]:
+    """Headings that name the report's year, or the year before."""
     year = parse(text).reported_year() or 0
-    return quarter_headings(frame.months) | {
+    return {
         f"{named_year}年{suffix}": words
         for named_year, words in ((year, "本年"), (year - 1, "上年"))
         for suffix in ("", "度", "完成", "完成数", "实际", "完成情况")

@@ -1,0 +1,70 @@
+"""The rows of a form's list in a draft: their cells, their chips, and where they stand."""
+
+from collections.abc import Iterable, Sequence
+
+from rapidfuzz import fuzz
+
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, Piece, merge_text
+from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
+from daibiao.text.documents.blanks import is_example_row
+
+# A chip of a list holds a cell of one record, or a column's sum. `lists/following.py` renews them.
+LIST_PREFIX = "list."
+LIST_TOTAL = f"{LIST_PREFIX}total"
+LIST_CELL_NAME = "台账里的一条记录"
+MIN_SAME_HEADER_RATIO = 80
+CellPieces = tuple[Piece, ...]
+
+
+def is_list_code(code: str) -> bool:
+    return code.startswith(LIST_PREFIX)
+
+
+def row_code(key: int) -> str:
+    """Return the code of the cells of a record, whose key is counted from its town's."""
+    return f"{LIST_PREFIX}{'r' if key >= 0 else 'm'}{abs(key)}"
+
+
+def code_of_row(row: Paragraph) -> str:
+    """Return the code of the record that a row lists; "" for a row that somebody added."""
+    codes = (piece.code for piece in row.pieces if isinstance(piece, Chip))
+    return next((code for code in codes if is_list_code(code) and code != LIST_TOTAL), "")
+
+
+def split_cells(row: Paragraph) -> list[CellPieces]:
+    cells: list[list[Piece]] = [[]]
+    for piece in row.pieces:
+        first, *others = piece.split("\t") if isinstance(piece, str) else [piece]
+        cells[-1].append(first)
+        cells += ([words] for words in others)
+    return [merge_text(cell) for cell in cells]
+
+
+def join_cells(cells: Iterable[Sequence[Piece]]) -> Paragraph:
+    return Paragraph("row", merge_text([piece for cell in cells for piece in ("\t", *cell)][1:]))
+
+
+def find_header(draft: Draft, header: str, start: int = 0) -> int | None:
+    """Return the first paragraph from `start` on that is this row of headings, or nearly so."""
+    wanted = "".join(header.split())
+    rows = {
+        index: "".join(paragraph.text.split())
+        for index, paragraph in enumerate(draft.paragraphs[start:], start)
+        if "\t" in paragraph.text and not code_of_row(paragraph)
+    }
+    same = (index for index, words in rows.items() if words == wanted)
+    alike = (at for at, words in rows.items() if fuzz.ratio(words, wanted) >= MIN_SAME_HEADER_RATIO)
+    return next(same, next(alike, None))
+
+
+def rows_below(draft: Draft, header: int) -> range:
+    """Return the paragraphs of the list under a header, without its examples and its total."""
+    paragraphs, first = draft.paragraphs, header + 1
+    while first < len(paragraphs) and is_example_row(paragraphs[first].text.split("\t")):
+        first += 1
+    end = first
+    while end < len(paragraphs) and "\t" in paragraphs[end].text:
+        if not (code_of_row(paragraphs[end]) or is_row_of_list(paragraphs[end].text.split("\t"))):
+            break
+        end += 1
+    return range(first, end)

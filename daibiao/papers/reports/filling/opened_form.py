@@ -1,0 +1,146 @@
+"""A template as a form: its lists, and the links that it had when it was last filled."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of, of_subject, subject_of
+from daibiao.figures.comparisons import AGAINST, LAST_YEAR
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.town_setting import frame_of
+from daibiao.papers.reports.lists.columns import columns_for
+from daibiao.papers.reports.lists.form_key import form_key, only_letters
+from daibiao.papers.reports.lists.reading import FoundList, read_lists
+from daibiao.papers.reports.lists.registers import listed_registers
+from daibiao.papers.reports.lists.rows import WrittenList, with_typed_rows, write_lists
+from daibiao.papers.reports.lists.settings import OPEN, ListSettings, column_of_link, load_lists
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.queries import draft_of_report, period_of
+from daibiao.papers.reports.reader.selection import in_days
+from daibiao.papers.reports.reader.tables.form_cells import form_cells
+from daibiao.papers.reports.reader.tables.time_headings import HeadingTime, split_time
+from daibiao.papers.reports.renewing.prior_bindings import ChosenFigure
+from daibiao.papers.reports.uploads.structure import SourceStructure
+from daibiao.text.prose.cells import Cell, cells_of, is_blank_cell, is_number
+
+CellKey = tuple[str, int, int]  # the label before it, its column, and how many such came before
+
+
+@dataclass(frozen=True)
+class OpenedForm:
+    """`text` and `structure` lack the rows of the `lists`. `chosen` are remembered links of cells.
+
+    `key` is the same for each issue of a form, whatever its period; "" for a text without one.
+    """
+
+    text: str
+    structure: SourceStructure
+    key: str = ""
+    lists: Sequence[FoundList] = ()
+    chosen: tuple[ChosenFigure, ...] = ()
+
+    def with_lists(self, draft: Draft, scope: Scope) -> tuple[Draft, list[WrittenList]]:
+        """Return the draft of its `text` with the rows of the lists. Raises TooManyRows."""
+        settings = [one.settings for one in self.lists]
+        return write_lists(with_typed_rows(draft, self.lists), settings, scope)
+
+    def with_settings(self, settings: Iterable[ListSettings]) -> OpenedForm:
+        pairs = zip(self.lists, settings, strict=True)
+        return replace(self, lists=[replace(one, settings=new) for one, new in pairs])
+
+
+def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -> OpenedForm:
+    """Read a template's lists. The town's last paper on this form, or else its county, links it."""
+    key, town = form_key(text), scope.town
+    if not (key and town):
+        return OpenedForm(text, structure)
+    read = read_lists(text, structure, scope, by)
+    form = OpenedForm(read.text, read.structure, key, read.found)
+    earlier = Report.objects.filter(township=town, form_key=key).order_by("-edited_at").first()
+    sent = Template.objects.filter(county=town.county_id or 0, form_key=key).first()
+    for source in filter(None, (sent, earlier)):
+        known = load_lists(source.lists)
+        form = form.with_settings(_as_known(one.settings, known, scope, by) for one in form.lists)
+    return replace(form, chosen=tuple(_chosen_in(earlier, form.text, scope))) if earlier else form
+
+
+def _as_known(
+    own: ListSettings, known: Sequence[ListSettings], scope: Scope, by: Author
+) -> ListSettings:
+    """Return the settings as they were chosen before, without a column that `by` may not see."""
+    same = (one for one in known if one.headings == own.headings)
+    earlier = next((one for one in same if one.name_column == own.name_column), None)
+    if earlier is None:
+        return own
+    columns = columns_for(listed_registers()[earlier.register_slug], by, scope.key_origin)
+    is_same_register = earlier.register_slug == own.register_slug
+
+    def allowed(link: str) -> str:
+        return link if column_of_link(link) in {"", *columns} else OPEN
+
+    # What the heading settles today stands: 本年累计 is another figure in another period.
+    links = (
+        now if is_same_register and at not in earlier.chosen else allowed(link)
+        for at, (now, link) in enumerate(zip(own.links, earlier.links, strict=True))
+    )
+    chosen = earlier.model_dump(include={"register_slug", "order", "is_descending", "chosen"})
+    if earlier.is_settled:
+        chosen |= {"conditions": earlier.conditions, "is_settled": True, "unread": ""}
+    return own.changed(**chosen | {"links": tuple(links), "order": allowed(earlier.order)})
+
+
+def _chosen_in(earlier: Report, text: str, scope: Scope) -> Iterator[ChosenFigure]:
+    """Yield each blank cell with the figure that it had in a paper on a period like this one."""
+    before = Scope.of_report(earlier)
+    is_alike = period_of(earlier).is_about_as_long_as(scope.period)
+    if not is_alike or before.register_slug != scope.register_slug:
+        return
+    draft = _without_lists(draft_of_report(earlier), load_lists(earlier.lists))
+    chips = {placed.start: placed.chip for placed in draft.chips if figure_of(placed.chip.code)}
+    linked = {key: chips.get(cell.start) for key, cell in _cells_by_key(draft.text)}
+    timed = dict(_times_of_cells(text, scope))
+    for key, cell in _cells_by_key(text):
+        if (value := linked.get(key)) and value.is_number and is_blank_cell(cell.text):
+            is_own = scope.subject and subject_of(value.code) == before.subject
+            code = of_subject(value.code, scope.subject) if is_own and scope.subject else value.code
+            if code and cell.start in timed:
+                code = timed[cell.start].narrow(_without_time(code))
+            if code:
+                yield ChosenFigure(cell.start, cell.start + len(cell.text), code, value.per)
+
+
+def _times_of_cells(text: str, scope: Scope) -> Iterator[tuple[int, HeadingTime]]:
+    """本年累计 is the period itself in the first quarter, and more than that in the second."""
+    for cell in (one for table in form_cells(text) for one in table):
+        labels = (*cell.beside, *cell.above)
+        others, time = split_time(labels, frame_of(scope))
+        if len(others) < len(labels):
+            yield cell.start, time
+
+
+def _without_time(code: str) -> str:
+    return in_days(code.removesuffix(f"{AGAINST}{LAST_YEAR}"), "", None)
+
+
+def _without_lists(draft: Draft, lists: Sequence[ListSettings]) -> Draft:
+    for settings in lists:
+        if (header := find_header(draft, settings.header)) is not None:
+            rows = rows_below(draft, header)
+            draft = draft.spliced(rows.start, rows.stop, ())
+    return draft
+
+
+def _cells_by_key(text: str) -> Iterator[tuple[CellKey, Cell]]:
+    seen, at = Counter[tuple[str, int]](), 0
+    for line in text.split("\n"):
+        label = ""
+        for column, cell in enumerate(cells_of(line, at) if "\t" in line else ()):
+            if is_number(cell.text):
+                yield (label, column, seen[label, column]), cell
+                seen[label, column] += 1
+            elif cell.text:
+                label = only_letters(cell.text)
+        at += len(line) + 1

@@ -1,0 +1,116 @@
+"""What a form can list: every register, and the town's villages."""
+
+import csv
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache, cached_property
+from importlib.resources import files
+
+from daibiao.core.registers.columns import Kind
+from daibiao.core.registers.register import Register
+from daibiao.figures.codes import require_figure
+from daibiao.figures.conditions import ALWAYS, PeriodCondition
+from daibiao.figures.register_queries.columns import ChoiceColumn, NameColumn, QueryColumn
+from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
+from daibiao.figures.source import Source, register_source
+from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.records.catalogue import REGISTERS
+
+DEPUTIES, VILLAGES = SubjectKind.DEPUTY.register_slug, "villages"
+_KIND_OF_BOOK = lazy_re("(?:登记簿|登记|台账|记录|安排|发放表|汇编|名册)$")
+_OTHER_WORDS = "|"  # in `wordings.tsv`, between a register's nouns and the rest of its titles
+_ROWS = {DEPUTIES: "一名代表", "groups": "一个代表小组", "suggestions": "一件代表建议"}
+
+
+@dataclass(frozen=True, eq=False)
+class ListedRegister:
+    """Its rows are those of `source` for which `where` holds. `query` has their conditions."""
+
+    slug: str
+    name: str
+    row_name: str
+    source: Source
+    where: PeriodCondition = ALWAYS
+    query: QueryRegister | None = None
+
+    @property
+    def register(self) -> Register | None:
+        return self.source.register if self.query else None
+
+    @property
+    def subject_kind(self) -> SubjectKind | None:
+        return KINDS_BY_SLUG.get(self.slug)
+
+    @property
+    def has_counts(self) -> bool:
+        """Whether figures can be counted for each of its rows."""
+        return self.subject_kind is not None or self.slug == VILLAGES
+
+    @property
+    def default_order(self) -> str:
+        return "选区" if self.slug == DEPUTIES else "日期" if self.source.day else "登记的先后"
+
+    @cached_property
+    def conditions(self) -> Mapping[str, QueryColumn]:
+        """The columns by which its rows can be chosen, by key."""
+        columns = self.query.columns.items() if self.query else ()
+        return {key: one for key, one in columns if isinstance(one, ChoiceColumn | NameColumn)}
+
+    @cached_property
+    def title_words(self) -> list[str]:
+        """The words of a title that say no more than that it lists these rows, longest first."""
+        own = _KIND_OF_BOOK.sub("", self.name)
+        return sorted(
+            {own, *wordings_of(self.slug, "")} - {_OTHER_WORDS}, key=lambda word: (-len(word), word)
+        )
+
+    @cached_property
+    def nouns(self) -> list[str]:
+        """The words that name it; a heading may begin with one, as 建议标题 does."""
+        words = wordings_of(self.slug, "")
+        named = words[: words.index(_OTHER_WORDS)] if _OTHER_WORDS in words else words
+        return [_KIND_OF_BOOK.sub("", self.name), *named]
+
+
+@cache
+def listed_registers() -> dict[str, ListedRegister]:
+    """Return them by slug, in the order of the registers."""
+    queries = {one.register.slug: one for one in QUERY_REGISTERS.values() if not one.part_name}
+    listed = [_listed(register, queries.get(register.slug)) for register in REGISTERS]
+    villages = require_figure("villages.total")
+    listed.append(
+        ListedRegister(VILLAGES, "村（社区）", "一个村（社区）", villages.source, villages.where)
+    )
+    return {one.slug: one for one in listed}
+
+
+def _listed(register: Register, query: QueryRegister | None) -> ListedRegister:
+    row_name = f"一{query.unit[0]}{query.subject}" if query else f"{register.name}的一条记录"
+    if query is None:
+        stored = {field.name for field in register.model._meta.concrete_fields}
+        choices = (one.field for one in register.columns if one.kind in {Kind.CHOICE, Kind.YES_NO})
+        stock = require_figure("groups.count") if register.slug == "groups" else None
+        query = QueryRegister(
+            stock.source if stock else register_source(register),
+            register.name,
+            "条",
+            fixed=tuple(field for field in choices if field in stored),
+            where=stock.where if stock else ALWAYS,
+        )
+    elif query.unit not in {"件", "条", "次", "个", "项", "起", "场次"}:
+        row_name = f"{register.name}的一条记录"
+    row_name = _ROWS.get(register.slug, row_name)
+    return ListedRegister(register.slug, register.name, row_name, query.source, query.where, query)
+
+
+def wordings_of(slug: str, column: str) -> list[str]:
+    """Return what forms call a column besides its headings; for "", the words of their titles."""
+    return _wordings().get((slug, column), [])
+
+
+@cache
+def _wordings() -> dict[tuple[str, str], list[str]]:
+    text = files(__package__).joinpath("wordings.tsv").read_text(encoding="utf-8")
+    rows = csv.DictReader(text.splitlines(), delimiter="\t")
+    return {(row["register"], row["column"]): row["wordings"].split() for row in rows}
