@@ -8,15 +8,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
-from daibiao.lib.sheets import read_bytes
-from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.ops.cli import main
 from daibiao.papers.reports.check_results import Level, Verdict
 from daibiao.papers.reports.drafts.draft import MARKS
@@ -24,7 +21,7 @@ from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
-from daibiao.papers.reports.models import CountyTable, Edition, Report
+from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import review_of
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
@@ -288,20 +285,6 @@ def test_a_paper_is_linked_through_the_service_corrected_and_signed(
 def test_the_county_gets_no_request(town: Township, client: Client) -> None:
     client.force_login(an_account(Role.COUNTY, town))
     assert "【依据】" not in client.post(VERIFY, {"text": PAPER, "do": "ask"}).text
-
-
-def test_the_empty_cells_of_a_countys_form_are_filled_from_an_answer(clerk: Client) -> None:
-    labels = ("上门找代表的乡亲", "漫水桥花的钱（万元）", "新修公路")
-    columns = (SheetColumn(heading="项目"), SheetColumn(heading="数量"))
-    empty = [SheetRow(cells=(label, "")) for label in labels]
-    workbook = write(SheetTable(tab="附表", title="统计表", columns=columns, rows=empty))
-    clerk.post("/report/tables/?year=2026", {"file": SimpleUploadedFile("县表.xlsx", workbook)})
-    address = f"/report/tables/{CountyTable.objects.get().pk}/"
-    request = clerk.get(f"{address}?year=2026&ask").context["outgoing"]
-    answer = answer_to(request, LINKS[0], "<计划投资54万元>|54万元", "无")
-    assert clerk.post(f"{address}?year=2026&ask", {"answer": answer}).status_code == 302
-    rows = read_bytes(b"".join(clerk.get(f"{address}file/?year=2026"))).sheets[0].rows
-    assert [row[1] for row in rows if row and row[0] in labels] == [66, 54, ""]
 
 
 def test_the_mistakes_are_shown_and_nothing_true_is(town: Township) -> None:

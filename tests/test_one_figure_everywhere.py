@@ -3,8 +3,8 @@
 from collections import Counter
 
 import pytest
-from daibiao.papers.reports.filling.county_tables.grid import suggest_figure
 
+from daibiao.county.sheet_headings import figure_of_item
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.papers.reports.reader.paper import name_figures
@@ -29,9 +29,8 @@ EXAMPLE_NEEDS_CONTEXT = {
 
 def entrances(name: str, unit: str) -> dict[str, str]:
     return {
-        "form, by row": suggest_figure([f"{name}（{unit}）"], ["数量"]),
-        "form, with a column of units": suggest_figure([name, unit], ["数量"]),
-        "form, by column": suggest_figure(["青山镇"], [f"{name}（{unit}）"], "青山镇"),
+        "form, by row": figure_for_headings([f"{name}（{unit}）", "数量"])[0],
+        "county's sheet": figure_of_item(f"{name}（{unit}）"),
         "form, offers": offer_figures(name, unit)[0].code,
         "editor": search_figures(f"{name}多少{unit}")[0].code,
     }
@@ -90,7 +89,7 @@ def test_everyday_words_and_the_vocabulary_agree_too(name: str, unit: str, code:
     "labels", [["代表之家建设", "代表进站接待（人次）"], ["代表进站接待", "去年"]]
 )
 def test_other_headings_do_not_turn_a_name_into_another_figure(labels: list[str]) -> None:
-    assert "reception.visitors" not in suggest_figure(labels, [])
+    assert "reception.visitors" not in figure_for_headings(labels)[0]
 
 
 def is_bound_by_its_example(figure: Figure) -> bool:

@@ -3,17 +3,16 @@
 from datetime import date
 
 import pytest
-from daibiao.papers.reports.filling.county_tables.heading import time_in_title
 
 from daibiao.figures.codes import filters_of
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.periods import Period
-from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.papers.reports.reader.paper import name_figures
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.search.figure_answers import answer_questions
 from daibiao.papers.reports.search.figure_search import search_figures
 from daibiao.records.plans.time_windows import parse_time_window
-from daibiao.text.prose.periods import read_period
+from daibiao.text.prose.periods import NamedPeriod, read_period
 from tests.support.builders import a_township
 
 YEAR = 2026
@@ -46,8 +45,8 @@ UNCLEAR = [
 ]
 
 
-def title_of(*lines: str) -> Workbook:
-    return Workbook(sheets=[Sheet("表", [[line] for line in lines])], form="xlsx")
+def time_above(*lines: str) -> NamedPeriod:
+    return period_of_form("\n".join((*lines, "项目\t数量")))
 
 
 @pytest.mark.slow
@@ -63,7 +62,7 @@ def test_every_entrance_reads_the_same_months(phrase: str, first: int, last: int
     read = {
         "search box": answer.period,
         "editor": days_of(offered.value, year),
-        "county form": time_in_title(title_of(f"{YEAR}年{phrase}人大工作统计表")).part_of(YEAR),
+        "county form": time_above(f"{YEAR}年{phrase}人大工作统计表").part_of(YEAR),
         "plan": parse_time_window(phrase, YEAR),
         "renewal": days_of(selection.days, year),
     }
@@ -79,7 +78,7 @@ def test_a_phrase_that_is_not_understood_whole_is_asked_about(phrase: str) -> No
         (answer,) = answer_questions(question, town, YEAR)
         assert answer.unclear_time
         assert not answer.is_sure
-    assert time_in_title(title_of(f"{phrase}人大工作统计表")).is_unclear
+    assert time_above(f"{phrase}人大工作统计表").is_unclear
     assert filters_of(search_figures(f"{phrase}收集群众意见多少条")[0].code) == []
 
 
@@ -112,5 +111,5 @@ def test_what_no_single_period_answers_is_unclear(text: str) -> None:
 
 @pytest.mark.parametrize("below", ["统计时间：1-9月", "（前三季度）", "截止日期：2025年9月30日"])
 def test_the_line_below_a_title_narrows_its_year(below: str) -> None:
-    named = time_in_title(title_of("2025年人大工作统计表", below))
+    named = time_above("2025年人大工作统计表", below)
     assert named.part_of(named.year_from(YEAR)) == Period(date(2025, 1, 1), date(2025, 9, 30))

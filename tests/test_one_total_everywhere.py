@@ -6,11 +6,6 @@ from datetime import date
 from io import BytesIO
 
 import pytest
-from daibiao.papers.reports.filling.county_tables.workbooks import (
-    bind_cells,
-    create_table,
-    fill_workbook,
-)
 from django.test import Client
 from openpyxl import load_workbook
 from pydantic import TypeAdapter
@@ -21,7 +16,6 @@ from daibiao.county.county_table import build_county_table
 from daibiao.county.submission_content import collect_figures
 from daibiao.county.submission_file import SubmittedFigure
 from daibiao.county.submitted_figures import load_submitted_figures
-from daibiao.county.table_requests import build_request_form
 from daibiao.county.tests.files import a_handed_up, trusted
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
@@ -88,14 +82,7 @@ def test_the_command_keeps_the_count_beside_the_total(
 
 
 @pytest.mark.slow
-def test_a_county_form_and_a_renewed_report(town: Township) -> None:
-    form = build_request_form("统计", ["数量"]).content
-    table = create_table(township=town, name="统计", data=form, by=OPERATOR)
-    name = load_workbook(BytesIO(form)).sheetnames[0]
-    cells = {(name, f"B{row}"): code for row, code in enumerate(CODES, 20)}
-    bind_cells(table=table, cells=cells, by=OPERATOR)
-    filled = load_workbook(BytesIO(fill_workbook(table, YEAR, OPERATOR)))[name]
-    assert [filled[place].value for _, place in cells] == CELLS
+def test_a_form_and_a_renewed_report(town: Township) -> None:
     values = wanted(town, 2025, YEAR, CODES).values
     assert [values[code].value for code in CODES if not values[code].unfilled] == [21]
 

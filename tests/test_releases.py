@@ -827,7 +827,8 @@ class TestPapersFormsAndPay:
         assert found == then["first"]
 
     def test_its_form_is_filled_the_same(self, clerk: Client, stored: dict[str, Any]) -> None:
-        download = clerk.get(f"/report/tables/{stored['form']['table']}/file/")
+        report = Report.objects.exclude(sheet_cells={}).latest("pk")
+        download = clerk.get(f"/report/{report.pk}/export/xlsx/?anyway=1")
         (now,), (then,) = (
             read_bytes(file).sheets
             for file in (download.getvalue(), (PAPERS / "form-filled.xlsx").read_bytes())

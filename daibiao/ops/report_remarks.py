@@ -29,6 +29,7 @@ from daibiao.text.documents.word_comments import Annotation, NotCommentable, add
 from daibiao.text.proofreading.rule import Finding, Level
 from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
 from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
+from daibiao.text.prose.document import parse
 
 
 def borrowed_json(found: Sequence[Borrowed], draft: Draft, text: str) -> list[dict[str, Any]]:
@@ -56,6 +57,15 @@ class PaperRemarks:
     draft: Draft
     facts: Facts
     answer: LinkAnswer
+
+    @property
+    def has_written_numbers(self) -> bool:
+        """Without any, the records need not be indexed, which takes longer than filling a list."""
+        slots = (one for one in parse(self.draft.text).slots if not one.is_placeholder)
+        return any(not self.draft.chips_in(one.start, one.end) for one in slots) or any(
+            one.kind == "row" and any(map(str.isdecimal, one.tokens.split("\t")))
+            for one in self.draft.paragraphs
+        )
 
     @cached_property
     def _verdicts(self) -> list[tuple[int, int, CheckedValue]]:

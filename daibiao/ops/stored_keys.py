@@ -165,6 +165,7 @@ DECLARED: dict[str, Holds | Keys] = {
     "reports.SecondReading.sentences": Holds.KEYS_FROM_THE_TOWN,
     "reports.StatedFact.code": Holds.KEYS_FROM_THE_TOWN,
     "reports.Template.beside": Holds.NO_KEYS,
+    "reports.Template.cells": Holds.NO_KEYS,
     "reports.Template.headings": Holds.NO_KEYS,
     "reports.Template.lists": Holds.NO_KEYS,
     "reports.WordExport.lines": Holds.NO_KEYS,

@@ -104,6 +104,7 @@ ABOVE: dict[str, Who] = {
     "county/rules/standards/new/": SET,
     "county/rules/standards/<int:pk>/": OF_A_STANDARD,
     "county/rules/standards/<int:pk>/drop/": replace(OF_A_STANDARD, answer=405),
+    "county/rules/templates/<int:pk>/links/": replace(OF_A_STANDARD, examples=A_TEMPLATE),
     "county/rules/templates/<int:pk>/drop/": replace(
         OF_A_STANDARD, answer=405, examples=A_TEMPLATE
     ),

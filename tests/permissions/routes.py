@@ -26,7 +26,6 @@ from tests.support.office import READERS, WRITERS, TwoTowns
 from tests.support.url_examples import (
     OF_SETTINGS,
     a_case,
-    a_county_table,
     a_deleted_template,
     a_file,
     a_finding,
@@ -82,8 +81,6 @@ A_PAPER: dict[str, Example] = {
     "<int:pk>": lambda office: a_paper_in_hand(office.town).pk,
 }
 A_FILE: dict[str, Example] = {**ROW, "<int:file>": lambda office: a_file(an_opinion(office)).pk}
-A_TABLE: dict[str, Example] = {"<int:pk>": of_town(a_county_table)}
-A_TABLE_BY_POST = Who(writes=WRITERS, answer=405, examples=A_TABLE, posts={"name": "县半年表"})
 A_HOUSEHOLD: dict[str, Example] = {
     "<int:pk>": lambda office: a_measure(office.town).plan.household_id,
     "<int:measure>": lambda office: a_measure(office.town).pk,
@@ -203,11 +200,6 @@ WHO: dict[str, Who] = {
     "homes/<int:home>/code/print/": replace(A_HOME, answer=404),  # no board printed, no code
     "homes/<int:home>/close/": OF_A_HOME,
     "report/poster/<str:size>/": Who(examples={"<str:size>": "a3"}),
-    "report/tables/": Who(writes=WRITERS),
-    "report/tables/<int:pk>/": Who(writes=WRITERS, examples=A_TABLE, posts={"cell": "附表1!D4"}),
-    "report/tables/<int:pk>/file/": Who(examples=A_TABLE),
-    "report/tables/<int:pk>/name/": A_TABLE_BY_POST,
-    "report/tables/<int:pk>/delete/": A_TABLE_BY_POST,
     "report/templates/<int:pk>/delete/": Who(
         writes=WRITERS, answer=405, examples={"<int:pk>": of_town(a_deleted_template)}
     ),

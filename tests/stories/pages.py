@@ -30,7 +30,6 @@ from tests.support.builders import a_report
 from tests.support.desk import opinions, write_workbook
 from tests.support.url_examples import (
     a_channel,
-    a_county_table,
     a_finding,
     a_follow_up,
     a_group,
@@ -174,7 +173,6 @@ class StoryOffice:
         parts += ("name/",)
         yield from ("/report/material/", "/report/new/?template")
         yield from (f"/report/{self.report}/{part}" for part in parts)
-        yield f"/report/tables/{a_county_table(self.town).pk}/"
         edition = an_edition(self.town)
         signed = f"/report/{edition.report_id}/editions/{edition.number}/"
         yield from (signed, f"{signed}figures/{frozen_figures_of(edition)[0].code}/")

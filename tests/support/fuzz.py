@@ -1,6 +1,6 @@
 """Fuzz the readers with generated texts, damaged Word files and damaged sheets.
 
-    python -m tests.support.fuzz [--minutes 60] [--seed 1] [--only slots proofreading word sheets]
+    python -m tests.support.fuzz [--minutes 60] [--seed 1] [--only slots proofreading word forms]
 
 The same seed tries the same things. `tests/test_fuzzing.py` tries a few of them at every check,
 `script/test --nightly inputs` 50 minutes.
@@ -24,17 +24,21 @@ from hypothesis import strategies as st
 from daibiao.lib.sheets import UnreadableFile, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.lib.sheets.table import write as write_sheet
+from daibiao.papers.reports.reader.tables.list_shapes import find_list_shapes
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents import docx
 from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
 from daibiao.text.documents.reader import read
+from daibiao.text.documents.sheet_filling import fill_workbook
 from daibiao.text.documents.text_to_paper import paper_from_text
-from daibiao.text.documents.word_filling import NotFillable, Replacement, replace_words
+from daibiao.text.documents.word_filling import replace_words
 from daibiao.text.proofreading.run import proofread
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 from daibiao.text.prose.quantities.measures import WORDS
 from daibiao.text.prose.quantities.slots import find_slots
 from daibiao.text.prose.quantities.verbs import VERBS
+from tests.support.county_forms import ENDINGS, build_form, spare_rows
 from tests.support.word_templates import UNDERLINE, package, run
 
 Made = Mapping[str, st.SearchStrategy[object]]
@@ -156,6 +160,34 @@ def sheets(rows: list[list[str]], cuts: Sequence[tuple[int, bytes]]) -> None:
         assert time.process_time() - begun < SLOWEST
 
 
+def forms(rows: list[list[str]], ending: str, cuts: Sequence[tuple[int, bytes]]) -> None:
+    """A form's lists are found and take more rows; a damaged form may be refused."""
+    width = max(map(len, rows), default=1) + 1
+    cells = ([_in_a_sketch(cell) for cell in row] + [""] * (width - len(row)) for row in rows)
+    lines = [
+        "名册",
+        *("|".join(row) for row in cells),
+        "|".join("栏" * width),
+        spare_rows(2, width),
+    ]
+    whole = build_form("\n".join(lines), ending)
+    part = "word/document.xml" if ending == "docx" else "xl/worksheets/sheet1.xml"
+    write = replace_words if ending == "docx" else fill_workbook
+    for file in (whole, _cut(whole, cuts), _cut_inside(whole, cuts, part)):
+        begun = time.process_time()
+        with suppress(*([] if file is whole else [UnreadableDocument, NotFillable])):
+            text = read_template(file).text
+            for shape in (one for one in find_list_shapes(text) if not one.is_typed):
+                listed = ListRows(text.index("__", shape.rows[0][0].start), [["甲"] * width] * 3)
+                assert read_template(write(file, [], [listed])).text.count("甲") >= 3
+        assert time.process_time() - begun < SLOWEST
+
+
+def _in_a_sketch(cell: str) -> str:
+    words = "".join(sign for sign in cell if sign.isprintable() and sign not in "|<^")
+    return words[:15] if words.isdecimal() else words
+
+
 def _cut(data: bytes, cuts: Sequence[tuple[int, bytes]]) -> bytes:
     for where, new in cuts:
         at = where % max(1, len(data))
@@ -222,6 +254,7 @@ TRIALS: dict[str, tuple[Callable[..., None], Made]] = {
     "word": (word, {"text": texts(), "cuts": CUTS}),
     "blanks": (blanks, {"text": texts(), "cuts": CUTS}),
     "sheets": (sheets, {"rows": ROWS, "cuts": CUTS}),
+    "forms": (forms, {"rows": ROWS, "ending": st.sampled_from(ENDINGS), "cuts": CUTS}),
 }
 
 

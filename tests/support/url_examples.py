@@ -4,7 +4,6 @@ from collections.abc import Callable
 from datetime import date
 from typing import Any
 
-from daibiao.papers.reports.filling.county_tables.workbooks import create_table
 from django.db.models import Model
 from django.utils import timezone
 
@@ -20,9 +19,8 @@ from daibiao.core.places.models import District, ReportYear, Township, Village, 
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.core.registers.standing import Standing
-from daibiao.demo.reports import build_county_workbook
 from daibiao.office.dossier.models import Objection
-from daibiao.papers.reports.models import CountyTable, Edition, Template
+from daibiao.papers.reports.models import Edition, Template
 from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.uploads.reader import UploadedReport as Past
@@ -222,13 +220,6 @@ def an_objection(town: Township) -> Model:
 def a_plan_item(town: Township) -> Model:
     known = PlanItem.objects.filter(township=town).first()
     return known or PlanItem.objects.create(township=town, year=2025, content="组织代表视察")
-
-
-def a_county_table(town: Township) -> Model:
-    known = CountyTable.objects.filter(township=town).first()
-    return known or create_table(
-        township=town, name="县统计表", data=build_county_workbook(), by=OPERATOR
-    )
 
 
 def a_village(town: Township) -> Village:

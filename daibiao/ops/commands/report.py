@@ -162,7 +162,8 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
         return write_each(papers, chosen, args, (write, ending), notices)
     facts = Facts(chosen.scope)
     remarks = PaperRemarks(form.text, draft, facts, linked.answer if linked else LinkAnswer())
-    report = remarks.with_verdicts(report)
+    if not form.lists or remarks.has_written_numbers:
+        report = remarks.with_verdicts(report)
     blanks = OpenBlanks.of(report, draft, facts, links, context.meant)
     written, guessed = with_offers(
         draft, (row for row, _ in blanks.rows), as_plain_numbers=args.accept_suggestions

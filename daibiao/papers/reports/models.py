@@ -42,7 +42,7 @@ class Template(SealingModel):
     and notes (`uploads/structure.py`); the pictures are attachments of this row. A county's
     template is offered to all its towns, which own the reports started from it. `is_borrowed`
     is None unless the clerk said whose text it is. A county's form has its `form_key`, and the
-    `lists` as the county has linked them; see `Report`.
+    `lists` and other `cells` as the county has linked them (`filling/county_links.py`).
     """
 
     township = models.ForeignKey(
@@ -58,6 +58,7 @@ class Template(SealingModel):
     is_borrowed = models.BooleanField("借来的", null=True, blank=True)
     form_key = models.CharField("表的特征", max_length=32, blank=True, default="")
     lists = models.JSONField("各行各列的对应", default=list, blank=True)
+    cells = models.JSONField("哪一格填哪个数", default=list, blank=True)
     kept_at = models.DateTimeField("收入时间", auto_now_add=True)
     deleted_at = models.DateTimeField("删除时间", null=True, blank=True)
 

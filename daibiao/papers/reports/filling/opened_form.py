@@ -1,12 +1,13 @@
 """A template as a form: its lists, and the links that it had when it was last filled."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of, of_subject, subject_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
+from daibiao.figures.subjects import Subject
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
 from daibiao.papers.reports.facts.scope import Scope
@@ -15,18 +16,19 @@ from daibiao.papers.reports.lists.columns import columns_for
 from daibiao.papers.reports.lists.form_key import form_key, only_letters
 from daibiao.papers.reports.lists.reading import FoundList, read_lists
 from daibiao.papers.reports.lists.registers import listed_registers
-from daibiao.papers.reports.lists.rows import WrittenList, with_typed_rows, write_lists
+from daibiao.papers.reports.lists.rows import WrittenList, with_own_rows, write_lists
 from daibiao.papers.reports.lists.settings import OPEN, ListSettings, column_of_link, load_lists
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.reader.selection import in_days
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
-from daibiao.papers.reports.reader.tables.time_headings import HeadingTime, split_time
+from daibiao.papers.reports.reader.tables.time_headings import split_time
 from daibiao.papers.reports.renewing.prior_bindings import ChosenFigure
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.text.prose.cells import Cell, cells_of, is_blank_cell, is_number
+from daibiao.text.prose.cells import Cell, cells_of, is_number
 
 CellKey = tuple[str, int, int]  # the label before it, its column, and how many such came before
+CellLink = tuple[str, str]  # a figure, and the 万 that divides it
 
 
 @dataclass(frozen=True)
@@ -45,7 +47,7 @@ class OpenedForm:
     def with_lists(self, draft: Draft, scope: Scope) -> tuple[Draft, list[WrittenList]]:
         """Return the draft of its `text` with the rows of the lists. Raises TooManyRows."""
         settings = [one.settings for one in self.lists]
-        return write_lists(with_typed_rows(draft, self.lists), settings, scope)
+        return write_lists(with_own_rows(draft, self.lists), settings, scope)
 
     def with_settings(self, settings: Iterable[ListSettings]) -> OpenedForm:
         pairs = zip(self.lists, settings, strict=True)
@@ -64,7 +66,12 @@ def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -
     for source in filter(None, (sent, earlier)):
         known = load_lists(source.lists)
         form = form.with_settings(_as_known(one.settings, known, scope, by) for one in form.lists)
-    return replace(form, chosen=tuple(_chosen_in(earlier, form.text, scope))) if earlier else form
+    links = {
+        (label, column, count): (_moved(code, None, scope.subject), "")
+        for label, column, count, code in (sent.cells if sent else ())
+    }
+    links |= _links_in(earlier, scope) if earlier else {}
+    return replace(form, chosen=tuple(_chosen_cells(links, form.text, scope)))
 
 
 def _as_known(
@@ -86,43 +93,54 @@ def _as_known(
         now if is_same_register and at not in earlier.chosen else allowed(link)
         for at, (now, link) in enumerate(zip(own.links, earlier.links, strict=True))
     )
-    chosen = earlier.model_dump(include={"register_slug", "order", "is_descending", "chosen"})
+    chosen = earlier.model_dump(include={"register_slug", "is_descending"})
+    chosen["chosen"] = tuple(sorted({*earlier.chosen, *(own.chosen if is_same_register else ())}))
     if earlier.is_settled:
         chosen |= {"conditions": earlier.conditions, "is_settled": True, "unread": ""}
     return own.changed(**chosen | {"links": tuple(links), "order": allowed(earlier.order)})
 
 
-def _chosen_in(earlier: Report, text: str, scope: Scope) -> Iterator[ChosenFigure]:
-    """Yield each blank cell with the figure that it had in a paper on a period like this one."""
+def _links_in(earlier: Report, scope: Scope) -> dict[CellKey, CellLink]:
+    """Return the figure of each cell of a paper on a period and a subject like these."""
     before = Scope.of_report(earlier)
     is_alike = period_of(earlier).is_about_as_long_as(scope.period)
     if not is_alike or before.register_slug != scope.register_slug:
-        return
+        return {}
     draft = _without_lists(draft_of_report(earlier), load_lists(earlier.lists))
     chips = {placed.start: placed.chip for placed in draft.chips if figure_of(placed.chip.code)}
-    linked = {key: chips.get(cell.start) for key, cell in _cells_by_key(draft.text)}
-    timed = dict(_times_of_cells(text, scope))
-    for key, cell in _cells_by_key(text):
-        if (value := linked.get(key)) and value.is_number and is_blank_cell(cell.text):
-            is_own = scope.subject and subject_of(value.code) == before.subject
-            code = of_subject(value.code, scope.subject) if is_own and scope.subject else value.code
-            if code and cell.start in timed:
-                code = timed[cell.start].narrow(_without_time(code))
-            if code:
-                yield ChosenFigure(cell.start, cell.start + len(cell.text), code, value.per)
+    linked = ((key, chips.get(cell.start)) for key, cell in cells_by_key(draft.text))
+    return {
+        key: (_moved(value.code, before.subject, scope.subject), value.per)
+        for key, value in linked
+        if value and value.is_number
+    }
 
 
-def _times_of_cells(text: str, scope: Scope) -> Iterator[tuple[int, HeadingTime]]:
-    """本年累计 is the period itself in the first quarter, and more than that in the second."""
-    for cell in (one for table in form_cells(text) for one in table):
-        labels = (*cell.beside, *cell.above)
-        others, time = split_time(labels, frame_of(scope))
-        if len(others) < len(labels):
-            yield cell.start, time
+def _moved(code: str, before: Subject | None, subject: Subject | None) -> str:
+    return of_subject(code, subject) if subject and subject_of(code) == before else code
+
+
+def _chosen_cells(
+    links: Mapping[CellKey, CellLink], text: str, scope: Scope
+) -> Iterator[ChosenFigure]:
+    """Yield each blank cell that has a link, for the days that its headings name in this paper."""
+    blanks = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
+    for key, cell in cells_by_key(text):
+        if key not in links or cell.start not in blanks:
+            continue
+        (code, per), blank = links[key], blanks[cell.start]
+        # 本年累计 is the period itself in the first quarter, and more than that in the second.
+        others, time = split_time((*blank.beside, *blank.above), frame_of(scope))
+        if code and len(others) < len(blank.beside) + len(blank.above):
+            code = time.narrow(_without_time(code))
+        if figure := figure_of(code):
+            per = "万" if figure.unit == "元" and "万元" in blank.name else per
+            yield ChosenFigure(cell.start, cell.start + len(cell.text), code, per)
 
 
 def _without_time(code: str) -> str:
-    return in_days(code.removesuffix(f"{AGAINST}{LAST_YEAR}"), "", None)
+    own = code.removesuffix(f"{AGAINST}{LAST_YEAR}")
+    return in_days(own, "", None) or own
 
 
 def _without_lists(draft: Draft, lists: Sequence[ListSettings]) -> Draft:
@@ -133,7 +151,8 @@ def _without_lists(draft: Draft, lists: Sequence[ListSettings]) -> Draft:
     return draft
 
 
-def _cells_by_key(text: str) -> Iterator[tuple[CellKey, Cell]]:
+def cells_by_key(text: str) -> Iterator[tuple[CellKey, Cell]]:
+    """Yield each blank and number of the tables, with a key that filling does not change."""
     seen, at = Counter[tuple[str, int]](), 0
     for line in text.split("\n"):
         label = ""

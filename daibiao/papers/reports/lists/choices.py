@@ -7,6 +7,7 @@ from functools import cached_property
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.figures.register_queries.columns import ChoiceColumn
+from daibiao.figures.register_queries.roster import LEVEL
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import piece_text
 from daibiao.papers.reports.editing.storage import Conflict
@@ -16,7 +17,7 @@ from daibiao.papers.reports.lists.following import store_lists
 from daibiao.papers.reports.lists.headings import HeadingReader, link_name
 from daibiao.papers.reports.lists.reading import heading_reader, propose_links
 from daibiao.papers.reports.lists.records import ListedRecord, follows_subject, selected_rows
-from daibiao.papers.reports.lists.registers import ListedRegister, listed_registers
+from daibiao.papers.reports.lists.registers import DEPUTIES, ListedRegister, listed_registers
 from daibiao.papers.reports.lists.rows import WrittenList, write_lists
 from daibiao.papers.reports.lists.settings import (
     COLUMN,
@@ -82,8 +83,9 @@ class ShownList:
         return self.settings.name_column is not None
 
     @property
-    def open_places(self) -> int:
-        return len(self.settings.open_columns) if self.settings.is_settled else 1
+    def deleted_rows(self) -> int:
+        """How many of the selected records a person has taken out of the list."""
+        return 0 if self.is_typed else len(self.written.cells.selected) - len(self.records)
 
     @property
     def conditions(self) -> list[Choice]:
@@ -166,7 +168,7 @@ def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
     listed, columns = reader.listed, reader.columns
     owner = sample_owner(listed.subject_kind)
     groups = {
-        "": [NOTHING, SERIAL, TOWN],
+        "其他": [NOTHING, SERIAL, TOWN],
         listed.name: [COLUMN + name for name in columns],
         "每一行各自的数": [
             FIGURE + one.code for one in (figures_countable_for(owner) if listed.has_counts else ())
@@ -191,7 +193,8 @@ def is_possible_link(link: str, reader: HeadingReader) -> bool:
 def _condition_name(listed: ListedRegister, key: str, value: str) -> str:
     column = listed.conditions[key]
     selection = column.select(value)
-    return f"{column.heading}：{selection.label if selection else value}"
+    label = selection.label if selection else value
+    return f"{label}级" if (listed.slug, key) == (DEPUTIES, LEVEL) else f"{column.heading}：{label}"
 
 
 def _condition_choices(listed: ListedRegister, scope: Scope) -> Iterator[tuple[str, list[Choice]]]:

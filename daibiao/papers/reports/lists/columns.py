@@ -25,6 +25,8 @@ NAME = "name"
 # A reader who may not see these gets them masked in any text. Other restricted columns have no
 # mask, so they go into no paper.
 _MASKED_KINDS = frozenset({Kind.PHONE, Kind.NAMES})
+_DAY_LABELS = ("时间", "日期")
+_VILLAGE_LABELS = ("所在村", "所属村", "村", "村别", "村名", "所在村社区")
 _OF_A_SPEAKER = frozenset({"village", "home"})  # they would tell who asked for secrecy
 
 
@@ -107,6 +109,7 @@ def names_of(record: ListedRecord, listed: ListedRegister, words: str) -> Sequen
 def _register_columns(
     listed: ListedRegister, register: Register
 ) -> Iterator[tuple[str, ListColumn]]:
+    villages = [one for one in shown_columns(register) if one.kind is Kind.VILLAGE]
     for column in shown_columns(register):
         is_masked = column.kind in _MASKED_KINDS
         if column.field.endswith("remark") or (column.restricted and not is_masked):
@@ -115,6 +118,8 @@ def _register_columns(
             label for one in _FURTHER_COLUMNS.get(listed.slug, {}).values() for label in one.labels
         }
         others = (*column.aliases, *wordings_of(listed.slug, column.field))
+        others += _DAY_LABELS if column.field == register.day else ()
+        others += _VILLAGE_LABELS if [column] == villages and listed.slug != "homes" else ()
         yield (
             column.field,
             ListColumn(

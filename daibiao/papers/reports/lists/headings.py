@@ -5,12 +5,15 @@ from dataclasses import dataclass
 
 from daibiao.figures.codes import require_figure
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
+from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for, sample_owner
 from daibiao.papers.reports.lists.columns import ListColumn
-from daibiao.papers.reports.lists.registers import ListedRegister
+from daibiao.papers.reports.lists.registers import ListedRegister, figures_worded
 from daibiao.papers.reports.lists.settings import COLUMN, FIGURE, NOTHING, OPEN, SERIAL, TICK, TOWN
+from daibiao.papers.reports.lists.titles import measure_in_title
 from daibiao.papers.reports.reader.label_counts import BlankContext, likely_labels, links_of_label
+from daibiao.papers.reports.reader.selection import OF_A_DEPUTY
 from daibiao.papers.reports.reader.setting import Frame
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings, without_item_mark
@@ -29,6 +32,9 @@ _HARMLESS = lazy_re(
     "|年月日?|.*[/／、填].*|[A-D]{3,4}类?"
 )
 _GROUP_OF_COLUMNS = lazy_re(".*(?:情况|信息)")
+_WITH_UNIT = lazy_re(
+    r"(?P<words>.+?)(?:(?P<trailing>[人户场]次|[次件条户])?数?)(?:[（(](?P<bracketed>\w{1,2})[）)])?"
+)
 _COUNTS = lazy_re("[（(](?:[人户场]次|[个次件条起户期份项])[）)]")
 
 
@@ -104,22 +110,43 @@ class HeadingReader:
         if self._owner is None or kind_of(headings[-1]) is not CellKind.NUMBER:
             return OPEN
         labels, time = split_time([*map(without_item_mark, headings)], self.frame)
-        labels = [label.replace("万元", "元") for label in labels]
-        readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(headings[0]) else [labels]
-        for code, _ in map(figure_for_headings, readings):
-            if code and (timed := time.narrow(code)) and code_for(self._owner, timed):
+        # Where the columns are only periods, the title says what is counted.
+        labels = [label.replace("万元", "元") for label in labels or [self._measure_in_title]]
+        readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(labels[0]) else [labels]
+        for code in (self._worded("".join(one)) or figure_for_headings(one)[0] for one in readings):
+            if code and (timed := time.narrow(self._own(code))) and code_for(self._owner, timed):
                 return FIGURE + timed
         return OPEN
 
+    @property
+    def _measure_in_title(self) -> str:
+        return measure_in_title(self.title, self.listed)
+
+    def _own(self, code: str) -> str:
+        is_deputy = self.listed.subject_kind is SubjectKind.DEPUTY
+        return OF_A_DEPUTY.get(code, code) if is_deputy else code
+
+    def _worded(self, heading: str) -> str:
+        """Return the figure of a known wording, unless the heading asks for another unit."""
+        match = _WITH_UNIT.fullmatch(heading)
+        links = figures_worded(self.listed.slug, match["words"]) if match else []
+        unit = (match["bracketed"] or match["trailing"] or "") if match else ""
+        codes = (link.removeprefix(FIGURE) for link in links)
+        units = {"人": "名", "次": "场次"}
+        return next(
+            (c for c in codes if not unit or require_figure(c).unit in {unit, units.get(unit)}), ""
+        )
+
     def _likely_counts(self, headings: Sequence[str]) -> Iterator[str]:
         labels, time = split_time(headings, self.frame)
+        labels = labels or [self._measure_in_title]
         words = "".join(map(bare_label, labels))
         if self._owner is None or not words:
             return
         unit = "".join(_BRACKETS.findall("".join(labels))[-1:])
         for label, _ in likely_labels(words, unit, "", self.title, FIRST_IN_PARAGRAPH):
             for link in links_of_label(label, BlankContext(words, unit)):
-                code = "" if link.formula else time.narrow(link.operands[0].key)
+                code = "" if link.formula else time.narrow(self._own(link.operands[0].key))
                 if code and code_for(self._owner, code):
                     yield FIGURE + code
 

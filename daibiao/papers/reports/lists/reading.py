@@ -1,10 +1,12 @@
 """Find the lists of a form, and say what their rows and columns are."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
+from daibiao.papers.reports.drafts.draft import Inset, Paragraph
+from daibiao.papers.reports.drafts.list_rows import join_cells
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.lists.cells import ListCells
@@ -14,7 +16,7 @@ from daibiao.papers.reports.lists.records import bare_name, follows_subject
 from daibiao.papers.reports.lists.registers import ListedRegister, listed_registers
 from daibiao.papers.reports.lists.settings import COLUMN, NOTHING, OPEN, SERIAL, ListSettings
 from daibiao.papers.reports.lists.titles import read_title, title_among
-from daibiao.papers.reports.reader.tables.list_shapes import ListShape, find_list_shapes
+from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text
@@ -25,11 +27,11 @@ MAX_REGISTERS_TRIED = 3  # for typed names, besides those that have counts
 
 @dataclass(frozen=True)
 class FoundList:
-    """`typed_rows` are the cells of the rows that the form has named, as a paper words them."""
+    """`own_rows` are those that the form has named, and its total, as a paper words them."""
 
     shape: ListShape
     settings: ListSettings
-    typed_rows: Sequence[Sequence[str]] = ()
+    own_rows: Sequence[Paragraph] = ()
 
 
 @dataclass(frozen=True)
@@ -47,10 +49,12 @@ class FormLists:
 def read_lists(text: str, structure: SourceStructure, scope: Scope, by: Author) -> FormLists:
     """Return the lists of a text that was read with its blanks. A county's paper has none."""
     town, found = scope.town, list[FoundList]()
+    joins = {one.at: one.joins for one in structure.held if one.joins}
     for shape in find_list_shapes(text) if town and not scope.is_of_event else ():
         if town and (settings := _ShapeReader(shape, scope, town, by).settings()):
-            settings = settings.changed(merged=_merged_columns(shape, text, structure))
-            found.append(FoundList(shape, settings, _typed_rows(shape, text)))
+            sides = _joins_in(shape.rows[0], joins).items()
+            settings = settings.changed(merged=tuple(at for at, side in sides if side == "left"))
+            found.append(FoundList(shape, settings, [*_own_rows(shape, text, joins)]))
     for shape in (one.shape for one in found):
         lines = text[shape.start : shape.end].split("\n")
         emptied = "\n".join(" " * len(line) for line in lines)
@@ -167,18 +171,17 @@ class _ShapeReader:
         )
 
 
-def _merged_columns(shape: ListShape, text: str, structure: SourceStructure) -> tuple[int, ...]:
-    end = text.find("\n", shape.start, shape.end)
-    joined = (one.at for one in structure.held if one.joins == "left")
-    first_row = range(shape.start, (shape.end if end < 0 else end) + 1)
-    return tuple(text.count("\t", shape.start, at) for at in joined if at in first_row)
+def _joins_in(row: Row, joins: Mapping[int, str]) -> dict[int, str]:
+    """Return the side to which each merged cell of a row is joined, by column."""
+    return {at: joins[cell.start] for at, cell in enumerate(row) if cell.start in joins}
 
 
-def _typed_rows(shape: ListShape, text: str) -> list[list[str]]:
-    if not shape.is_typed:
-        return []
+def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator[Paragraph]:
     tidy = tidy_text(text)
-    return [
-        [tidy.text[tidy.forth(one.start) : tidy.forth(one.start + len(one.text))] for one in row]
-        for row in shape.rows
-    ]
+    for row in filter(None, (*(shape.rows if shape.is_typed else ()), shape.total)):
+        merged = _joins_in(row, joins)
+        spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
+        yield join_cells(
+            (Inset(joins=merged[at]) if at in merged else tidy.text[start:end],)
+            for at, (start, end) in enumerate(spans)
+        )

@@ -109,6 +109,12 @@ def wordings_of(slug: str, column: str) -> list[str]:
     return _wordings().get((slug, column), [])
 
 
+def figures_worded(slug: str, words: str) -> list[str]:
+    """Return the links of the counts that forms call so in a list of this register."""
+    rows = _wordings().items()
+    return [link for (own, link), known in rows if own == slug and ":" in link and words in known]
+
+
 @cache
 def _wordings() -> dict[tuple[str, str], list[str]]:
     text = files(__package__).joinpath("wordings.tsv").read_text(encoding="utf-8")

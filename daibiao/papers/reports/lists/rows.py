@@ -63,14 +63,13 @@ class WrittenList:
         return 0 if is_typed else max(0, len(self.rows) - self.settings.spare_rows)
 
 
-def with_typed_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
-    """Return the draft of a form with the rows that it has named back under their headings."""
+def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
+    """Return the draft of a form with its named rows and its totals back under their headings."""
     start = 0
     for one in found:
         if (header := find_header(draft, one.settings.header, start)) is not None:
-            start = rows_below(draft, header).start
-            rows = (join_cells((words,) for words in row) for row in one.typed_rows)
-            draft = draft.spliced(start, start, rows)
+            start = header + 1
+            draft = draft.spliced(start, start, one.own_rows)
     return draft
 
 

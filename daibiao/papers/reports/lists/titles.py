@@ -86,7 +86,17 @@ def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> Titl
         words = lazy_re(SESSION).sub("", words)
     for word in listed.title_words:
         words = words.replace(word, "　")
-    return TitleReading(conditions, _ANY_FORM.sub("", words))
+    time = read_period(title)
+    unclear = time.words if time.is_unclear and listed.source.day else ""
+    return TitleReading(conditions, unclear + _ANY_FORM.sub("", words))
+
+
+def measure_in_title(title: str, listed: ListedRegister) -> str:
+    """Return 接待群众人次 for 2026年各代表之家接待群众人次统计表."""
+    words = bare_title(title)
+    for noun in sorted(listed.nouns, key=len, reverse=True):
+        words = words.replace(noun, "　", 1)
+    return _ANY_FORM.sub("", words)
 
 
 def _without_level(words: str) -> tuple[str, tuple[str, ...]]:

@@ -22,6 +22,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name="template",
+            name="cells",
+            field=models.JSONField(blank=True, default=list, verbose_name="哪一格填哪个数"),
+        ),
+        migrations.AddField(
+            model_name="template",
             name="form_key",
             field=models.CharField(blank=True, default="", max_length=32, verbose_name="表的特征"),
         ),

@@ -47,6 +47,8 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
         rows = [one.as_rows(draft, highlighted) for one in lists if one.paragraphs]
         if is_workbook(package):
             return fill_workbook(package, replacements, rows)
+        if rows and read_template(cleaned := without_hidden_content(package).package) == given:
+            return replace_words(cleaned, replacements, rows)  # cleaned while it is small
         return without_hidden_content(replace_words(package, replacements, rows)).package
     except (NotFillable, UnreadableDocument) as error:
         raise CannotCarry("正文改到了自动编号或原文件里不能改的地方") from error
@@ -113,6 +115,7 @@ def _replacements(
         (start + len(line) - len(line.lstrip(_INDENT)), line.strip(_INDENT))
         for start, line in zip(starts_of(lines), lines, strict=True)
         if line.strip() and not any(tidy.back(start, start)[0] in one.span for one in lists)
+        if not _is_unlisted_example(line, draft)
     ]
     kept = [
         number
@@ -139,6 +142,12 @@ def _replacements(
             is_marked = any(first < stop and begin < last for begin, stop in highlighted)
             new_words = words[change.new_start : change.new_end]
             yield Replacement(start, end, new_words, is_highlighted=is_marked)
+
+
+def _is_unlisted_example(line: str, draft: Draft) -> bool:
+    """A list's draft lacks the row that shows how to fill it, and the file keeps that row."""
+    cells = line.split("\t")
+    return len(cells) > 1 and is_example_row(cells) and find_header(draft, line) is None
 
 
 def with_hidden_words(package: bytes, text: str, hidden: str) -> bytes:

@@ -34,7 +34,7 @@ SUBJECT_KINDS = {"person": SubjectKind.DEPUTY, "group": SubjectKind.GROUP, "home
 SESSIONS_HELD = "sessions.held"
 _SUBMITTED_IN_SESSION = "@in_session=yes"
 # A deputy's record counts courses and inspections apart from the other activities.
-_OF_A_DEPUTY = {"activities.held": "activities.own"}
+OF_A_DEPUTY = {"activities.held": "activities.own"}
 
 Name = tuple[Named, ...]  # what one word may stand for, such as a village and its home
 
@@ -94,7 +94,7 @@ class Selection:
         if self.subject is None or subject_of(code):
             return code, of_names or of_time
         if self.subject.kind is SubjectKind.DEPUTY:
-            code = _OF_A_DEPUTY.get(code, code)
+            code = OF_A_DEPUTY.get(code, code)
         own = of_subject(code, self.subject)
         return own or code, of_names or of_time if own else self.subject.kind.pronoun
 

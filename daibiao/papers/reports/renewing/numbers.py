@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.figures.codes import base_of, without_subject
+from daibiao.figures.cut_off import counted_until
+from daibiao.figures.subperiods import days_of
 from daibiao.lib.numerals import to_number
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.tables.form_cells import (
@@ -35,6 +37,7 @@ _BACK_REFERENCE = re.compile(
 _MAX_LOOKBACK = 600  # characters
 
 _OVERSTATING_VERBS = {"opinions.on_spot": ("解决", "办结"), "opinions.concluded": ("解决",)}
+_OF_MONTHS = re.compile(r"(?P<whole>[^@+]+)@in=(?P<months>\d+(?:-\d+)?)")
 _OF_ONE_SESSION = re.compile(r"@in=\d{1,2}(?![\d-])|@of=session")
 
 
@@ -127,11 +130,22 @@ def withholding_reason(binding: Binding, context: ReportContext) -> str:
         return problem
     if counted and counted.value is not None and not has_no_rows(counted):
         return ""
+    if counted and counted.value == 0 and binding.is_cell and _is_past_months(counted, context):
+        return ""
     if counted and counted.value == 0:
         return f"台账里还没有登记{counted.name}，请先补登或导入"
     if binding.figure is None:
         return ""
     return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
+
+
+def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
+    """Whether it counts months that have begun, of a figure that has rows in other months."""
+    match, period = _OF_MONTHS.fullmatch(counted.code), context.town.period
+    whole = context.values.get(match["whole"]) if match else None
+    if not (match and period and whole and whole.value):
+        return False
+    return days_of(match["months"], period).first <= counted_until(period)
 
 
 def _only_answered_message(binding: Binding, counted: FigureValue | None) -> str:

@@ -12,9 +12,10 @@ from daibiao.papers.reports.renewing.compose import Job, compose, is_of_earlier_
 from daibiao.papers.reports.tests.values import wanted
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import Replacement
 from daibiao.text.documents.reader import MAX_TEXT_CHARS, read
 from daibiao.text.documents.word_comments import Annotation, add_comments
-from daibiao.text.documents.word_filling import Replacement, replace_words
+from daibiao.text.documents.word_filling import replace_words
 from tests.support.word_templates import canonical, package, parts_of, run
 
 ONLY_BLANKS = Job(renews=False, is_own_file=True)

@@ -2,25 +2,21 @@
 
 from collections.abc import Callable
 from datetime import date
-from io import BytesIO
 
 import pytest
-from openpyxl import Workbook
 
 from daibiao.core.people.models import Mandate
 from daibiao.core.places.models import District, Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.filling.county_tables.grid import grid_of
-from daibiao.papers.reports.filling.county_tables.workbooks import create_table, fill_workbook
 from daibiao.papers.reports.filling.paper_scope import propose_subject, scope_of
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.reader.tables.card_names import card_names
 from daibiao.papers.reports.reader.tables.form_cells import is_heading
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.form_files import start_form
 from daibiao.papers.reports.tests.small_town import (
     YEAR,
     of_deputy,
@@ -30,6 +26,7 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from tests.support.builders import OPERATOR
+from tests.support.county_forms import build_form
 
 __all__ = ["recorded_town", "town"]
 Fill = Callable[[Township, str], str]
@@ -44,18 +41,10 @@ def in_word(town: Township, form: str, scope: Scope | None = None) -> str:
 
 
 def in_excel(town: Township, form: str) -> str:
-    workbook, file = Workbook(), BytesIO()
-    rows = [row.split("|") for row in form.split("/")]
-    for row in [["情况表"], *rows]:
-        workbook.worksheets[0].append([None if cell == "__" else cell for cell in row])
-    workbook.save(file)
-    table = create_table(township=town, name="表", data=file.getvalue(), by=OPERATOR)
-    filled = read_bytes(fill_workbook(table, YEAR, OPERATOR)).sheets[0].rows[1:]
-    cells = ([*row, *[""] * 9][: len(own)] for own, row in zip(rows, filled, strict=False))
-    return "/".join(
-        "|".join(f"{cell:g}" if isinstance(cell, float) else cell or "__" for cell in row)
-        for row in cells
-    )
+    sketch = f"情况表/{form}".replace("__", "").replace("/", "\n")
+    report = start_form(town, build_form(sketch, "xlsx"), 2025)
+    rows = text_of(report).replace("\t", "|").split("\n")[1:]
+    return "/".join(row.rstrip("|") for row in rows)
 
 
 @pytest.mark.parametrize(
@@ -171,16 +160,6 @@ def test_a_quarters_form_is_filled_but_not_with_the_quarter_for_the_year(town: T
     scope = Scope(town, Period(date(2025, 7, 1), date(2025, 9, 30)))
     form = "2025年第三季度统计表/项目|本季度|本年/收到代表建议（件）|{}|__/代表总数|{}|__"
     assert text_of(template(scope, tabbed(form.format("__", "__")))) == tabbed(form.format(1, 3))
-
-
-@pytest.mark.parametrize(
-    ("title", "linked"), [("2025年第三季度统计表", ["B3"]), ("2025年统计表", ["C3"])]
-)
-def test_a_workbooks_title_says_which_column_is_of_its_period(
-    title: str, linked: list[str]
-) -> None:
-    sheet = Sheet("表", [[title], ["项目", "本季度", "本年"], ["收到代表建议（件）"]])
-    assert [cell.place for row in grid_of(sheet) for cell in row if cell.suggestion] == linked
 
 
 @pytest.mark.slow

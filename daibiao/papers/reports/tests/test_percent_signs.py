@@ -10,12 +10,12 @@ from daibiao.core.places.models import Township
 from daibiao.papers.reports.check_results import Verdict
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.county_tables import workbooks
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.form_files import file_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, tabbed, template, town
 from daibiao.papers.reports.tests.test_rows_of_owners import answer
 from daibiao.records.matters.models import Opinion
@@ -75,13 +75,12 @@ def test_a_renewed_rate_has_its_sign(town: Township) -> None:
     assert renewed.text.endswith(tabbed("人代会出席率|100%/代表之家村级覆盖率|50%"))
 
 
-@pytest.mark.parametrize(("style", "stored"), [("0.0%", 0.5), ('0"%"', 50), ("General", 50)])
-def test_an_excel_cell_shows_the_rate(town: Township, style: str, stored: float) -> None:
+@pytest.mark.parametrize(("style", "stored"), [("0.0%", 0.5), ('0"%"', 50), ("General", "50%")])
+def test_an_excel_cell_shows_the_rate(town: Township, style: str, stored: object) -> None:
     book, file = Workbook(), BytesIO()
     book.active.append(["项目", "数量"])
     book.active.append(["代表之家村级覆盖率"])
     book.active["B2"].number_format = style
     book.save(file)
-    table = workbooks.create_table(township=town, name="表", data=file.getvalue(), by=OPERATOR)
-    filled = load_workbook(BytesIO(workbooks.fill_workbook(table, YEAR, OPERATOR)))
+    filled = load_workbook(BytesIO(file_of(start_form(town, file.getvalue(), 2025))))
     assert filled.active["B2"].value == stored

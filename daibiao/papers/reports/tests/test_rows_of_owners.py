@@ -1,28 +1,22 @@
 """Forms whose rows are villages, groups or deputies, and cards that are one deputy's."""
 
 from datetime import date
-from decimal import Decimal
-from io import BytesIO
 
 import pytest
-from openpyxl import Workbook
 
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.models import Township
-from daibiao.lib.sheets import read_bytes
 from daibiao.papers.reports.drafts.template_places import load_places
+from daibiao.papers.reports.facts.owner_codes import code_for, without_owner
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.blank_links import GridAnswers, LinkGone
-from daibiao.papers.reports.filling.county_tables import workbooks
-from daibiao.papers.reports.filling.county_tables.grid import offers_for_cell
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper
 from daibiao.papers.reports.filling.rescoping import rescope_report
-from daibiao.papers.reports.filling.row_owners import code_for, owners_by_label, without_owner
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.links import load_links
-from daibiao.papers.reports.models import CountyTable, Report
+from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.tests.drafting import text_of
@@ -40,10 +34,6 @@ DEPUTIES = {
     "郑兰": ("female", "上堡村", "第二代表小组", 1),
 }
 CARD = "代表登记卡/姓名|__|性别|__/特长|__|届别|__/本人提出建议XX件。"
-BY_VILLAGE = (
-    "村名|代表人数|女代表（名）|收集群众意见（条）|办结率",
-    *("柳湾村||||", "上堡村||||", "合  计||||", "联系电话：8921345||||"),
-)
 
 
 @pytest.fixture(scope="module")
@@ -76,19 +66,6 @@ def answer(report: Report, typed: dict[int, str], linked: dict[int, str]) -> Non
     )
     take_answers(report=report, answers=answers, by=OPERATOR)
     report.refresh_from_db()
-
-
-def excel_form(town: Township, rows: tuple[str, ...]) -> CountyTable:
-    book, file = Workbook(), BytesIO()
-    for row in rows:
-        book.active.append([int(one) if one.isdecimal() else one or None for one in row.split("|")])
-    book.save(file)
-    return workbooks.create_table(township=town, name="表", data=file.getvalue(), by=OPERATOR)
-
-
-def filled_rows(table: CountyTable) -> list[list[object]]:
-    sheet = read_bytes(workbooks.fill_workbook(table, YEAR, OPERATOR)).sheets[0]
-    return [list(row[1:]) for row in sheet.rows[1:]]
 
 
 @pytest.mark.parametrize(
@@ -169,31 +146,6 @@ def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township)
             f"代表登记卡/姓名|{name}|性别|女/特长|木工【待核】|届别|十八届/本人提出建议1件。"
         )
     assert table_of(report).waiting == 1
-
-
-def test_an_excel_form_is_filled_by_village_and_its_remark_is_not(town: Township) -> None:
-    rows = filled_rows(excel_form(town, BY_VILLAGE))
-    assert rows[:4] == [[2, 1, 3, ""], [1, 1, 1, ""], [3, 2, 4, ""], ["", "", "", ""]]
-
-
-def test_an_excel_total_waits_for_every_row_and_follows_a_typed_one(town: Township) -> None:
-    table = excel_form(town, ("村名|栽树", "柳湾村|5", "其中：果树|4", "上堡村|", "合计|"))
-    assert filled_rows(table)[3] == [""]
-    typed = {"cell": ("Sheet", "B4"), "period": YEAR, "number": Decimal(2)}
-    workbooks.type_number(table=table, by=OPERATOR, **typed)
-    assert filled_rows(table)[3] == [7]
-
-
-def test_one_choice_links_the_rest_of_an_excel_column(town: Township) -> None:
-    table = excel_form(town, ("村名|男性（名）", "柳湾村|", "上堡村|", "合计|"))
-    grid = workbooks.grids_of(read_bytes(workbooks.workbook_of(table)), town)["Sheet"]
-    code = offers_for_cell(grid[1][1])[0].code
-    assert "male" in code
-    assert workbooks.rest_of_column(table, ("Sheet", "B2"), code) == {
-        ("Sheet", "B3"): code.replace("柳湾村", "上堡村")
-    }
-    assert not workbooks.rest_of_column(table, ("Sheet", "B2"), "deputies.persons")
-    assert owners_by_label(town)["上堡村"] == grid[2][1].owner
 
 
 def test_a_blank_behind_the_towns_label_gets_its_name(town: Township) -> None:

@@ -5,9 +5,10 @@ from typing import Any
 import pytest
 
 from daibiao.text.documents.blanks import Source, find_blank_cells, mark_empty_cells, mark_gaps
+from daibiao.text.documents.file_changes import NotFillable, Replacement
 from daibiao.text.documents.parsed_document import document_from_lines
 from daibiao.text.documents.reader_docx import docx_lines
-from daibiao.text.documents.word_filling import NotFillable, Replacement, replace_words
+from daibiao.text.documents.word_filling import replace_words
 from tests.support.word_templates import UNDERLINE, canonical, package, parts_of, run
 
 BOLD, YELLOW = "<w:b/>", '<w:highlight w:val="yellow"/>'

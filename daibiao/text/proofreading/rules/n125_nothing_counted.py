@@ -14,7 +14,9 @@ def check(page: Page) -> Iterator[Hit]:
         if number.code in page.facts.confirmed:
             continue
         printed = page.text[number.start : number.end]
-        if number.value == 0 and printed[:1] == "0" and _is_of_work_done(number):
+        # In a table a 0 is an answer, and there is no sentence to delete.
+        is_cell = page.text[: number.start].endswith("\t")
+        if number.value == 0 and not is_cell and printed[:1] == "0" and _is_of_work_done(number):
             yield Hit(number.start, number.end, {"quote": f"{number.name}{printed}"})
 
 

@@ -57,8 +57,8 @@ class TemplateForm(forms.Form):
 
     file = forms.FileField(
         label="加一份模板",
-        help_text="Word、PDF 或文本。乡镇从它写起，年份、名称和数字换成自己的。",
-        widget=forms.FileInput(attrs={"accept": ".docx,.doc,.wps,.pdf,.txt"}),
+        help_text="Word、Excel、PDF 或文本。乡镇从它写起，年份、名称和数字换成自己的。",
+        widget=forms.FileInput(attrs={"accept": ".docx,.doc,.wps,.xlsx,.xls,.et,.pdf,.txt"}),
         error_messages={"required": "还没有选文件。", "empty": "这个文件是空的，请重新选。"},
     )
 

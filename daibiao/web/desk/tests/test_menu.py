@@ -20,7 +20,6 @@ STANDS_UNDER = {
     "/registers/opinions/new/": ("登记", "群众意见"),
     "/registers/bulletins/": ("登记", "全部台账"),
     "/registers/attendance/": ("会议", ""),
-    "/report/tables/": ("报告", "上级报表"),
     "/settings/": ("", "设置"),
 }
 

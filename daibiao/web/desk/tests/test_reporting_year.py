@@ -1,18 +1,14 @@
 """In the first months, the pages that look back show last year while records go into this one."""
 
 from datetime import date
-from io import BytesIO
 
-import openpyxl
 import pytest
 from django.test import Client
 
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.row_creation import record
-from daibiao.demo.reports import build_county_workbook
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.filling.county_tables.workbooks import create_table
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.records.events.models import Event
@@ -24,7 +20,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-01-04")]
 LOOKING_BACK = (
     "/report/",
     "/report/new/",
-    "/report/tables/",
     "/report/poster/",
     "/above/files/",
     "/binder/",
@@ -83,20 +78,6 @@ def test_the_speech_covers_last_year_whichever_year_is_shown(
     clerk.post(f"/report/new/{query}", {"source": "presidium", "span": span})
     report = Report.objects.get()
     assert (report.year, Period(report.first, report.last)) == (2026, Period.year(2026))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("query", "period"),
-    [("", "2026年1月1日至2026年12月31日"), ("?year=2027", "2027年1月1日至2027年1月4日")],
-)
-def test_the_countys_table_says_its_period(
-    clerk: Client, town: Township, query: str, period: str
-) -> None:
-    table = create_table(township=town, name="统计表", data=build_county_workbook(), by=OPERATOR)
-    download = clerk.get(f"/report/tables/{table.pk}/file/{query}")
-    sheet = openpyxl.load_workbook(BytesIO(download.getvalue())).worksheets[0]
-    assert sheet.cell(sheet.max_row, 1).value == f"统计期间：{period}"
 
 
 def test_idleness_is_measured_back_from_today(town: Township) -> None:

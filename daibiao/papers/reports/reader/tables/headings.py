@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, LAST_YEAR, MORE
@@ -90,6 +91,8 @@ def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]
     headings = [_BRACKETS.sub("", label) for label in headings]
     headings = ["接待日" if (label, units) == ("接待", ["次"]) else label for label in headings]
     headings = [label for label in headings if label and is_informative(label)]
+    # A category before its item adds nothing: 代表⇥代表总数.
+    headings = [one for one, then in pairwise([*headings, ""]) if not then.startswith(one)]
     if not units and any(map(_SHARE.search, headings)):
         units = ["%"]  # 女代表占比 is no number of women
     if not units and headings and (ending := _TRAILING_UNIT.search(headings[-1])):

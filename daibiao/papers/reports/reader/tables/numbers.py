@@ -37,7 +37,7 @@ from daibiao.papers.reports.reader.tables.labels import (
     labelled_numbers,
     with_full_name,
 )
-from daibiao.papers.reports.reader.tables.time_headings import split_time
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
 from daibiao.text.prose.cells import (
     PLAIN_NUMBER,
     Cell,
@@ -204,8 +204,11 @@ def _cell_bindings(
     all_cells = {one.start: one for cells in form_cells(text) for one in cells}
     blanks = {start: one for start, one in all_cells.items() if one.is_blank}
     card_names = {start: one.card_name for start, one in all_cells.items()}
+    is_time_unclear = period_of_form(text).is_unclear and not frame.years
     for rows in tables_in(text):
         selection = _selection_at(rows[0][-1].start, paragraphs, town)
+        # What is counted for a period that the title does not clearly name is only offered.
+        selection = replace(selection, is_guessed=True) if is_time_unclear else selection
         is_whole = not (selection.doubt or selection.names)
         subject, text_above = _table_subject(text, rows), lines_above_table(text, rows)
         figures, problems = dict[int, str](), dict[int, str]()

@@ -86,6 +86,11 @@ def split_time(labels: Sequence[str], frame: Frame) -> tuple[list[str], HeadingT
     )
 
 
+def is_running_total(label: str) -> bool:
+    """Whether a heading asks for the year so far, which in its first quarter is that quarter."""
+    return bool(_YEAR_SO_FAR.fullmatch(label) or _WHOLE_YEAR.fullmatch(label))
+
+
 def _time_of(label: str, frame: Frame) -> HeadingTime | None:
     so_far = YEAR_TO_DATE if frame.begins_late else ""
     if _THIS_PERIOD.fullmatch(label):

@@ -14,6 +14,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.tables.headings import nouns_in
+from daibiao.papers.reports.reader.tables.time_headings import is_running_total
 from daibiao.text.prose.cells import Cell, caption_of, tables_in, with_tabs
 from daibiao.text.prose.lexicon.vocabulary import Names
 
@@ -67,7 +68,7 @@ def _row_bindings(
 def _duplicate_doubts(bound: Sequence[_CellBinding]) -> Iterator[tuple[int, str]]:
     by_figure = defaultdict(list)
     for number in (one for one in bound if one.figure not in UNLISTED):  # these match as a whole
-        by_figure[number.figure].append(number.binding.slot)
+        by_figure[number.figure, is_running_total(number.head)].append(number.binding.slot)
     for slots in by_figure.values():
         if len({slot.start if slot.is_placeholder else slot.text for slot in slots}) > 1:
             yield from ((slot.start, "表里有几格都像这个指标，请选定") for slot in slots)

@@ -9,7 +9,6 @@ from django.urls import reverse
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.models import ProofreadingSettings, Report
 from tests.support.builders import a_report
-from tests.support.url_examples import a_county_table
 
 pytestmark = pytest.mark.django_db
 SPAN = {"start": 0, "end": 2}
@@ -43,18 +42,6 @@ def test_an_unknown_filter_does_not_bind_the_whole_figure(clerk: Client, town: T
     answer = clerk.post(f"/report/{report.pk}/bind/", sent, headers={"Accept": "application/json"})
     assert answer.status_code == 422
     assert "不能按所选的条件" in answer.json()["why"]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("cell", ["", "B3", "没有的表!B3"])
-def test_a_cell_that_the_workbook_lacks_is_not_bound(
-    clerk: Client, town: Township, cell: str
-) -> None:
-    table = a_county_table(town)
-    before = table.cells
-    answer = clerk.post(f"/report/tables/{table.pk}/", {"cell": cell, "code": "training.sessions"})
-    table.refresh_from_db()
-    assert (answer.status_code, table.cells) == (422, before)
 
 
 def test_an_unknown_rule_is_not_dropped_in_silence(clerk: Client) -> None:

@@ -1,0 +1,117 @@
+"""The links that a county gives a form before it sends it to its towns."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from django.db import transaction
+
+from daibiao.core.places.models import Township
+from daibiao.core.places.shared_rows import save_shared
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.facts.town_setting import frame_of
+from daibiao.papers.reports.filling.opened_form import CellKey, cells_by_key
+from daibiao.papers.reports.lists.choices import Choice, ChoiceGone, is_possible_link, link_choices
+from daibiao.papers.reports.lists.form_key import form_key
+from daibiao.papers.reports.lists.headings import HeadingReader, link_name
+from daibiao.papers.reports.lists.reading import heading_reader, read_lists
+from daibiao.papers.reports.lists.registers import listed_registers
+from daibiao.papers.reports.lists.settings import OPEN, ListSettings, dump_lists, load_lists
+from daibiao.papers.reports.models import Template
+from daibiao.papers.reports.paper.templates import words_to_fill
+from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells
+from daibiao.papers.reports.reader.tables.headings import figure_for_headings
+from daibiao.papers.reports.reader.tables.time_headings import split_time
+
+MAX_LINKED_CELLS = 200
+
+
+@dataclass(frozen=True)
+class LinkedColumn:
+    """A list's column, with the county's own `link` and the name of what its heading settles."""
+
+    key: str
+    heading: str
+    link: str
+    settled: str
+    choices: Sequence[tuple[str, list[Choice]]]
+
+
+@dataclass(frozen=True)
+class LinkedCell:
+    """A cell for a number, with the `code` that the county gave it and what its headings settle."""
+
+    key: CellKey
+    name: str
+    code: str
+    settled: str
+
+
+class CountyForm:
+    """A county's template, read as one of its towns would read it. No record is shown."""
+
+    def __init__(self, template: Template, town: Township, year: int, by: Author) -> None:
+        self.template, self._by = template, by
+        self._scope = Scope(town, Period.year(year))
+        self._text, structure = words_to_fill(template)
+        self._read = read_lists(self._text, structure, self._scope, by)
+        self._lists = [one.settings for one in self._read.found]
+
+    def _reader(self, settings: ListSettings) -> HeadingReader:
+        return heading_reader(listed_registers()[settings.register_slug], self._scope, self._by, "")
+
+    @cached_property
+    def columns(self) -> list[LinkedColumn]:
+        stored = {one.headings: one for one in load_lists(self.template.lists)}
+        columns = []
+        for number, settings in enumerate(self._lists):
+            reader, known = self._reader(settings), stored.get(settings.headings)
+            choices = link_choices(reader)
+            for at, link in enumerate(settings.links):
+                if settings.headings[at] and at != settings.name_column:
+                    own = known.links[at] if known and at in known.chosen else OPEN
+                    name, heading = link_name(link, reader.columns), settings.heading(at)
+                    columns.append(LinkedColumn(f"{number}-{at}", heading, own, name, choices))
+        return columns
+
+    @cached_property
+    def cells(self) -> list[LinkedCell]:
+        text, stored = self._read.text, {tuple(key): code for *key, code in self.template.cells}
+        asked = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
+        cells = []
+        for key, place in cells_by_key(text):
+            cell = asked.get(place.start)
+            if cell and cell.kind is CellKind.NUMBER and not (cell.is_total or cell.is_spare):
+                labels, _ = split_time((*cell.beside, *cell.above), frame_of(self._scope))
+                figure = figure_of(figure_for_headings(labels)[0])
+                name = figure.name if figure else ""
+                cells.append(LinkedCell(key, cell.name, stored.get(key, ""), name))
+        return cells[:MAX_LINKED_CELLS]
+
+    @transaction.atomic
+    def save(self, columns: Mapping[str, str], cells: Mapping[CellKey, str]) -> None:
+        """Store links by their keys; an empty one leaves it to the heading.
+
+        Raises NotAllowed, ChoiceGone.
+        """
+        self._by.must_write_county(self.template.county_id or 0)
+        lists = []
+        for number, settings in enumerate(self._lists):
+            given = {at: columns.get(f"{number}-{at}", "") for at in range(len(settings.links))}
+            if not all(
+                is_possible_link(one, self._reader(settings)) for one in given.values() if one
+            ):
+                raise ChoiceGone
+            chosen = tuple(at for at, link in given.items() if link)
+            # Which rows are meant is still read from the title, in each town.
+            lists.append(
+                settings.changed(links=(*given.values(),), chosen=chosen, is_settled=False)
+            )
+        if not all(map(figure_of, filter(None, cells.values()))):
+            raise ChoiceGone
+        self.template.form_key, self.template.lists = form_key(self._text), dump_lists(lists)
+        self.template.cells = [[*key, code] for key, code in cells.items() if code]
+        save_shared(row=self.template, by=self._by)
