@@ -16,7 +16,7 @@ from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import Sheet
 from daibiao.papers.reports.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
+from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.margin_notes import with_notes
@@ -163,7 +163,8 @@ def start_report(*, start: Start, by: Author) -> Report:
         if form.lists:
             rest, (draft, lists) = draft, form.with_lists(draft, scope)
             places = follow_edit(places, rest.text, draft.text)
-            notes = carry_notes(notes, rest, draft)
+            moved = {id(paragraph): at for at, paragraph in enumerate(draft.paragraphs)}
+            notes = [replace(n, paragraph=moved[id(rest.paragraphs[n.paragraph])]) for n in notes]
             report.lists = dump_lists(one.settings for one in lists)
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.register_slug, scope.row

@@ -44,7 +44,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
             raise CannotCarry("正文里增删了图片")
         lists = [*_lists(given.text, draft)]
         replacements = [*_replacements(given.text, draft, highlighted, lists)]
-        rows = [one.as_rows(draft, highlighted) for one in lists if one.paragraphs]
+        rows = [one.as_rows(draft, highlighted) for one in lists if one.has_words(draft)]
         if is_workbook(package):
             return fill_workbook(package, replacements, rows)
         if rows and read_template(cleaned := without_hidden_content(package).package) == given:
@@ -73,6 +73,11 @@ class _List:
     first_blank: int
     paragraphs: range
 
+    def has_words(self, draft: Draft) -> bool:
+        return not all(
+            is_spare_row(draft.paragraphs[at].text.split("\t")) for at in self.paragraphs
+        )
+
     def as_rows(self, draft: Draft, highlighted: Spans) -> ListRows:
         rows = [draft.paragraphs[at].text.split("\t") for at in self.paragraphs]
         first, last = draft.starts[self.paragraphs[0]], draft.starts[self.paragraphs[-1]]
@@ -100,7 +105,12 @@ def _lists(text: str, draft: Draft) -> Iterator[_List]:
             rows = rows_below(draft, found)
             done = rows.stop
             has_records = any(code_of_row(draft.paragraphs[at]) for at in rows)
-            if has_records or len(rows) != sum(bool(lines[at].strip()) for at in run):
+            is_untouched = all(is_spare_row(draft.paragraphs[at].text.split("\t")) for at in rows)
+            if (
+                has_records
+                or is_untouched
+                or len(rows) != sum(bool(lines[at].strip()) for at in run)
+            ):
                 span = range(starts[run[0]], starts[run[-1]] + len(lines[run[-1]]))
                 yield _List(span, text.index(BLANK, span.start), rows)
 

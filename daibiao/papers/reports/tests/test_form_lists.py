@@ -6,8 +6,7 @@ import pytest
 
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person, Role
 from daibiao.core.people.queries import author_of
-from daibiao.core.places.models import Township
-from daibiao.core.registers.actions import save
+from daibiao.core.places.models import County, Township
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.papers.reports.actions import follow_records, save_text
 from daibiao.papers.reports.creation import Start, start_report
@@ -56,6 +55,8 @@ ROSTER = f"2025年人大代表名册\n序号|代表姓名|性别|家住|备注\n
 @pytest.fixture(scope="module")
 def recorded_town(module_transaction: None) -> Township:
     town = a_township()
+    town.county = County.objects.create(code="yunling", name="云岭县")
+    town.save()
     group = Group.objects.create(township=town, name="第一代表小组")
     for number, (name, (sex, village, led)) in enumerate(DEPUTIES.items()):
         own = {"township": town, "village": a_village(town, village)}
@@ -191,7 +192,7 @@ def test_choices_change_the_rows_and_the_next_paper_has_them(town: Township, end
 
     sketch = ROSTER.replace("2025年", "2025年第三季度")
     assert filled_lines(town, sketch, ending)[1:] == expected
-    again = Start(township=town, year=2025, period=quarter(2025, 4).period, earlier=report)
+    again = Start(township=town, year=2025, period=quarter(2025, 3).period, earlier=report)
     assert lines_of(start_report(start=again, by=OPERATOR), ending)[1:] == expected
 
 
@@ -222,9 +223,7 @@ def test_the_rows_follow_the_records_and_keep_what_was_typed(town: Township) -> 
     draft = draft_of_report(report)
     end = draft.starts[3] + len(draft.paragraphs[3].text)
     edit(report, draft.changed(end, end, ["已请假"]).spliced(2, 3, ()))
-    person = Person.objects.get(name="吴梅")
-    person.name = "吴雪梅"
-    save(row=person, township=town.pk, by=OPERATOR)
+    Person.objects.filter(name="吴梅").update(name="吴雪梅")
     assert lines_of(report, "docx")[1:] == ["1|吴雪梅|女||已请假", "2|郑兰|女||"]
     change(report, confirm_rows)
     assert lines_of(report, "docx")[1:3] == ["1|周林|男||", "2|吴雪梅|女||已请假"]

@@ -78,7 +78,8 @@ def is_row_of_list(cells: Sequence[str]) -> bool:
     ]
     if not words or is_number(cells[0].strip()):
         return not any(map(names_total, words[:1]))
-    is_label = len(words[0]) <= MAX_LABEL_CHARS and kind_of(words[0]) is not CellKind.NUMBER
+    is_short = len(words[0]) <= MAX_LABEL_CHARS and words[0].isalpha()
+    is_label = is_short and kind_of(words[0]) is not CellKind.NUMBER
     is_note = any(colon in words[0][: MAX_LABEL_CHARS * 2] for colon in "：:")
     return not (is_label or is_note or names_total(words[0]) or words[0] == "小计")
 
