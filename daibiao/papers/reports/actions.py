@@ -26,6 +26,7 @@ from daibiao.papers.reports.drafts.chip_values import (
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.fixes import apply_fix
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.review import blank_at
 from daibiao.papers.reports.drafts.sentence_notes import own_spans
@@ -81,7 +82,7 @@ class Gone(Refused):
     """What was pressed is no longer in the text."""
 
     def __init__(self) -> None:
-        super().__init__("这一处已经不在正文里了，没有改动。请看校对列表里现在的说法。")
+        super().__init__("这一处已经不在正文里了，没有改动。请看过现在的正文再按一次。")
 
 
 class NoNumber(Refused):
@@ -107,6 +108,23 @@ def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool
         raise Gone
     write_keeping_links(report, version, after, by, f"改好“{remark.finding.quote[:20]}”")
     return remark
+
+
+def mend_all(*, report: Report, version: int, identities: Collection[str], by: Author) -> int:
+    """Apply the one-click fixes of several findings as one edit, and return how many.
+
+    Of two that overlap, the earlier is left for another press. Raises Gone or Conflict.
+    """
+    review = review_of(report)
+    draft, count, limit = review.draft, 0, len(review.draft.text)
+    for remark in reversed(review.heeded):
+        finding = remark.finding
+        if remark.identity in identities and remark.mended and finding.end <= limit:
+            draft, count, limit = apply_fix(draft, finding) or draft, count + 1, finding.start
+    if not count:
+        raise Gone
+    write_keeping_links(report, version, draft, by, f"已改好{count}处字词")
+    return count
 
 
 def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:

@@ -141,10 +141,6 @@ class CheckedValue:
     def facts(self) -> tuple[Fact, ...]:
         return (self.counterpart,) if self.counterpart else self.operands
 
-    @property
-    def correction_key(self) -> str:
-        return f"{self.start}:{self.correction}"
-
 
 class Level(StrEnum):
     ERROR = "error"  # blocks the sign-off until it is mended, or kept with a reason

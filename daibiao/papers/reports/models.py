@@ -187,6 +187,7 @@ class Report(SealingModel):
     `places` are the template's earlier values and the blanks that stay (`template_places.py`).
     `paragraph_scopes` say which rows a paragraph counts, if not the paper's (`paragraph_scope.py`).
     `source` remembers the text that it was started from (`borrowing/source.py`).
+    One that `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
     """
 
     township = models.ForeignKey(
@@ -220,6 +221,7 @@ class Report(SealingModel):
     links = models.JSONField("各个数对应的依据", default=dict, blank=True)
     places = models.JSONField("原稿的数和留空的地方", default=list, blank=True)
     paragraph_scopes = models.JSONField("各段另定的统计范围", default=dict, blank=True)
+    is_for_each = models.BooleanField("各填一份", default=False)
     approval = models.CharField(
         "审阅情况", max_length=10, choices=ApprovalStep, blank=True, default=""
     )
@@ -326,7 +328,8 @@ class Edition(SealingModel):
     `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings`
     what proofreading said and why it was left, `typed` the numbers that no register counts, each
     with where it comes from. `seal` covers all but the letterhead `dress`, so a join cannot
-    renumber the rows in `figures`: it raises `key_offset` instead.
+    renumber the rows in `figures`: it raises `key_offset` instead. `copies` has the name and the
+    paragraphs of each paper of a report that `is_for_each`.
     """
 
     report = models.ForeignKey(
@@ -338,6 +341,7 @@ class Edition(SealingModel):
     first = models.DateField("期初")
     last = models.DateField("截止日")
     paragraphs = models.JSONField("正文")
+    copies = models.JSONField("各份的正文", default=list, blank=True)
     dress = models.JSONField("版头和版记", default=dict, blank=True)
     figures = models.JSONField("数字和它们的行")
     findings = models.JSONField("留下的提醒", default=list, blank=True)

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import pairwise
 
-from daibiao.lib.date_text import format_month
+from daibiao.lib.date_text import format_day, format_month, format_month_day
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
 
@@ -78,6 +78,16 @@ def quarter_of(period: Period) -> str:
     number = (period.first.month - 1) // 3
     whole = quarter(period.first.year, number)
     return QUARTERS[number] if period.first == whole.first and period.last in whole else ""
+
+
+def describe_period(period: Period) -> str:
+    """Name it in a few words: 2026年, 2026年第三季度, or else its first and last day."""
+    year = period.first.year
+    named = (span for span in spans_of(year, Period.year(year), ()) if span.period == period)
+    if span := next(named, None):
+        return span.title
+    last = format_month_day(period.last) if period.last.year == year else format_day(period.last)
+    return f"{format_day(period.first)}—{last}"
 
 
 def custom_span(first: date, last: date) -> Span:

@@ -213,6 +213,14 @@ def reports_of(place: Township | County, year: int) -> QuerySet[Report]:
     return reports.annotate(edition=Max("editions__number")).order_by("-edited_at", "-pk")
 
 
+def papers_of_town(township: Township) -> QuerySet[Report]:
+    """Return those of all years, newest first, each with its last `edition` and `is_signed`."""
+    is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
+    papers = _reports(township).defer("paragraphs", "pressed", "links", "places", "source")
+    papers = papers.annotate(edition=Max("editions__number"), is_signed=is_signed)
+    return papers.order_by("-year", "-edited_at", "-pk")
+
+
 def reports_of_other_years(place: Township | County, year: int) -> QuerySet[Report]:
     others = _reports(place).exclude(year=year)
     return others.defer("paragraphs", "pressed").order_by("-year", "-pk")

@@ -116,7 +116,7 @@ def _things_to_try() -> tuple[Try, ...]:
             "填一份模板",
             "样例里的 XX 照台账填上，每个数都列出依据",
             "Fill a template: each XX gets its number from the records",
-            f"/report/{sample}/values/" if sample else "/report/new/?template",
+            f"/report/{sample}/" if sample else "/report/",
         ),
         Try(
             "读一份按台账写成的工作报告",

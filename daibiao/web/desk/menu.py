@@ -152,7 +152,7 @@ MENU = (
         "报告",
         "report",
         (
-            part("年度报告", "report"),
+            part("文稿", "report", keywords="年度报告 模板 核对"),
             part("统计数据", "figures"),
             part("统计图表", "charts", needs=ANY_RECORD, keywords="图表 走势 大屏"),
             part("上级报表", "report-tables"),

@@ -42,7 +42,7 @@ def _page_of(sent: ModelRequest, report: Report) -> str:
     if sent.purpose == RequestPurpose.DRAFT:
         return reverse("report-sheet-reply", args=[report.pk, sent.pk])
     if sent.purpose == RequestPurpose.REVISION:
-        return reverse("report-polished", args=[report.pk, sent.pk, 0])
+        return reverse("report-polished", args=[report.pk, sent.pk])
     return reverse("report-second-reading", args=[report.pk])
 
 

@@ -235,38 +235,9 @@
     var note = document.getElementById("failure");
     if (note && event.detail.successful) note.remove();
   });
-  /* A browser refuses to send a file that was saved again after it was chosen. */
-  function ifFileIsUnchanged(form, then) {
-    var input = form && form.querySelector("[type=file]"),
-      reader = new FileReader();
-    if (!input || !input.files.length) return then();
-    reader.onload = then;
-    reader.onerror = function () {
-      input.value = "";
-      if (form.dataset.results) document.getElementById(form.dataset.results).textContent = "";
-      showFailure("文件在选定以后又改过，没有发出。请重新选择这个文件。");
-    };
-    reader.readAsArrayBuffer(input.files[0].slice(0, 1));
-  }
-  var checkedButton = null;
-  document.addEventListener("click", function (event) {
-    var button = event.target.closest("button[type=submit]:not([hx-post])");
-    if (!button || !button.form || !button.form.dataset.results || button === checkedButton) return;
-    event.preventDefault();
-    ifFileIsUnchanged(button.form, function () {
-      setTimeout(function () {
-        checkedButton = button;
-        button.click();
-        checkedButton = null;
-      });
-    });
+  document.addEventListener("htmx:sendError", function () {
+    showFailure("没有连上，页面没有变。请再试一次。");
   });
-  function notReached(event) {
-    ifFileIsUnchanged(event.target.form, function () {
-      showFailure("没有连上，页面没有变。请再试一次。");
-    });
-  }
-  document.addEventListener("htmx:sendError", notReached);
   document.addEventListener("htmx:responseError", function (event) {
     var asked = event.detail;
     if (asked.xhr.status === 401 && asked.requestConfig.verb === "get") {

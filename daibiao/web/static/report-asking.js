@@ -10,6 +10,7 @@
     if (figure.code) window.daibiao.reportDocument.factNames[figure.code] = figure.name;
     found.hidden = true;
     ask.reset();
+    ask.closest("details").open = false;
     editor.insert(figure.tokens);
   }
   function offer(figures) {

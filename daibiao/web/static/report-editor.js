@@ -8,19 +8,23 @@
   const MIN_REWRITE_LENGTH = 20;
   const SOURCE_MARK = /[［[【](?:\d{1,3}(?:[,，、 ]+\d{1,3})*|无)[］\]】]/;
   const MAX_CAPTION_LENGTH = 40;
+  const MAX_NARROW_COLUMNS = 5;
 
-  /* Findings and cards come from the server and move along with the text until it sends new ones. */
-  const findings = new PM.Plugin({
-    state: {
-      init: () => DecorationSet.empty,
-      apply: (tr, set) => tr.getMeta("findings") || set.map(tr.mapping, tr.doc),
-    },
-    props: {
-      decorations(state) {
-        return this.getState(state);
+  /* Decorations that are set by a transaction's meta of this name, and move along with the text. */
+  const decorationsNamed = (name) =>
+    new PM.Plugin({
+      state: {
+        init: () => DecorationSet.empty,
+        apply: (tr, set) => tr.getMeta(name) || set.map(tr.mapping, tr.doc),
       },
-    },
-  });
+      props: {
+        decorations(state) {
+          return this.getState(state);
+        },
+      },
+    });
+  const marked = decorationsNamed("marks"),
+    focused = decorationsNamed("focus");
 
   function layoutOf({ node, pos, tokens, kind }, index, blocks) {
     const isPictured = (block) =>
@@ -66,6 +70,14 @@
     },
   });
 
+  function hasWideTable(doc) {
+    let isWide = false;
+    doc.forEach((node) => {
+      isWide = isWide || (!node.isTextblock && node.firstChild.childCount > MAX_NARROW_COLUMNS);
+    });
+    return isWide;
+  }
+
   const setKind = (kind) => (state, dispatch) => {
     const { $from } = state.selection;
     if ($from.parent.type !== schema.nodes.paragraph) return false;
@@ -107,20 +119,6 @@
     KEYS["Alt-" + n] = setKind(kind);
   });
 
-  /* A click on ＿＿＿＿ selects all of it, so that typing replaces it and does not split it. */
-  function selectRuledBlank(view, position) {
-    const { doc } = view.state;
-    const isRuled = (at) =>
-      at >= 0 && at < doc.content.size && doc.textBetween(at, at + 1) === "＿";
-    let from = position;
-    let to = position;
-    while (isRuled(from - 1)) from -= 1;
-    while (isRuled(to)) to += 1;
-    if (from === to) return false;
-    view.dispatch(view.state.tr.setSelection(TextSelection.create(doc, from, to)));
-    return true;
-  }
-
   /* `events`: changed(), moved(), and rewritten(text) for a text pasted over a paragraph's facts. */
   class ReportEditor {
     constructor(element, lines, events) {
@@ -131,7 +129,8 @@
         PM.keymap(KEYS),
         PM.keymap(PM.baseKeymap),
         PM.tableEditing(),
-        findings,
+        marked,
+        focused,
         layout,
       ];
       element.textContent = "";
@@ -139,9 +138,11 @@
         { mount: element },
         {
           state: PM.EditorState.create({ doc: fromLines(lines), plugins }),
-          attributes: { spellcheck: "false" },
+          attributes: ({ doc }) => ({
+            spellcheck: "false",
+            class: hasWideTable(doc) ? "has-wide-table" : "",
+          }),
           editable: () => this.locks.size === 0,
-          handleClick: selectRuledBlank,
           handleDOMEvents: {
             paste: (_, event) => this.paste(event),
             keydown: (_, event) => Boolean(event.target.closest("[data-code]")),
@@ -256,49 +257,67 @@
       this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
     }
 
-    /* Decorate `marks` ({start, end, level}) and put each of `cards` ({index, element}) below its paragraph. */
-    show(marks, cards) {
-      const { doc } = this.state,
+    /* Decorate each mark's `spans` of the server's text; one without any marks its `paragraph`. */
+    show(marks) {
+      const { doc, tr } = this.state,
         positions = characterPositions(doc),
         blocks = blocksOf(doc);
-      const underlines = marks
-        .filter(({ start, end }) => start < end && positions[end - 1])
-        .map(({ start, end, level }) =>
-          Decoration.inline(positions[start][0], positions[end - 1][1], { class: "is-" + level }),
-        );
-      const widgets = cards
-        .filter(({ index }) => blocks[index])
-        .flatMap(({ index, element }) => {
-          const { pos, node } = blocks[index],
-            end = pos + node.nodeSize;
-          const place = (_, position) =>
-            Object.assign(element, { paragraphIndex: () => this.indexAt(position()) });
-          return [
-            Decoration.node(pos, end, { class: "is-undecided" }),
-            Decoration.widget(end, place, {
-              side: -1,
-              stopEvent: () => true,
-              ignoreSelection: true,
-            }),
-          ];
-        });
+      const decorations = marks.flatMap(({ key, kind, spans, paragraph, offer }) => {
+        const attributes = { class: "is-" + kind, ...(offer && { "data-offer": offer }) },
+          block = blocks[paragraph];
+        const inline = spans
+          .filter(([, end]) => positions[end - 1])
+          .map(([start, end]) =>
+            Decoration.inline(positions[start][0], positions[end - 1][1], attributes, { key }),
+          );
+        if (inline.length || !block) return inline;
+        const end = block.pos + block.node.nodeSize;
+        return [Decoration.node(block.pos, end, { class: "is-undecided" }, { key, isBlock: true })];
+      });
+      this.view.dispatch(tr.setMeta("marks", DecorationSet.create(doc, decorations)));
+    }
+
+    decorationsOf(key) {
+      const own = marked.getState(this.state).find(0, undefined, (spec) => key && spec.key === key);
+      return own.sort((one, other) => one.from - other.from);
+    }
+
+    /* Return the key of the shortest mark at a position. For a chip, `isExact` takes only its own. */
+    markAt(position, { isExact }) {
+      const length = ({ from, to }) => to - from;
+      return marked
+        .getState(this.state)
+        .find(position, position, (spec) => spec.key)
+        .filter(({ to, spec }) => !isExact || (position < to && /^(value|error)/.test(spec.key)))
+        .sort((one, other) => length(one) - length(other))[0]?.spec.key;
+    }
+
+    focusMark(key) {
+      const outlined = this.decorationsOf(key).map(({ from, to, spec }) =>
+        Decoration[spec.isBlock ? "node" : "inline"](from, to, { class: "in-focus" }),
+      );
       this.view.dispatch(
-        this.state.tr.setMeta("findings", DecorationSet.create(doc, [...underlines, ...widgets])),
+        this.state.tr.setMeta("focus", DecorationSet.create(this.state.doc, outlined)),
       );
     }
 
-    select(start, end) {
-      const { doc, tr } = this.state,
-        positions = characterPositions(doc),
-        last = positions[Math.max(start, end - 1)];
-      if (!last) return false;
-      this.view.dispatch(
-        tr.setSelection(
-          TextSelection.between(doc.resolve(positions[start][0]), doc.resolve(last[1])),
-        ),
-      );
+    /* Return the {top, bottom, left} of a mark on the screen, or null if its words are gone. */
+    boxOf(mark) {
+      const own = this.decorationsOf(mark.key);
+      if (!own.length) return null;
+      if (own[0].spec.isBlock) return this.view.nodeDOM(own[0].from).getBoundingClientRect();
+      const first = this.view.coordsAtPos(own[0].from, 1),
+        last = this.view.coordsAtPos(own[own.length - 1].to, -1);
+      return { top: first.top, bottom: last.bottom, left: Math.min(first.left, last.left) };
+    }
+
+    /* Return whether the text could take the caret. */
+    putCaretAfter(mark) {
+      const last = this.decorationsOf(mark?.key).pop(),
+        { doc, tr } = this.state;
+      if (!last || !this.view.editable) return false;
+      this.view.dispatch(tr.setSelection(TextSelection.near(doc.resolve(last.to), -1)));
       this.view.focus();
-      document.getElementById("p" + this.indexAt())?.scrollIntoView({ block: "center" });
       return true;
     }
 

@@ -1,4 +1,4 @@
-/* The request's page: one button saves the form and copies the request.
+/* 代表之家 report-request.js: in the request's dialog one button saves the form and copies the request.
    A browser lets a page copy only just after a press, so the saved page is fetched and put in place. */
 (function () {
   "use strict";
@@ -19,10 +19,10 @@
       })
       .then(function (html) {
         var page = new DOMParser().parseFromString(html, "text/html");
-        if (!page.getElementById("request-page")) throw new Error("another page");
-        document.getElementById("request-page").replaceWith(page.getElementById("request-page"));
-        var copier = document.querySelector("#request-page [data-copy]"),
-          trouble = document.querySelector("#request-page [role=alert]");
+        if (!page.getElementById("dialog-body")) throw new Error("another page");
+        document.getElementById("dialog-body").replaceWith(page.getElementById("dialog-body"));
+        var copier = document.querySelector("#dialog-body [data-copy]"),
+          trouble = document.querySelector("#dialog-body [role=alert]");
         if (trouble) trouble.scrollIntoView({ block: "center" });
         else if (copier) {
           copier.click();

@@ -18,9 +18,7 @@
   }
 
   function showState(words, css) {
-    const saved = document.getElementById("saved");
-    saved.className = "push state " + css;
-    saved.querySelector("span").textContent = words;
+    Object.assign(document.getElementById("saved"), { className: css, textContent: words });
   }
 
   /* Return whether the browser has kept the value. */
@@ -74,7 +72,7 @@
 
     changed() {
       document.getElementById("restored").hidden = true;
-      showState("未存", "is-waiting");
+      showState("未保存", "is-waiting");
       this.isDirty = true;
       this.edits += 1;
       this.saveLater(QUIET_MS);
@@ -112,7 +110,7 @@
       body.set("base", unsaved.base);
       backUp(unsaved);
       this.hasConflict = false;
-      showState("正在存", "is-waiting");
+      showState("正在保存", "is-waiting");
       const response = await post(form.action, body);
       if (response.redirected || [401, 403].includes(response.status))
         return this.failed("登录已经到期，文字还在这一页上。", "去登录，文字会留着", () =>
@@ -146,7 +144,7 @@
     }
 
     failed(words, label, action) {
-      showState("没存上", "is-late");
+      showState("保存失败", "is-late");
       complain(words, label, action);
       return false;
     }
@@ -158,8 +156,7 @@
       trouble.hidden = true;
       form.elements.version.value = answer.version;
       document.getElementById("report-name").textContent = answer.name;
-      document.getElementById("length").textContent = answer.length;
-      showState("已存 " + answer.at, "is-done");
+      showState("已保存", "");
       this.onStored(answer);
     }
 

@@ -1,300 +1,377 @@
-/* 代表之家 report.js: the report's page. It joins the editor, the lists at its left and the drawer at its right. */
+/* 代表之家 report.js: a paper's page. It joins the editor, the card of a place, the pane and the dialog. */
 (function () {
   "use strict";
   const { Saver, complain, post } = window.daibiao.reportSaving,
+    { Panel, Dialog } = window.daibiao.reportPanels,
+    { Places, isPhone } = window.daibiao.reportPlaces,
     { factNames } = window.daibiao.reportDocument;
   const byId = (id) => document.getElementById(id);
   const paper = byId("paper"),
-    side = byId("side"),
-    drawer = byId("ev"),
-    notice = byId("pressed");
-  const SECOND_LOOK_MS = 5000;
-  const FIRST_TAB = "t-check";
-  const NARROW_PIXELS = 1180;
-  const PHONE_PIXELS = 600;
-  /* On a phone the chairperson comes to read; the reading page leads back here with ?edit. */
-  if (
-    innerWidth < PHONE_PIXELS &&
-    !location.search &&
-    byId("reading").matches("[data-on-phones]")
-  ) {
-    location.replace(byId("reading").href);
-    return;
-  }
-  const mayWrite = paper.hasAttribute("data-may-write"),
+    count = byId("count"),
+    mayWrite = paper.hasAttribute("data-may-write"),
     loaded = JSON.parse(byId("report-document").textContent);
-  const turns = {
-    side: 0,
-    drawer: 0,
-  }; /* an answer that a later request has overtaken is dropped */
-  let opener = null,
-    panelIndex = -1,
-    panelSentence = 0,
+  const SECOND_LOOK_MS = 5000;
+  let version = String(loaded.version),
+    sentence = null /* the paragraph and the sentence that the drawer is about */,
+    lastPlace = null,
     sideTimer = 0,
-    decisions = Promise.resolve();
+    sideLoaded = Promise.resolve(),
+    queue = Promise.resolve(),
+    isUntouched = true;
 
   Object.assign(factNames, loaded.names);
   const editor = new window.daibiao.ReportEditor(paper, loaded.lines, {
-    changed: () => saver.changed(),
+    changed() {
+      if (!places.entry?.value) places.close();
+      byId("paragraph-scope").textContent = "";
+      saver.changed();
+    },
     moved,
     rewritten,
   });
-  const saver = new Saver(editor, (answer) => {
-    notice.innerHTML = answer.notice || "";
-    if (byId("sign")) byId("sign").hidden = answer.is_signed;
-    if (panelIndex >= 0 && (answer.notice || !drawer.contains(document.activeElement))) showPanel();
-    reloadSide();
+  const side = new Panel(byId("side")),
+    drawer = new Panel(byId("ev")),
+    dialog = new Dialog(byId("dialog"), dialogClosed),
+    saver = new Saver(editor, stored);
+  const places = new Places(byId("place"), editor, {
+    detail: (address) => isPhone() || showDetail(address),
+    step: (by) => afterSaving(() => step(by)),
+    left: (mark) => editor.putCaretAfter(mark) || count.focus(),
   });
 
-  async function fetchPart(address, body) {
-    const response = await fetch(address, {
-      method: body ? "POST" : "GET",
-      body,
-      headers: { "HX-Request": "true" },
-    });
-    if (response.redirected || !(response.ok || response.status === 422))
-      throw new Error(response.statusText);
-    return response.text();
+  /* ── one action at a time, on the text as it is stored ── */
+  function enqueue(action) {
+    queue = queue
+      .then(action)
+      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"));
   }
 
-  /* ── the lists ────────────────────────────────────── */
-  function showFindings() {
-    const marks = Array.from(side.querySelectorAll("[data-level]"), ({ dataset }) => ({
-      start: +dataset.start,
-      end: +dataset.end,
-      level: dataset.level === "open" ? "blank" : dataset.level,
-    }));
-    editor.show(
-      marks,
-      Array.from(side.querySelectorAll("[data-card]"), (element) => ({
-        index: +element.dataset.card,
-        element,
-      })),
+  const unsentBox = () =>
+    Array.from(document.querySelectorAll("[data-saves-on-leaving]")).find((box) =>
+      box.value.trim(),
     );
-    side.setAttribute("aria-busy", "false");
-    if (side.querySelector("[data-unread]")) reloadSideLater();
+
+  /* What was typed into a card or the pane is saved like the text, unless it is refused. */
+  function afterSaving(action) {
+    enqueue(async () => {
+      const box = unsentBox();
+      if (box && !(await send(box.form, new FormData(box.form), { goesOn: false }))) return;
+      if (!(await saver.save())) return;
+      await sideLoaded;
+      await action();
+    });
+  }
+
+  function stored(answer) {
+    version = String(answer.version);
+    byId("pressed").innerHTML = answer.notice || "";
+    if (sentence && (answer.notice || !drawer.element.contains(document.activeElement)))
+      showSentence();
+    reloadSide();
+  }
+
+  /* ── the pane ─────────────────────────────────────── */
+  function reloadSide(query = "") {
+    clearTimeout(sideTimer);
+    sideLoaded = side
+      .load(side.element.dataset.address + query)
+      .then((isNew) => isNew && readSide());
+    return sideLoaded;
+  }
+
+  async function readSide() {
+    const todos = byId("todos");
+    if (saver.isDirty || editor.view.composing) return reloadSideLater();
+    if (todos.dataset.version !== version) return takeInLatest();
+    places.show(JSON.parse(byId("marks").textContent));
+    count.textContent = `${byId("todo-count").textContent.trim()} ›`;
+    count.hidden = !places.waiting.length;
+    if (byId("sign")) byId("sign").hidden = "signed" in todos.dataset;
+    if (todos.querySelector("[data-unread]")) reloadSideLater();
   }
 
   function reloadSideLater() {
-    clearTimeout(sideTimer);
-    sideTimer = setTimeout(
-      () => (document.hidden ? reloadSideLater() : reloadSide()),
-      SECOND_LOOK_MS,
-    );
+    const isInUse = () => document.hidden || side.element.contains(document.activeElement);
+    sideTimer = setTimeout(() => (isInUse() ? reloadSideLater() : reloadSide()), SECOND_LOOK_MS);
   }
 
-  async function reloadSide() {
-    const turn = ++turns.side;
-    side.setAttribute("aria-busy", "true");
-    const html = await fetchPart(side.dataset.address).catch(() => "");
-    if (turn !== turns.side || saver.isDirty) return;
-    if (
-      !html ||
-      editor.view.composing ||
-      document.activeElement.matches("#side input, [data-card] input")
-    ) {
-      reloadSideLater();
-      return;
-    }
-    const tab = side.querySelector("[role=tab][aria-selected=true]")?.id || FIRST_TAB,
-      top = side.scrollTop;
-    side.innerHTML = html;
-    side.querySelectorAll("[role=tab]").forEach((other) => {
-      other.setAttribute("aria-selected", other.id === tab);
-      other.tabIndex = other.id === tab ? 0 : -1;
-      byId(other.dataset.pane).hidden = other.id !== tab;
-    });
-    showFindings();
-    side.scrollTop = top;
+  /* The records, a model or a colleague changed the text. */
+  async function takeInLatest() {
+    const response = await fetch(paper.dataset.text, { headers: { Accept: "application/json" } }),
+      answer = await response.json();
+    if (saver.isDirty || unsentBox()) return;
+    Object.assign(factNames, answer.names);
+    places.close();
+    editor.takeIn(answer.lines);
+    if (mayWrite) saver.stored(answer);
+    else stored(answer);
+    await sideLoaded;
   }
 
-  /* ── the drawer ───────────────────────────────────── */
-  async function fillDrawer(address, body) {
-    const turn = ++turns.drawer;
-    const html = await fetchPart(address, body).catch(() =>
-      complain("没有打开，可能是连不上服务器或者登录已经到期。请稍后再试。"),
-    );
-    if (html && turn === turns.drawer) {
-      drawer.innerHTML = html;
-      drawer.classList.toggle("is-of-sentence", Boolean(drawer.querySelector(".sentence-panel")));
-      window.htmx?.process(drawer);
-      drawer.scrollTop = 0;
-    }
-  }
-
-  function focusDrawer() {
-    drawer.focus({ preventScroll: true });
-    if (innerWidth <= NARROW_PIXELS) drawer.scrollIntoView({ block: "start" });
-  }
-
-  async function openDrawer(address, from, body) {
-    opener = from;
-    panelIndex = -1;
-    await saver.save();
-    body?.set("version", saver.version);
-    await fillDrawer(address, body);
-    focusDrawer();
-  }
-
-  function closeDrawer() {
-    turns.drawer += 1;
-    drawer.textContent = "";
-    drawer.classList.remove("is-of-sentence");
-    opener?.focus({ preventScroll: true });
-    opener = null;
-    panelIndex = -1;
-  }
-
-  function openFact(fact) {
-    const address = new URL(fact.href);
-    address.searchParams.set("n", Array.from(paper.querySelectorAll("[data-code]")).indexOf(fact));
-    openDrawer(address.href, fact);
+  function showDetail(address) {
+    sentence = null;
+    if (!address) drawer.close();
+    else if (address !== drawer.address) drawer.load(address);
   }
 
   /* While there is unsaved text the server numbers the paragraphs differently; saving calls this again. */
-  function showPanel(position) {
-    opener = null;
-    panelIndex = Math.max(0, editor.indexAt(position));
-    panelSentence = editor.sentenceAt(position);
-    const address = `${drawer.dataset.address}?index=${panelIndex}&sentence=${panelSentence}`;
-    return saver.isDirty ? null : fillDrawer(address);
-  }
-
-  /* A reader has no caret, and a writer's may follow the click only later. */
-  function showPressed({ clientX, clientY }) {
-    const position = editor.view.posAtCoords({ left: clientX, top: clientY })?.pos;
-    if (!isShown(position)) showPanel(position);
+  function showSentence(position) {
+    sentence = [Math.max(0, editor.indexAt(position)), editor.sentenceAt(position)];
+    const address = `${drawer.element.dataset.address}?index=${sentence[0]}&sentence=${sentence[1]}`;
+    return saver.isDirty ? null : drawer.load(address);
   }
 
   const isShown = (position) =>
-    panelIndex === editor.indexAt(position) && panelSentence === editor.sentenceAt(position);
+    sentence?.[0] === editor.indexAt(position) && sentence[1] === editor.sentenceAt(position);
 
-  function showFinding(link) {
-    editor.select(+link.dataset.start, +link.dataset.end);
-    if (link.matches("[data-opens-sentence]") && !isShown()) showPanel();
+  function closeDrawer() {
+    sentence = null;
+    drawer.close();
+  }
+
+  async function openDrawer(address) {
+    sentence = null;
+    dialog.close();
+    if (await drawer.load(address)) drawer.element.focus();
   }
 
   function moved() {
+    if (!mayWrite) return;
     byId("kind").value = editor.kind;
     byId("table-tools").hidden = !editor.isInTable;
-    if (panelIndex >= 0 && !isShown()) showPanel();
+    if (sentence && !isShown() && !unsentBox()) showSentence();
+  }
+
+  /* ── places ───────────────────────────────────────── */
+  async function openPlace(mark, options) {
+    lastPlace = mark;
+    if (isPhone()) closeDrawer();
+    if (mayWrite) return places.open(mark, options);
+    editor.focusMark(mark.key);
+    byId("p" + mark.paragraph)?.scrollIntoView({ block: "center" });
+  }
+
+  /* Tab stops at the end, so that it is no trap; the count goes round. */
+  function step(by, { goesRound = false } = {}) {
+    const next = places.beside(lastPlace, by) || (goesRound && places.waiting[0]);
+    return next ? openPlace(next) : finish();
+  }
+
+  function finish() {
+    places.close();
+    lastPlace = null;
+    (places.waiting.length ? count : byId("sign") || paper).focus();
+  }
+
+  function pressPaper(event) {
+    const chip = event.target.closest("[data-code]"),
+      point = { left: event.clientX, top: event.clientY },
+      positionOf = () =>
+        chip?.isConnected ? editor.view.posAtDOM(chip, 0) : editor.view.posAtCoords(point)?.pos;
+    afterSaving(async () => {
+      const position = positionOf(),
+        key = position === undefined ? "" : editor.markAt(position, { isExact: Boolean(chip) }),
+        mark = mayWrite && places.marks.find((one) => key && one.key === key);
+      /* Any other words are pressed to be edited, so the caret stays there. */
+      if (mark) return openPlace(mark, { takesFocus: mark.kind === "blank" || Boolean(chip) });
+      places.close();
+      byId("paragraph-scope").textContent = "";
+      if (chip?.isConnected) return openChip(chip);
+      if (position !== undefined && !isShown(position)) await showSentence(position);
+    });
+  }
+
+  function openChip(chip) {
+    const address = new URL(chip.href);
+    address.searchParams.set("n", Array.from(paper.querySelectorAll("[data-code]")).indexOf(chip));
+    return openDrawer(address.href);
+  }
+
+  function goTo(link) {
+    const mark = places.marks.find((one) => one.key && one.key === link.dataset.place);
+    places.close();
+    dialog.close();
+    return mark ? openPlace(mark) : byId(link.hash.slice(1))?.scrollIntoView({ block: "center" });
+  }
+
+  /* A refusal goes to its cause. */
+  function sign(link) {
+    const blocking = places.waiting.find((mark) => mark.blocks);
+    if (!blocking) return openDialog(link.href);
+    complain(`还有${places.waiting.length}处，请先办这一处。`);
+    return openPlace(blocking);
+  }
+
+  /* ── the dialog ───────────────────────────────────── */
+  function openDialog(address, body) {
+    document.querySelectorAll("details.menu[open]").forEach((menu) => (menu.open = false));
+    return dialog.load(address, body);
+  }
+
+  function dialogClosed() {
+    if (places.current && !places.isBusy) places.control.focus();
+    else if (!places.isBusy) reloadSide();
   }
 
   function rewritten(text, isOfParagraph = true) {
-    const body = new FormData(byId("writing"));
-    if (isOfParagraph) body.set("index", editor.indexAt());
-    body.set("text", text);
-    openDrawer(drawer.dataset.rewrite, paper, body);
+    const index = editor.indexAt();
+    afterSaving(() => {
+      const body = new FormData(byId("writing"));
+      if (isOfParagraph) body.set("index", index);
+      body.set("text", text);
+      return openDialog(drawer.element.dataset.rewrite, body);
+    });
   }
 
-  /* ── decisions, made in place ─────────────────────── */
-  async function decide(form, body) {
-    if (!(await saver.save())) return;
-    const card = form.closest("[data-card]");
-    if (
-      (form.dataset.afterSave === "same" && body.get("version") !== saver.version) ||
-      (card && !card.isConnected)
-    ) {
-      complain("正文刚有改动，位置可能变了，请在更新后再按一次。");
-      return;
-    }
-    if (card) body.set("index", card.paragraphIndex());
-    body.set("version", saver.version);
-    const response = await post(form.getAttribute("action"), body),
-      answer = await response.json();
-    if (!response.ok) {
-      complain(answer.why);
-      return;
-    }
+  /* ── edits that the server makes ──────────────────── */
+  /* Resolve to whether the edit was made. With `goesOn` the next open place follows. */
+  async function send(form, body, { goesOn }) {
+    const isOfCard = places.element.contains(form);
+    const refuse = (why) => {
+      if (isOfCard) places.refuse(why);
+      else if (dialog.isOpen) window.alert(why);
+      else complain(why);
+      return false;
+    };
+    if (isOfCard && !places.isBusy) places.beginPress();
+    if (!(await saver.save())) return refuse("正文还没有存上，这一处没有改动。");
+    if (form.dataset.afterSave === "same" && body.get("version") !== version)
+      return refuse("正文刚有改动，位置可能变了，请重新点这一处。");
+    if (form.closest("[data-panel]")) body.set("index", sentence?.[0] ?? body.get("index"));
+    body.set("version", version);
+    editor.lock("decision", true);
+    const response = await post(form.getAttribute("action"), body).catch(() => null),
+      answer = await response?.json().catch(() => null);
+    editor.lock("decision", false);
+    if (!answer) return refuse("没有办成，可能是连不上服务器或者登录已经到期。");
+    if (!response.ok) return refuse(answer.why);
+    form.reset();
+    places.isBusy = true;
+    dialog.close();
+    if (!sentence) drawer.close();
+    byId("paragraph-scope").textContent = "";
     Object.assign(factNames, answer.names);
-    if (panelIndex < 0) closeDrawer();
-    if (form.contains(document.activeElement)) document.activeElement.blur();
-    if (card) card.hidden = true;
     editor.load(answer.lines, true);
     saver.stored(answer);
+    await sideLoaded;
+    const next = goesOn && lastPlace && (places.from(lastPlace) || places.waiting[0]);
+    if (next) await openPlace(next);
+    else if (goesOn) finish();
+    else places.close();
+    return true;
   }
 
   document.addEventListener("submit", (event) => {
-    const form = event.target;
-    if (form.matches("[data-save-first]")) {
+    const form = event.target,
+      button = event.submitter;
+    if (form.matches("[data-save-first]") && !form.isSaved) {
       event.preventDefault();
-      decisions.then(async () => (await saver.save()) && form.submit());
-      return;
+      afterSaving(() => Object.assign(form, { isSaved: true }).requestSubmit(button));
     }
-    if (!form.matches("[data-after-save], [data-drawer]")) return;
+    if (!form.matches("[data-after-save], [data-drawer], [data-dialog]")) return;
     event.preventDefault();
     const body = new FormData(form),
-      button = event.submitter || document.activeElement;
-    if (button.matches("button[name]")) body.set(button.name, button.value);
-    if (form.closest("[data-panel]")) body.set("index", panelIndex);
-    if (form.matches("[aria-busy=true]")) return;
+      address = form.getAttribute("action"),
+      isOfCard = places.element.contains(form);
+    if (button?.name) body.set(button.name, button.value);
+    if (form.matches("[aria-busy=true]") || (isOfCard && places.isBusy)) return;
+    if (isOfCard) places.beginPress();
     form.setAttribute("aria-busy", "true");
-    decisions = decisions
-      .then(() => {
-        editor.lock("decision", true);
-        const address = form.getAttribute("action");
-        if (!form.matches("[data-drawer]")) return decide(form, body);
-        return form.method === "get"
-          ? openDrawer(`${address}?${new URLSearchParams(body)}`, paper)
-          : openDrawer(address, paper, body);
-      })
-      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"))
-      .finally(() => {
-        editor.lock("decision", false);
-        form.removeAttribute("aria-busy");
-      });
+    const run = () => {
+      if (form.matches("[data-after-save]"))
+        return send(form, body, { goesOn: isOfCard || form.matches("[data-goes-on]") });
+      const open = form.matches("[data-dialog]") ? openDialog : openDrawer;
+      return form.method === "get"
+        ? open(`${address}?${new URLSearchParams(body)}`)
+        : open(address, body);
+    };
+    if (isOfCard || unsentBox()?.form === form) enqueue(run);
+    else afterSaving(run);
+    enqueue(() => form.removeAttribute("aria-busy"));
   });
 
-  const CLICKS = [
-    ["#paper [data-code]", openFact],
-    ["#side a[data-start]", showFinding],
+  /* Each of these waits for the text to be saved. */
+  const LINKS = [
+    ["#count", () => step(1, { goesRound: true })],
+    ["#sign", sign],
+    ["a[data-place]", goTo],
+    ["a[data-dialog]", (link) => (!dialog.isOpen || dialog.mayDiscard()) && openDialog(link.href)],
+    ["a[data-drawer]", (link) => openDrawer(link.href)],
+    ["a[data-after-save]", (link) => (location.href = link.href)],
+    ["#steer", async () => (await showSentence()) && drawer.element.focus()],
     ["#ev [data-close]", closeDrawer],
-    ["a[data-drawer]", (link) => openDrawer(link.href, link)],
-    [
-      "a[data-after-save]",
-      async (link) => {
-        await decisions;
-        if (await saver.save()) location.href = link.href;
-      },
-    ],
+  ];
+  const BUTTONS = [
+    ["#dialog [data-close]", () => dialog.mayDiscard() && dialog.close()],
     ["[data-command]", ({ dataset }) => editor.run(dataset.command)],
-    [
-      "#steer",
-      async () => {
-        await saver.save();
-        await showPanel();
-        focusDrawer();
-      },
-    ],
-    ["#save", () => saver.save()],
+    ["[data-hide]", (button) => button.closest(".note").remove()],
   ];
   document.addEventListener("click", (event) => {
+    isUntouched = false;
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const [selector, action] = CLICKS.find(([candidate]) => event.target.closest(candidate)) || [];
-    if (action) {
+    const entry = [...LINKS, ...BUTTONS].find(([selector]) => event.target.closest(selector));
+    if (entry) {
+      const run = entry[1].bind(null, event.target.closest(entry[0]));
       event.preventDefault();
-      action(event.target.closest(selector));
-    } else if (event.target.closest("#paper > :not([data-card])")) showPressed(event);
+      if (event.target.closest(".menu-list a, #steer"))
+        event.target.closest("details").open = false;
+      if (LINKS.includes(entry)) afterSaving(run);
+      else run();
+    } else if (event.target.closest("#paper > *")) {
+      if (event.target.closest("[data-code]")) event.preventDefault();
+      pressPaper(event);
+    }
   });
   document.addEventListener("keydown", (event) => {
+    isUntouched = false;
+    if (event.isComposing || dialog.isOpen) return;
     if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "s") {
       event.preventDefault();
-      saver.save();
-    }
-    if (event.key === "Enter" && event.target.matches("#paper [data-code]")) {
+      afterSaving(() => {});
+    } else if (event.key === "F8") {
       event.preventDefault();
-      openFact(event.target);
+      afterSaving(() => step(event.shiftKey ? -1 : 1, { goesRound: true }));
+    } else if (event.key === "Enter" && event.target.matches("#paper [data-code]")) {
+      event.preventDefault();
+      event.target.click();
+    } else if (event.key === "Escape" && !document.querySelector("details.menu[open]")) {
+      if (places.current) places.close();
+      else if (drawer.element.contains(event.target) && !unsentBox()) closeDrawer();
     }
-    if (event.key === "Escape" && opener && !document.querySelector("details.menu[open]"))
-      closeDrawer();
+  });
+  window.addEventListener("beforeunload", (event) => {
+    if (!unsentBox()) return;
+    event.preventDefault();
+    event.returnValue = "";
+  });
+  /* A record may have been corrected in another window. */
+  window.addEventListener("focus", () => {
+    if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(() => reloadSide("?follow"));
   });
 
-  if (side.querySelector("[data-pending]")) reloadSide();
-  else showFindings();
-  byId(location.hash.slice(1) || "top")?.scrollIntoView({ block: "center" });
+  byId(location.hash.slice(1))?.scrollIntoView({ block: "center" });
+  (side.element.querySelector("[data-pending]") ? reloadSide() : Promise.resolve(readSide())).then(
+    () => {
+      const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
+      if (isWanted && isUntouched && places.waiting.length) openPlace(places.waiting[0]);
+    },
+  );
   if (!mayWrite) return;
+
+  /* An edit that reaches every copy says so first, and a phone's keyboard comes only when asked for. */
+  const guard = byId("guard");
+  function setGuard(isGuarded) {
+    guard.hidden = !isGuarded;
+    byId("tools").hidden = isGuarded;
+    editor.lock("guard", isGuarded);
+  }
+  setGuard(isPhone() || "always" in guard.dataset);
+  guard.querySelector("button").addEventListener("click", () => {
+    setGuard(false);
+    places.position();
+    editor.view.focus();
+  });
   byId("kind").addEventListener("change", (event) => editor.setKind(event.target.value));
-  byId("tools").hidden = byId("save").hidden = false;
   byId("edit").hidden = true;
   window.daibiao.reportEditor = editor;
 })();

@@ -273,12 +273,6 @@ def review(
     )
 
 
-def unreviewed(draft: Draft) -> Review:
-    """Return the draft without any finding, to show its text before `review` has run."""
-    chips = tuple(ShownChip(placed, placed.chip.text) for placed in draft.chips)
-    return Review(draft, chips, open=(), loose=(), remarks=())
-
-
 def _with_changed_chips(sentence: CheckedSentence, chips: Sequence[ShownChip]) -> CheckedSentence:
     problems = [
         Problem(

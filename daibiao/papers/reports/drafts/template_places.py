@@ -26,7 +26,7 @@ Span = tuple[int, int]
 class TemplatePlace:
     """A blank that `is_left` is not open. Any other place has what stood there `before`.
 
-    At one that `is_declined`, the clerk took the tick off the first offer. `blank` is the blank
+    `is_declined` is unused, and keeps the position of the stored fields. `blank` is the blank
     that the program left open there, whatever has been written into it since. It is also kept for
     a filled blank such as XX多, whose 多 gave way to the exact number, and for any other that
     the program filled. `link` is what the clerk said the blank is (`filling/template_blanks.py`).

@@ -1,4 +1,4 @@
-"""Choose the facts of a sentence and the link of a value, and put a recorded value into it."""
+"""Choose the facts of a sentence, and the link of a value."""
 
 from dataclasses import replace
 from heapq import nlargest
@@ -37,7 +37,7 @@ from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.linking.filling import fill_as_chosen
 from daibiao.papers.reports.links import Link, load_links, merge_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import check_report, draft_of_report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.sheet.fact_book import FactBook
 
 MAX_OFFERED = 8
@@ -92,36 +92,6 @@ def set_fact(
             )
     action = UndoableAction(words="加了一条依据" if is_cited else "去掉了一条依据")
     write_draft(report, version, changed, by, action, is_verified=True, own=notes)
-
-
-def correct_value(*, report: Report, version: int, by: Author, identity: str, wanted: str) -> str:
-    """Replace a value that differs by the recorded one, and return what was done.
-
-    `wanted` is the value's `correction_key`, so that only what the page offered is written.
-    Raises Refused, NotAllowed, Conflict.
-    """
-    report.must_be_written_by(by)
-    draft = draft_of_report(report)
-    own = own_notes(draft, stored_notes(report.paragraphs))
-    with snapshot():
-        facts = recent_facts(Scope.of_report(report))
-        offered = [
-            (sentence.start + value.start, value)
-            for sentence in check_report(report, facts)
-            for value in sentence.values
-            if sentence.identity == identity and value.correction and value.correction_key == wanted
-        ]
-        if not offered or not draft.text.startswith(offered[0][1].words, offered[0][0]):
-            raise NoSuchSentence
-        start, value = offered[0]
-        changed = draft.changed(start, start + len(value.words), [value.correction])
-        notes = carry_notes([*own.values()], draft, changed)
-        changed, notes = link_numbers(
-            changed, notes, FactBook(facts), own.keys() - {identity}, load_links(report.links)
-        )
-    action = UndoableAction(words=f"把“{value.words}”改成了“{value.correction}”")
-    write_draft(report, version, changed, by, action, is_verified=True, own=notes)
-    return action.words
 
 
 def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, PaperReader]:

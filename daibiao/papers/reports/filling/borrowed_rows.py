@@ -1,7 +1,7 @@
 """The borrowed sentences of a stored report as rows, and the clerk's answers to them."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 
 from django.db import transaction
@@ -10,16 +10,20 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.actions import write_keeping_links
 from daibiao.papers.reports.borrowing.alternatives import Alternative, alternatives_for
+from daibiao.papers.reports.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.findings import Remark
 from daibiao.papers.reports.drafts.fixes import remove_marks
 from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.editing.settling import dismiss
+from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import RowGone
-from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.paper.templates import set_template_borrowed
 from daibiao.papers.reports.queries import borrowed_in
+from daibiao.papers.reports.sheet.past_report import digest_of
 
 KEPT = "已看过，是本单位这段时间的事"
 
@@ -89,3 +93,17 @@ def keep_words(*, report: Report, identities: Collection[str], by: Author) -> No
             write_keeping_links(report, report.version, draft, by, "保留沿用的话")
         for remark in kept:
             dismiss(report, remark, KEPT, by)
+
+
+@transaction.atomic
+def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
+    """Store whether a report's template is another office's, with both. Raises NotAllowed."""
+    source = PaperSource.load(report.source)
+    templates = Template.with_deleted.filter(township=report.township_id or 0)
+    template = next((one for one in templates if digest_of(one.text) == source.template), None)
+    if template is None or source.is_borrowed == is_borrowed:
+        return
+    set_template_borrowed(template=template, is_borrowed=is_borrowed, by=by)
+    numbers = PaperSource.of_text(template.text, is_borrowed=is_borrowed).numbers
+    said = replace(source, is_borrowed=is_borrowed, numbers=numbers)
+    store_fields(report, by, "说明了是谁的稿子", source=said.dump())

@@ -23,12 +23,14 @@ from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit
+from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit, load_places
+from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.facts.own_columns import NAME
-from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, Scope
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
-from daibiao.papers.reports.filling.rescoping import links_for
+from daibiao.papers.reports.filling.rescoping import links_for, rescope_report
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
@@ -38,8 +40,9 @@ from daibiao.papers.reports.filling.template_blanks import (
     TemplateBlanks,
     counted_chip,
 )
-from daibiao.papers.reports.links import NO_LINKS, Links
-from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.links import NO_LINKS, Links, load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, wanted_in
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
@@ -94,6 +97,27 @@ def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[Paper
     if subjects := [known[row] for row in rows if row in known]:
         return subjects
     raise Refused(f"{town.name}这段时间还没有登记{kind.label}，没有可填的。")
+
+
+def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> None:
+    """Let a report stand for a paper on each of a kind, or with None for itself alone.
+
+    One that is about another kind is filled anew for the first. Raises Refused, NotAllowed.
+    """
+    scope = Scope.of_report(report)
+    if kind and (report.form or scope.town is None):
+        raise Refused("这一份是照台账起草的，不能套给别人。请上传一份模板。")
+    if kind and scope.town and report.book != kind.register_slug:
+        first = scope_of(scope.town, scope.period, subjects_in(scope.town, scope.period, kind)[0])
+        rescope_report(report=report, version=report.version, scope=first, by=by)
+    store_fields(report, by, "各填一份" if kind else "只填一份", is_for_each=kind is not None)
+
+
+def papers_of(report: Report, by: Author) -> list[PaperForOne]:
+    """Return the papers that a stored one gives by today's records. Raises Refused."""
+    facts, places = recent_facts(Scope.of_report(report)), load_places(report.places)
+    draft, links = draft_of_report(report), load_links(report.links)
+    return [*SettledPaper(draft, facts, links, places, by).papers()]
 
 
 class SettledPaper:

@@ -57,7 +57,7 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
     """Let the paper be about this subject and period. What somebody wrote stays as it is.
 
     What was filled in is filled anew, or is a blank again. What was typed into a blank for the
-    former subject is marked, to be confirmed. Raises Refused, NotAllowed, Conflict.
+    former subject or period is marked, to be confirmed. Raises Refused, NotAllowed, Conflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -69,7 +69,7 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
         reader = reader_of(draft_of_report(report), recent_facts(before))
         earlier, template = load_links(report.links), load_places(report.places)
         draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier, template)
-        typed = _typed_for_one(draft, report) if before.subject else {}
+        typed = _typed_for_one(draft, report) if before != scope else {}
         links, facts = links_for(earlier, before, scope), Facts(scope)
         if before.subject != scope.subject:
             # First, since a blank behind the former's name would get the former's number.
@@ -77,10 +77,11 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
             links |= carry_links(reader_of(draft, facts), unnamed, links)
             draft, notes = unnamed, carry_notes(notes, draft, unnamed)
         draft, notes, links = _filled(reader_of(draft, facts), notes, links)
+        own = draft
         if before.subject != scope.subject:
             own = _with_columns_of(draft, report, SubjectColumns(facts, by))
-            own = _with_typed_marked(own, report, typed)
-            draft, notes = own, carry_notes(notes, draft, own)
+        own = _with_typed_marked(own, report, typed)
+        draft, notes = own, carry_notes(notes, draft, own)
     with transaction.atomic():
         store_fields(
             report,
@@ -93,6 +94,7 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
             year=report.year if scope.period == before.period else scope.year,
             links=dump_links(links),
             paragraph_scopes={},
+            is_for_each=report.is_for_each and scope.register_slug == before.register_slug,
         )
         # No undo: it would bring back the numbers without their scope.
         write_draft(report, version, draft, by, None, is_verified=True, own=notes)

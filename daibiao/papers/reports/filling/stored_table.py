@@ -3,11 +3,9 @@
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any
 
-from daibiao.core.registers.author import Author
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Verdict, VerdictCounts
 from daibiao.papers.reports.checking.draft_check import check_draft
@@ -25,7 +23,7 @@ from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
-from daibiao.papers.reports.filling.value_lines import SentenceLine, lines_of
+from daibiao.papers.reports.filling.todo_list import TodoItem, changed_chip_items, list_todos
 from daibiao.papers.reports.filling.value_table import (
     ValueRow,
     ValueState,
@@ -49,11 +47,10 @@ class StoredTable:
     rows: Sequence[ValueRow]
     places: Sequence[TemplatePlace]
     ranker: CountRanker
-    shown: dict[Author, Any] = field(default_factory=dict)  # what each reader's page made of it
 
     @cached_property
-    def lines(self) -> list[SentenceLine]:
-        return lines_of(self.reader.draft, self.rows, self.review.heeded, self.places)
+    def todos(self) -> list[TodoItem]:
+        return list_todos(self.review, self.rows)
 
     @cached_property
     def template(self) -> TemplateBlanks:
@@ -71,15 +68,6 @@ class StoredTable:
             states[ValueState.NOT_COMPARED],
             states[ValueState.QUESTION],
             states[ValueState.FILLED],
-        )
-
-    @property
-    def waiting(self) -> int:
-        """How many blanks, questions, errors and borrowed words stand before the sign-off."""
-        errors = sum(remark.finding.level == "error" for remark in self.review.heeded)
-        errors += len(self.review.borrowed)
-        return errors + sum(
-            row.state in {ValueState.OPEN, ValueState.QUESTION} for row in self.rows
         )
 
 
@@ -101,6 +89,15 @@ def table_of(report: Report) -> StoredTable:
     )
     kept: LruCache[StoredTable] = facts.derived.setdefault(_TABLES, LruCache(MAX_KEPT))
     return kept.get(repr(inputs), lambda: _build_table(report, facts))
+
+
+def todos_of(report: Report) -> list[TodoItem]:
+    """Return what is left to do; for a text that is signed, what has changed since."""
+    edition = report.editions.filter(version=report.version).first()
+    if edition is None:
+        return table_of(report).todos
+    counted = wanted_of(report, facts=recent_facts(Scope.of_edition(edition)))
+    return [*changed_chip_items(review_of(report, counted))]
 
 
 def _build_table(report: Report, facts: Facts) -> StoredTable:
@@ -135,8 +132,7 @@ def _with_its_chip(
     if chip is None or row.value is None:
         return row
     if chip.is_changed:
-        why = f"台账里现在是“{chip.now}”" if chip.now else "记录已作废或修改，请到正文里改"
-        return replace(row, state=ValueState.ERROR, why=why, offers=(), is_stale=bool(chip.now))
+        return replace(row, state=ValueState.ERROR, offers=())
     if is_own or (row.state.needs_clerk and row.value.linker is not Linker.PROGRAM):
         return row
     value = row.value
@@ -159,10 +155,6 @@ def _with_its_sum(row: ValueRow, review: Review) -> ValueRow:
 def _with_template_place(row: ValueRow, text: str, places: Sequence[TemplatePlace]) -> ValueRow:
     own = [one for one in places if row.start <= one.start and one.end <= row.end]
     if row.state is ValueState.OPEN and any(one.is_left for one in own):
-        return replace(row, state=ValueState.LEFT, offers=(), is_tick_proposed=False)
+        return replace(row, state=ValueState.LEFT, offers=())
     earlier = earlier_words(text, row.start, row.end, own)
-    return replace(
-        row,
-        earlier="" if earlier == row.words else earlier,
-        is_declined=any(one.is_declined for one in own),
-    )
+    return replace(row, earlier="" if earlier == row.words else earlier)

@@ -1,4 +1,4 @@
-"""Take in what the clerk typed, ticked or pressed in the table of a stored report's values."""
+"""Take in what the clerk typed or chose for the values and blanks of a stored report."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -6,14 +6,12 @@ from typing import Any
 
 from django.db import transaction
 
-from daibiao.core.audit.reading import snapshot, store_if_current
+from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
-from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, remembered
-from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import (
     Conflict,
     UndoableAction,
@@ -31,7 +29,6 @@ from daibiao.papers.reports.linking.carrying import carry_links
 from daibiao.papers.reports.linking.filling import Filling, fill_as_chosen
 from daibiao.papers.reports.links import Link, Linker, Operand, load_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
 
@@ -42,11 +39,10 @@ OPERAND = "="  # before a fact's key and its selector, in place of an offer's ke
 class TableAnswers:
     """Rows are named by their `span`.
 
-    `typed` has the words for open rows, and `chosen` an offer's `key`, `none` or an OPERAND. The
-    marked words of the row `kept` stay, and the row `corrected` takes its recorded value. The
-    blanks of the rows `left` stay as they are, and the row `reopened` is to be filled after all.
-    `ticked` are the rows whose first offer has its tick now, if the page showed ticks, and
-    `in_bulk` those of the `chosen` that only their tick chose.
+    `typed` has the words for open or filled rows, and `chosen` an offer's `key`, `none` or an
+    OPERAND. The marked words of the row `kept` stay, and the row `corrected` takes its recorded
+    value. The blanks of the rows `left` stay, and the row `reopened` is to be filled after all.
+    `in_bulk` are those of the `chosen` that one press took for a whole paragraph.
     """
 
     version: int
@@ -56,7 +52,6 @@ class TableAnswers:
     corrected: str = ""
     left: Collection[str] = ()
     reopened: str = ""
-    ticked: Collection[str] | None = None
     blanks: GridAnswers = field(default_factory=GridAnswers)
     in_bulk: Collection[str] = ()
 
@@ -90,7 +85,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
             filled = fill_as_chosen(reader, notes, earlier, new, typed, template=table.places)
         links = new | filled.marked(new) if filled else {}
         links |= carry_links(reader, filled.draft, earlier | links) if filled else {}
-    action = UndoableAction(words=f"在数字表里办了{len(named)}处")
+    action = UndoableAction(words=_describe(filled.fillings if filled else (), len(named)))
     with transaction.atomic():
         if places != report.places:
             store_fields(report, by, action.words, places=places)
@@ -105,6 +100,21 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
         for start, _, link in chosen:
             remember_link(report, reader.draft.text, start, link, by)
     return len(named)
+
+
+def adopt_offer(*, report: Report, version: int, span: str, key: str, by: Author) -> None:
+    """Link a written value to the offer with this key, and write the recorded value in its place.
+
+    Raises Refused, NotAllowed, Conflict.
+    """
+    take_answers(report=report, answers=TableAnswers(version=version, chosen={span: key}), by=by)
+    if any(row.span == span and row.value and row.value.correction for row in rows_of(report)):
+        correction = TableAnswers(version=report.version, corrected=span)
+        take_answers(report=report, answers=correction, by=by)
+
+
+def _describe(fillings: Sequence[Filling], count: int) -> str:
+    return f"已填上“{fillings[0].text}”" if len(fillings) == count == 1 else f"已办好{count}处"
 
 
 def _typed_phrases(
@@ -165,22 +175,18 @@ def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlac
             places.discard(replace(blank, is_left=True))
         elif row.span in answers.spans and (row.is_marked or row.span == answers.corrected):
             places.update([] if row.earlier else remembered(row.start, row.words))
-        if answers.ticked is not None and row.is_tick_proposed:
-            places.discard(replace(blank, is_declined=True))
-            if row.span not in answers.ticked:
-                places.add(replace(blank, is_declined=True))
     return places
 
 
 def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[Filling]:
     """Yield the words that take the place of each row's, and of its mark. Raises RowGone."""
     for row in rows:
-        words, is_open = row.words.replace(UNCHECKED, ""), row.state is ValueState.OPEN
+        words = row.words.replace(UNCHECKED, "")
         if row.suggestion and answers.chosen.get(row.span) == SUGGESTED:
             words = row.suggestion
         elif row.span in {*answers.chosen, *answers.left, answers.reopened}:
             continue
-        elif is_open and row.span in answers.typed:
+        elif row.takes_typing and row.span in answers.typed:
             words = with_typed_number(words, " ".join(answers.typed[row.span].split()))
         elif row.span == answers.corrected and row.value and row.value.correction:
             words = row.value.correction
@@ -188,21 +194,3 @@ def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iter
             raise RowGone
         end = row.end + len(UNCHECKED) * text.startswith(UNCHECKED, row.end)
         yield Filling(row.start, end, (words,))
-
-
-def accept_table(*, report: Report, by: Author) -> None:
-    """Confirm each sentence whose values the table shows, and which has no problem.
-
-    What a model drafted is still read whole at the sign-off. Raises NotAllowed.
-    """
-    report.must_be_written_by(by)
-
-    def confirm(review: Review) -> int:
-        read = (
-            remark.identity
-            for sentence, remark in review.unsettled
-            if sentence.values and not (sentence.problems or sentence.model)
-        )
-        return settle(report, review, {*read}, by)
-
-    store_if_current(lambda: review_of(report), confirm, report.township_id)

@@ -24,7 +24,6 @@ from daibiao.papers.reports.facts.typed_values import TYPED
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Links, Operand
-from daibiao.papers.reports.reader.phrases import ChoiceSource
 from daibiao.papers.reports.renewing.edits import UNCHECKED
 from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.periods import read_period
@@ -40,11 +39,11 @@ TYPED_BEFORE = "上次填的"
 
 class RowGone(Refused):
     def __init__(self) -> None:
-        super().__init__("台账或正文刚有变化，没有改动。请看过现在的表再按一次。")
+        super().__init__("台账或正文刚有变化，没有改动。请看过现在的正文再按一次。")
 
 
 class ValueState(StrEnum):
-    """In the order of the table, where the first three need the clerk."""
+    """The first three need the clerk."""
 
     ERROR = "error"
     QUESTION = "question"
@@ -108,8 +107,7 @@ class ValueRow:
     `before` and `after` are the rest of its sentence.
     An open row `is_marked` if it has words, which wait to be confirmed. `why` is what is known
     against filling it. A blank that no link can fill may have a `suggestion`. `earlier` is what
-    the template had here, and `heading` that of a cell's column. A chip that `is_stale` no longer
-    has its figure's value.
+    the template had here, and `heading` that of a cell's column.
     """
 
     state: ValueState
@@ -127,19 +125,6 @@ class ValueRow:
     suggestion: str = ""
     earlier: str = ""
     heading: str = ""
-    is_stale: bool = False
-    is_tick_proposed: bool = False
-    is_declined: bool = False
-
-    @property
-    def is_ticked(self) -> bool:
-        """Whether one press for all takes the first offer."""
-        return self.is_tick_proposed and not self.is_declined
-
-    @property
-    def name(self) -> str:
-        """The words by which a screen reader tells it from the others."""
-        return f"{self.heading}{self.before}{self.words}{self.after}"
 
     @property
     def is_routine(self) -> bool:
@@ -165,6 +150,12 @@ class ValueRow:
         mention = self.place.mention
         is_value = mention.amount or (mention.time and mention.family == "day")
         return bool(is_value or self.state.needs_clerk or (self.value and self.value.facts))
+
+    @property
+    def takes_typing(self) -> bool:
+        """Whether it is a blank, or a number that was filled into one."""
+        is_number = self.place is not None and self.place.mention.amount is not None
+        return self.state is ValueState.OPEN or (self.state is ValueState.FILLED and is_number)
 
     @property
     def span(self) -> str:
@@ -238,7 +229,7 @@ def _with_suggestions(rows: Sequence[ValueRow], text: str, scope: Scope) -> Iter
             yield row
         elif name:
             whole = replace(row, start=name[0], end=name[1], words=text[slice(*name)])
-            yield replace(whole, suggestion=scope.subject_name, is_tick_proposed=True)
+            yield replace(whole, suggestion=scope.subject_name)
         elif row.after.startswith("届") and _OWN_CONGRESS.search(row.before) and scope.town:
             number = "".join(in_chinese(term.number) for term in current_term(scope))
             yield replace(row, suggestion=number)
@@ -264,6 +255,14 @@ def other_readings(place: ValueSpan, reader: PaperReader) -> tuple[ValueOffer, .
     links = (Link(Linker.PROGRAM, (Operand(fact.key),)) for fact in reader.figure_at(place).names)
     offers = (offer for link in links for offer in _offer(link, place, reader))
     return _best(offer for offer in offers if offer.words != place.mention.words)
+
+
+def first_offers(
+    place: ValueSpan, reader: PaperReader, ranker: CountRanker
+) -> tuple[ValueOffer, ...]:
+    """Return what a place was offered before somebody linked it. None of it is highlighted."""
+    offers = _guessed_offers(place, reader, ranker, ranker.offers_at(place))
+    return tuple(replace(offer, is_likely=False) for offer in _best(offers))
 
 
 def _wants_offers(value: CheckedValue, place: ValueSpan, reader: PaperReader) -> bool:
@@ -332,8 +331,7 @@ def _open_row(
     why = one.why or (reader.figure_at(place).why if place else "")
     if link and not link.operands:
         why = UNREAD_QUERY if link.is_unread else f"台账里没有（{link.linker.label}）"
-    row = replace(row, place=place, offers=offers, is_marked=is_marked, why=why)
-    return replace(row, is_tick_proposed=_is_her_earlier_choice(row, reader))
+    return replace(row, place=place, offers=offers, is_marked=is_marked, why=why)
 
 
 def _best(offers: Iterable[ValueOffer]) -> tuple[ValueOffer, ...]:
@@ -345,16 +343,6 @@ def _best(offers: Iterable[ValueOffer]) -> tuple[ValueOffer, ...]:
         if len(by_words) == MAX_OFFERS:
             break
     return (*by_words.values(),)
-
-
-def _is_her_earlier_choice(row: ValueRow, reader: PaperReader) -> bool:
-    """Whether the first offer may be ticked: she chose it for these words, in the same scope."""
-    if not (row.offers and row.place) or reader.layout.is_plan(row.place.sentence):
-        return False
-    first = row.offers[0]
-    if first.chosen_before == ChoiceSource.OWN:
-        return not reader.figure_at(row.place).selection.narrows
-    return first.link.linker is Linker.CLERK and first.link.has_filled
 
 
 def _offer(link: Link | None, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:

@@ -1,4 +1,4 @@
-"""核对一份稿子: check a paper that was written elsewhere against the records. Nothing is stored."""
+"""Check a paper that was written elsewhere against the records. Nothing is stored."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -11,18 +11,15 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, Verdict
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.value_table import RowGone, ValueRow, value_rows
 from daibiao.papers.reports.linking.answer import LinkAnswer
 from daibiao.papers.reports.linking.request import LinkQuestions
 from daibiao.papers.reports.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.links import merge_links
 from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.sheet.fact_book import FactBook
 from daibiao.papers.reports.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
@@ -71,29 +68,8 @@ class VerifiedPaper:
         return replace(self, answer=self.linking.read(answer, questions))
 
     @property
-    def rows(self) -> list[ValueRow]:
-        return value_rows(reader_of(self.draft, self.facts), self.sentences, self.answer.links)
-
-    def with_choice(self, place: str, offer: str) -> VerifiedPaper:
-        """Return it with the clerk's answer to a question; one that is no longer asked lapses."""
-        asked = (row for row in self.rows if row.place and row.place.key == place)
-        for row in asked:
-            with suppress(RowGone):
-                links = merge_links(self.answer.links, {place: row.chosen_link(offer)})
-                return replace(self, answer=replace(self.answer, links=links))
-        return self
-
-    @property
     def doubted(self) -> list[CheckedSentence]:
         return [sentence for sentence in self.sentences if sentence.problems]
-
-    @property
-    def has_other_problems(self) -> bool:
-        """Whether a sentence has a problem that is no row of the table."""
-        return any(
-            len(one.problems) > sum(value.verdict is Verdict.DIFFERS for value in one.values)
-            for one in self.doubted
-        )
 
     def word_file(self) -> bytes:
         """Return the given Word file, or else a new one, with a comment at each problem."""

@@ -95,7 +95,7 @@ def without_residents(
     return anonymize(name), replace(past, text=anonymize(past.text))
 
 
-def say_whose(*, template: Template, is_borrowed: bool, by: Author) -> None:
+def set_template_borrowed(*, template: Template, is_borrowed: bool, by: Author) -> None:
     """Store whether a town's template is another office's. Raises NotAllowed."""
     if template.township_id and template.is_borrowed != is_borrowed:
         template.is_borrowed = is_borrowed

@@ -133,6 +133,7 @@ class FrozenRows:
 
 def sign_off_blockers(review: Review) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
+    errors += len(review.errors)
     return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))
 
 
@@ -226,7 +227,8 @@ def is_seal_intact(edition: Edition) -> bool:
 
 def seal_of(edition: Edition) -> str:
     days = {"first": edition.first.isoformat(), "last": edition.last.isoformat()}
-    return seal({name: getattr(edition, name) for name in SEALED_FIELDS} | days)
+    copies = {"copies": edition.copies} if edition.copies else {}  # earlier seals have none
+    return seal({name: getattr(edition, name) for name in SEALED_FIELDS} | days | copies)
 
 
 def dump_figures(figures: Iterable[FrozenFigure]) -> list[dict[str, Any]]:

@@ -18,15 +18,13 @@ from daibiao.core.places.models import Township
 from daibiao.core.places.queries import set_by
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.number_sealing import take_numbers
-from daibiao.lib.excerpts import excerpt
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.borrowing.source import PaperSource
-from daibiao.papers.reports.check_results import Level
-from daibiao.papers.reports.drafts.findings import Remark
-from daibiao.papers.reports.drafts.note_findings import MAX_QUOTE_CHARS, TO_READ
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
-from daibiao.papers.reports.editing.settling import dismiss, settle
+from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import Conflict, log_report_event
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.scope import Scope
@@ -96,7 +94,7 @@ class NotConfirmed(Refused):
 
 
 class NoReason(Refused):
-    """A typed number lacks its source, or a kept error or a new edition its reason."""
+    """A typed number lacks its source, or a new edition its reason."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -106,7 +104,7 @@ class SignOff:
     `source` stands for all that she typed and that have no word of their own; `why` is what a
     later edition corrects.
     `accepted` holds the identities of the caveats, edits and cases that the signer has read.
-    `reasons` say why a sentence with an error stays, by the identity of its remark.
+    `copies` are the papers for each deputy, group or home that are signed with it, by their names.
     """
 
     version: int
@@ -114,16 +112,15 @@ class SignOff:
     sources: Sequence[str] = field(default=())
     why: str = ""
     accepted: Collection[str] = ()
-    reasons: Mapping[str, str] = field(default_factory=dict)
+    copies: Sequence[tuple[str, Draft]] = ()
 
 
 @dataclass(frozen=True)
 class _Checked:
-    """A report that may be signed: its unsaved edition, the `notes` to confirm, `kept` errors."""
+    """A report that may be signed: its unsaved edition, and the `notes` to confirm."""
 
     review: Review
     notes: set[str]
-    kept: list[tuple[Remark, str]]
     edition: Edition
     caveats: list[dict[str, str]]
     word_file: Attachment | None
@@ -150,12 +147,11 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
     if before and not wish.why.strip():
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
     typed = _typed_sources(report, review, wish)
-    kept = _kept_errors(review, wish, typed)
     notes = _confirmed_notes(review, wish)
     edition = _build_edition(report, review, wish, by)
     edition.typed = [*_dump_typed(review, typed), *_stated_sources(report, review)]
     caveats = _accepted_caveats(report, review, wish, by)
-    return _Checked(review, notes, kept, edition, caveats, _signed_file(report, edition))
+    return _Checked(review, notes, edition, caveats, _signed_file(report, edition))
 
 
 def _signed_file(report: Report, edition: Edition) -> Attachment | None:
@@ -172,8 +168,6 @@ def _store(checked: _Checked, by: Author) -> Edition:
     report = locked.get(pk=edition.report_id)
     before = _edition_before(report, edition.version)
     settle(report, checked.review, checked.notes, by)
-    for remark, reason in checked.kept:
-        dismiss(report, remark, reason, by)
     edition.findings = [*_findings(report, checked.review), *checked.caveats]
     edition.findings += _authorship(checked.review, by)
     edition.dress = report.dress
@@ -240,6 +234,7 @@ def _build_edition(report: Report, review: Review, request: SignOff, by: Author)
         first=report.first,
         last=report.last,
         paragraphs=with_sentence_facts(as_stored(dated), review.checked),
+        copies=[[name, as_stored(copy)] for name, copy in request.copies],
         figures=dump_figures(figures),
         why=request.why.strip()[:MAX_NOTE_CHARS],
         edited_by=report.edited_by,
@@ -307,36 +302,13 @@ def _typed_sources(report: Report, review: Review, request: SignOff) -> dict[Typ
                 f"“{number.place.text}”是借来的模板里原有的数，请改掉，或者单独写明它从哪里来。"
             )
         if sentence := number.sentence:
-            identity = remarks[sentence].identity
-            reason = request.reasons.get(identity, "").strip() or kept.get(identity, "")
+            reason = kept.get(remarks[sentence].identity, "")
             source = reason or (source if sentence.is_by_person else "")
         if source:
             sources[number] = source[:MAX_NOTE_CHARS]
         elif not sentence:
             raise NoReason(f"“{number.place.text}”没有取自台账，请写一句这个数从哪里来。")
     return sources
-
-
-def _kept_errors(
-    review: Review, request: SignOff, typed: Mapping[TypedNumber, str]
-) -> list[tuple[Remark, str]]:
-    """Return each sentence with an error, and why it stays. Raises NoReason."""
-    kept = []
-    for sentence, remark in review.unsettled:
-        if remark.finding.level != "error":
-            continue
-        reason = request.reasons.get(remark.identity, "").strip()
-        errors = sum(problem.level is Level.ERROR for problem in sentence.problems)
-        sources = [source for number, source in typed.items() if number.sentence == sentence]
-        if not reason and len(sentence.unproved) == errors <= len(sources):
-            reason = sources[0]
-        if not reason:
-            raise NoReason(
-                f"还不能定稿：“{excerpt(sentence.text, MAX_QUOTE_CHARS)}”{remark.finding.message}。"
-                "请修改这句话，或者写明保留的理由（如这个数从哪里来）。"
-            )
-        kept.append((remark, reason[:MAX_NOTE_CHARS]))
-    return kept
 
 
 def _dump_typed(review: Review, typed: Mapping[TypedNumber, str]) -> Iterator[dict[str, str]]:

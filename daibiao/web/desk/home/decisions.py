@@ -109,7 +109,7 @@ def _sent_reports(desk: Desk) -> Iterator[DeskDecision]:
             title=report.name,
             detail=f"{report.approval_by}请您审阅",
             verb="审阅",
-            href=reverse("report-read", args=[report.pk]),
+            href=reverse("report-page", args=[report.pk]),
         )
 
 

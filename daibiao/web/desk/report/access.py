@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from django import forms
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
@@ -11,7 +10,6 @@ from daibiao.papers.reports.periods import Span
 from daibiao.papers.reports.queries import spans
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
-from daibiao.web.form_input import PresenceField
 
 
 def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
@@ -36,9 +34,13 @@ def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
 def get_writable_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
     """`get_desk_and_report` for a page that only the report's writers may open."""
     desk, report = get_desk_and_report(request, key)
+    require_writer(desk, report)
+    return desk, report
+
+
+def require_writer(desk: Desk, report: Report) -> None:
     if not report.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能修改报告。")
-    return desk, report
 
 
 def _desk_for_a_report(request: HttpRequest) -> Desk:
@@ -55,13 +57,3 @@ def get_span(desk: Desk, key: str) -> Span:
     """Return the span of the desk's year with this key, by default the office's own period."""
     offered = spans(desk.town, desk.year, desk.period)
     return next((span for span in offered if span.key == key), offered[0])
-
-
-class _OriginForm(forms.Form):
-    table = PresenceField()
-
-
-def comes_from_table(request: HttpRequest) -> bool:
-    """Whether the clerk is to return to the table of values, and not to the editor."""
-    posted = _OriginForm(request.POST)
-    return "table" in request.GET or (posted.is_valid() and posted.cleaned_data["table"])

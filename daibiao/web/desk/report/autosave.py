@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -48,10 +49,17 @@ SETTLED = "#settled"  # tells the editor to drop its copy of the unsaved text
 
 @require_http_methods(["GET", "POST"])
 def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
-    """The whole text in one box, a counted number as 【14#training.sessions】."""
+    """The whole text in one box, a counted number as 【14#training.sessions】.
+
+    The editor gets it as JSON, with what has moved in it.
+    """
     desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
         return _save(request, desk, row)
+    if wants_json(request):
+        context = {"report": row, "pressed": row.moved}
+        notice = render_to_string("desk/report/edit_result.html", context, request)
+        return JsonResponse(build_editor_payload(row) | {"notice": notice})
     draft = draft_of_report(row)
     initial = {"version": row.version, "base": _as_json(draft), "text": _as_lines(draft)}
     return _text_page(request, desk, row, TextForm(initial=initial))

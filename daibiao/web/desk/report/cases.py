@@ -28,6 +28,7 @@ from daibiao.papers.reports.writing.case_choice import (
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.picking import PickableText, Words, highlighted, pickable
 from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.form_input import ListField, posted_data, status_of
 
 CASES_SHOWN = 12
@@ -181,4 +182,4 @@ def _page(
         "is_more_open": any(form["keep"].value() for form in more),
         "wrong": sum(bool(form.errors) for form in case_forms),
     }
-    return render(request, "desk/report/cases.html", context, status=status_of(page, *case_forms))
+    return render_part(request, "cases", context, status_of(page, *case_forms))

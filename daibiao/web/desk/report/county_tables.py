@@ -50,8 +50,8 @@ from daibiao.papers.reports.writing.stored_items import sentences_that_may_answe
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.report.access import parse_number
 from daibiao.web.desk.report.form_time import OWN_SPAN, TITLE_SPAN, get_form_time
+from daibiao.web.desk.report.inserting import figure_choices
 from daibiao.web.desk.report.link_forms import LinkingForm, linking_context, report_outcome
-from daibiao.web.desk.report.views import figure_choices
 from daibiao.web.form_input import (
     describe_errors,
     status_of,

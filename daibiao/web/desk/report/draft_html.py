@@ -1,12 +1,11 @@
-"""Render a report draft as HTML, with figures linked to evidence and findings underlined.
+"""Render a report draft as HTML, with its figures linked to their evidence.
 
 The same words as on the exported paper; every one of them is escaped here.
 """
 
 from bisect import bisect_left
 from collections import deque
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
 from html import escape
 from itertools import groupby
 from urllib.parse import urlencode
@@ -16,7 +15,6 @@ from django.utils.safestring import SafeString, mark_safe
 
 from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
-from daibiao.papers.reports.drafts.review import Review, ShownChip
 from daibiao.papers.reports.facts.kinds import KINDS
 from daibiao.papers.reports.facts.store import valid_citation
 from daibiao.papers.reports.models import Report
@@ -34,44 +32,25 @@ _CLASSES = {
     "issued_on": "sign",
     NOTE: "footnote",
 }
-_LEVELS = {"error": "", "warning": "is-warn", "hint": "is-hint"}
 
 _DOTS_PER_MILLIMETRE = 3.3  # as the sheet stands on the screen
 
 Address = Callable[[Placed], str]
 
 
-@dataclass(frozen=True)
-class Highlight:
-    """A marked span of the text. `name` is its HTML anchor."""
-
-    start: int
-    end: int
-    name: str
-    css: str
-
-
-@dataclass(frozen=True)
-class RenderedDraft:
-    """`anchors` say where each mark's link leads: to the mark, or to its paragraph."""
-
-    html: SafeString
-    anchors: dict[str, str]
-
-
 class _Writer:
     """Renders one report's paragraphs as HTML, strictly in text order."""
 
     def __init__(
-        self, report: Report, address: Address, review: Review, under: Sequence[Highlight]
+        self, report: Report, draft: Draft, address: Address, now: Mapping[str, str], prefix: str
     ) -> None:
-        self.report, self.address, self.draft, self.under = report, address, review.draft, under
-        self.insets = deque(review.draft.insets)
-        self.joins = {at: inset.joins for at, inset in review.draft.insets if inset.joins}
-        self.chips, self.starts = review.chips, [shown.placed.start for shown in review.chips]
-        self.marked: set[str] = set()
-        # Before highlights and chips can split a name.
-        self.shown = current_reader().star(review.draft.text)
+        self.report, self.draft, self.address = report, draft, address
+        self.now, self.prefix = now, prefix
+        self.insets = deque(draft.insets)
+        self.joins = {at: inset.joins for at, inset in draft.insets if inset.joins}
+        self.starts = [placed.start for placed in draft.chips]
+        # Before chips can split a name.
+        self.shown = current_reader().star(draft.text)
 
     def html(self) -> str:
         numbered = list(enumerate(self.draft.paragraphs))
@@ -87,11 +66,11 @@ class _Writer:
 
     def _paragraph(self, number: int, paragraph: Paragraph) -> str:
         at, length = self.draft.starts[number], len(paragraph.text)
-        attributes = f'id="p{number}" data-kind="{paragraph.kind}"'
+        attributes = f'id="{self.prefix}{number}" data-kind="{paragraph.kind}"'
         if paragraph.level and (cut := heading_length(paragraph)) < length:
             head, tail = (
-                self._render_highlights(at, at + cut),
-                self._render_highlights(at + cut, at + length),
+                self._render_chips(at, at + cut),
+                self._render_chips(at + cut, at + length),
             )
             role = f'role="heading" aria-level="{paragraph.level + 1}"'
             return (
@@ -104,7 +83,7 @@ class _Writer:
         if paragraph.is_pictured or is_caption:
             css = "pictured"
         css = f' class="{css}"' if css else ""
-        return f"<{tag} {attributes}{css}>{self._render_highlights(at, at + length)}</{tag}>"
+        return f"<{tag} {attributes}{css}>{self._render_chips(at, at + length)}</{tag}>"
 
     def _row(self, number: int) -> str:
         """Render a table row, whose cells are separated by tabs."""
@@ -114,26 +93,16 @@ class _Writer:
         for cell in parts.split("\t"):
             joins = "" if cell else self.joins.get(at)
             css = f' class="joins-{joins}"' if joins else ""
-            cells.append(f"<td{wide}{css}>{self._render_highlights(at, at + len(cell))}</td>")
+            cells.append(f"<td{wide}{css}>{self._render_chips(at, at + len(cell))}</td>")
             at += len(cell) + 1
-        return f'<tr id="p{number}" data-kind="{kind}">{"".join(cells)}</tr>'
-
-    def _render_highlights(self, start: int, end: int) -> str:
-        parts = []
-        for mark in (m for m in self.under if start <= m.start and m.end <= end):
-            parts.append(self._render_chips(start, mark.start))
-            inner = self._render_chips(mark.start, mark.end)
-            parts.append(f'<mark class="{mark.css}" id="{mark.name}">{inner}</mark>')
-            self.marked.add(mark.name)
-            start = mark.end
-        return "".join([*parts, self._render_chips(start, end)])
+        return f'<tr id="{self.prefix}{number}" data-kind="{kind}">{"".join(cells)}</tr>'
 
     def _render_chips(self, start: int, end: int) -> str:
         parts, at = [], start
-        for shown in self.chips[bisect_left(self.starts, start) : bisect_left(self.starts, end)]:
-            placed = shown.placed
+        first, last = bisect_left(self.starts, start), bisect_left(self.starts, end)
+        for placed in self.draft.chips[first:last]:
             if placed.end <= end:
-                parts += [self._text(at, placed.start), self._chip(shown)]
+                parts += [self._text(at, placed.start), self._chip(placed)]
                 at = placed.end
         return "".join([*parts, self._text(at, end)])
 
@@ -158,19 +127,20 @@ class _Writer:
         width = round(inset.width * _DOTS_PER_MILLIMETRE)
         return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
 
-    def _chip(self, shown: ShownChip) -> str:
-        chip, name = shown.placed.chip, chip_label(shown.placed.chip.code)
-        changed = f"，台账已变，现在是 {shown.now or '没有记录'}" if shown.is_changed else ""
+    def _chip(self, placed: Placed) -> str:
+        chip, name = placed.chip, chip_label(placed.chip.code)
+        now = self.now.get(chip.code, chip.text)
+        changed = f"，台账已变，现在是 {now or '没有记录'}" if now != chip.text else ""
         attributes = {
-            "class": "fig is-changed" if shown.is_changed else "fig",
-            "href": self.address(shown.placed),
+            "class": "fig is-changed" if changed else "fig",
+            "href": self.address(placed),
             "data-code": chip.code,
             "data-per": chip.per,
             "title": f"{name}{changed}",
             "aria-label": f"{chip.text}，{name}{changed}，看依据",
         }
         markup = " ".join(f'{key}="{escape(value)}"' for key, value in attributes.items())
-        return f"<a {markup}>{self._words(shown.placed.start, shown.placed.end)}</a>"
+        return f"<a {markup}>{self._words(placed.start, placed.end)}</a>"
 
 
 def chip_label(code: str) -> str:
@@ -197,47 +167,13 @@ def evidence_url_builder(report: Report) -> Address:
     return address
 
 
-def render_draft(report: Report, address: Address, review: Review) -> RenderedDraft:
-    """Render the reviewed draft; `address` gives each chip's URL."""
-    highlights = tuple(_drop_overlaps(_highlights(review)))
-    writer = _Writer(report, address, review, highlights)
-    html = writer.html()
-    anchors = {}
-    for name, place in _anchor_paragraphs(review):
-        anchors[name] = name if name in writer.marked else f"p{place}"
-    return RenderedDraft(mark_safe(html), anchors)  # noqa: S308 - escaped word by word above
+def render_draft(report: Report, draft: Draft, address: Address) -> SafeString:
+    """Render the text of the page; `address` gives each chip's URL."""
+    return mark_safe(_Writer(report, draft, address, {}, "p").html())  # noqa: S308 - escaped above
 
 
-def _anchor_paragraphs(review: Review) -> Iterator[tuple[str, int]]:
-    yield from ((f"f{n}", remark.paragraph) for n, remark in enumerate(review.heeded))
-    yield from ((f"o{n}", place.paragraph) for n, place in enumerate(review.open))
-    yield from ((f"l{n}", place.paragraph) for n, place in enumerate(review.loose))
-
-
-def _highlights(review: Review) -> Iterator[Highlight]:
-    """Yield open places first, because the first of two overlapping highlights wins."""
-    yield from (Highlight(p.start, p.end, f"o{n}", "blank") for n, p in enumerate(review.open))
-    for n, remark in enumerate(review.heeded):
-        finding = remark.finding
-        start, end = _widen_to_chips(review.draft, finding.start, finding.end)
-        yield Highlight(start, end, f"f{n}", _LEVELS[finding.level])
-    yield from (Highlight(p.start, p.end, f"l{n}", "is-loose") for n, p in enumerate(review.loose))
-
-
-def _widen_to_chips(draft: Draft, start: int, end: int) -> tuple[int, int]:
-    """Widen the span so that it splits no chip, and clip it to its paragraph."""
-    for placed in draft.chips:
-        if placed.start < end and start < placed.end:
-            start, end = min(start, placed.start), max(end, placed.end)
-    number = draft.paragraph_at(start)
-    return start, min(end, draft.starts[number] + len(draft.paragraphs[number].text))
-
-
-def _drop_overlaps(marks: Iterator[Highlight]) -> list[Highlight]:
-    disjoint: list[Highlight] = []
-    for mark in marks:
-        if mark.start < mark.end and all(
-            m.end <= mark.start or mark.end <= m.start for m in disjoint
-        ):
-            disjoint.append(mark)
-    return sorted(disjoint, key=lambda mark: mark.start)
+def render_copy(
+    report: Report, draft: Draft, address: Address, now: Mapping[str, str]
+) -> SafeString:
+    """Render another text for a dialog. `now` has what the records say of its outdated chips."""
+    return mark_safe(_Writer(report, draft, address, now, "copy").html())  # noqa: S308 - as above

@@ -30,7 +30,7 @@ def hidden_number(*, required: bool = True) -> forms.IntegerField:
 class AnchorForm(forms.Form):
     """`at` is the place on the page to which a browser without scripts returns."""
 
-    at = forms.RegexField(r"^[pfol][0-9]+\Z", widget=forms.HiddenInput)
+    at = forms.RegexField(r"^p[0-9]+\Z", widget=forms.HiddenInput)
 
 
 class VersionForm(forms.Form):
@@ -44,13 +44,9 @@ class FindingForm(forms.Form):
 
 
 class FixForm(VersionForm, FindingForm):
-    """`stays` says that a marked sentence is kept, or will be changed by hand."""
+    """`stays` says that a marked sentence is kept."""
 
-    stays = forms.ChoiceField(
-        choices=[("kept", "保留"), ("changed", "修改")],
-        required=False,
-        widget=forms.HiddenInput,
-    )
+    stays = forms.ChoiceField(choices=[("kept", "保留")], required=False, widget=forms.HiddenInput)
 
 
 class DismissalForm(FindingForm):
@@ -63,6 +59,10 @@ class DismissalForm(FindingForm):
 
 class NotesForm(forms.Form):
     identity = ListField(forms.CharField(), label="要确认的内容")
+
+
+class FixesForm(VersionForm, NotesForm):
+    """Several findings, whose corrections are made at once."""
 
 
 class SpanForm(VersionForm):

@@ -4,7 +4,6 @@ import json
 from typing import Any
 
 from django.http import HttpRequest
-from django.utils import timezone
 
 from daibiao.lib.nested_texts import map_texts
 from daibiao.lib.starred_text import restore_starred
@@ -12,7 +11,6 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import for_page
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.outline import describe_length
 from daibiao.web.desk.report.draft_html import chip_label
 from daibiao.web.desk.report.text_forms import TextForm
 from daibiao.web.readers import current_reader
@@ -29,9 +27,7 @@ def build_editor_payload(report: Report) -> dict[str, Any]:
     draft, reader = draft_of_report(report), current_reader()
     payload = {
         "version": report.version,
-        "at": timezone.localtime(report.edited_at).strftime("%H:%M"),
         "name": report.name,
-        "length": describe_length(draft),
         "said": [placed.chip.text for placed in draft.chips],
         "lines": for_page(draft),
         "names": {placed.chip.code: chip_label(placed.chip.code) for placed in draft.chips},

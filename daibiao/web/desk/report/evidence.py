@@ -43,7 +43,7 @@ from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import valid_citation
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.models import Report, towns_of
-from daibiao.papers.reports.queries import check_report, draft_of_report, listed, period_of
+from daibiao.papers.reports.queries import draft_of_report, listed, period_of
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import phrase_at
@@ -55,8 +55,8 @@ from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.desk.report.access import get_desk_and_report, get_span, parse_number
 from daibiao.web.desk.report.citations import citation_context, column_sum_context
 from daibiao.web.desk.report.county_scope import town_shares
-from daibiao.web.desk.report.render_part import render_part
-from daibiao.web.desk.report.views import figure_choices
+from daibiao.web.desk.report.inserting import figure_choices
+from daibiao.web.desk.report.page import render_part
 
 MAX_COLUMNS = 6
 ALWAYS_OFFERED = frozenset({"topic", "area", "event__campaign", "event__industry"})
@@ -173,7 +173,10 @@ class MonthBar:
 
 @require_safe
 def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
-    """Show the evidence for the report's period, else the desk's; htmx gets only the drawer."""
+    """Show the evidence for the report's period, else the desk's; htmx gets only the drawer.
+
+    With `?rows` it is only the first rows, for an offer that is not taken yet.
+    """
     desk, report = _desk_and_optional_report(request)
     if report and (citation := valid_citation(code)):
         return _render_citation(request, desk, report, citation)
@@ -199,6 +202,10 @@ def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
         "by_town": town_values,
         "rows": [] if town_values else page_of_rows(figure, towns, period, slice(0, FIRST_ROWS)),
         "more": max(0, counted.rows - FIRST_ROWS),
+    }
+    if report and "rows" in request.GET:
+        return render_part(request, "evidence_rows", context | {"is_brief": True})
+    context |= {
         "sums": None if town_values else _recount(figure, counted, towns, period),
         "bars": _comparison_bars(figure, totals[code], place, period),
         "parts": [require_figure(part) for part in (figure.numerator, figure.denominator) if part],
@@ -209,6 +216,8 @@ def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
         context |= _chip_context(request, desk, report, confirmed_in(totals).get(code, counted))
     if code in confirmed_in(totals):
         context["stated"] = next((s for s in stated_totals(towns, period) if s.code == code), None)
+    if report:
+        return render_part(request, "evidence_part", context)
     is_htmx = "HX-Request" in request.headers
     name = "desk/report/evidence_part.html" if is_htmx else "desk/report/evidence.html"
     return render(request, name, context)
@@ -289,10 +298,6 @@ def _chip_context(
     context: dict[str, object] = {"placed": placed, "may_write": may_write}
     if placed is None or figure.code in NAME_FIGURES:
         return context
-    for sentence in check_report(report, recent_facts(Scope.of_report(report))):
-        for value in sentence.values:
-            if value.start <= placed.start - sentence.start < value.end:
-                context |= {"value": value, "identity": sentence.identity}
     # A sentence written from the records was not read, so there is no reading to show.
     is_written = any(start <= placed.start < end for start, end in written_spans(draft))
     binding = None if is_written else _binding_at(draft.text, placed.start, Scope.of_report(report))

@@ -5,7 +5,7 @@ from http import HTTPStatus
 from urllib.parse import quote
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.http.response import HttpResponseBase
 from django.views.decorators.http import require_safe
 
 from daibiao.core.files.rules import MEDIA, FileKind
@@ -23,7 +23,9 @@ from daibiao.papers.reports.drafts.template_places import held_starts, left_span
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
+from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.exporting import WRITERS
@@ -44,7 +46,9 @@ from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.public_numbers import hidden_numbers_of
-from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.access import get_desk_and_report, require_writer
+from daibiao.web.desk.report.page import render_part
+from daibiao.web.desk.report.papers_for_each import archive_response, named_copies
 from daibiao.web.readers import current_reader
 
 TYPES = {
@@ -53,21 +57,48 @@ TYPES = {
     "html": "text/html; charset=utf-8",
     "txt": "text/plain; charset=utf-8",
 }
+ARCHIVE = "zip"
 NAMES = {"docx": "Word 文档", "pdf": "PDF", "html": "网页", "txt": "纯文字"}
 _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 
 @require_safe
-def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponse:
+def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponseBase:
     """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记.
 
-    One that began as a Word file is that file, filled, unless `?layout=standard`.
+    One that began as a Word file is that file, filled, unless `?layout=standard`. With
+    `?copy=commented` it has a comment at each open place. A ZIP has the papers for each subject.
     """
     desk, row = get_desk_and_report(request, report)
+    follow_records(row)
+    if ending == ARCHIVE and row.is_for_each:
+        return _export_copies(request, desk, row)
     if ending not in TYPES:
         raise Http404
+    if ending == "docx" and request.GET.get("copy") == "commented":
+        return _export_commented(request, desk, row)
+    return _export_text(request, desk, row, ending)
+
+
+def _export_copies(request: HttpRequest, desk: Desk, report: Report) -> HttpResponseBase:
+    require_writer(desk, report)
+    try:
+        return archive_response(report, named_copies(papers_of(report, desk.author)), desk.author)
+    except Refused as error:
+        return render_part(request, "export", {"desk": desk, "report": report, "why": str(error)})
+
+
+def _export_commented(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
+    require_writer(desk, report)
+    try:
+        content = commented_file(report)
+        return own_file_response(request, report, content, report.name, "（核对）")
+    except Refused as error:
+        return offer_standard_layout(request, desk, report, error)
+
+
+def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> HttpResponse:
     is_public = request.GET.get("copy") == "public"
-    follow_records(row)
     draft = draft_of_report(row)
     places = () if is_public else open_places(draft, left_spans(row.places))
     masks, outdated = ([], []) if is_public else (MASK.findall(draft.text), _outdated(row, draft))
@@ -81,7 +112,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
             "hidden_numbers": hidden_numbers_of(row, masks, author_of(request.user)),
             "is_standard": wants_standard_layout(request),
         }
-        return render(request, "desk/report/export.html", context)
+        return render_part(request, "export", context)
     marked, offered = with_offers(draft, table_of(row).rows if places else ())
     if ending == "docx" and not (is_public or wants_standard_layout(request)):
         try:
@@ -103,9 +134,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         data = WRITERS[f".{ending}"](paper)
     except PdfUnavailable as error:
         context = {"desk": desk, "report": row, "why": str(error)}
-        return render(
-            request, "desk/report/export.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
-        )
+        return render_part(request, "export", context)
     if ending == "docx" and not is_public:
         remember_export(row, data)
     note_export(report=row, ending=f"{'（公开稿）' if is_public else ''}.{ending}", by=desk.author)
@@ -138,7 +167,7 @@ def offer_standard_layout(
     request: HttpRequest, desk: Desk, report: Report, reason: Refused
 ) -> HttpResponse:
     context = {"desk": desk, "report": report, "why": str(reason), "offers_standard": True}
-    return render(request, "desk/report/export.html", context)
+    return render_part(request, "export", context, HTTPStatus.OK)
 
 
 def _outdated(report: Report, draft: Draft) -> list[tuple[Placed, str]]:

@@ -10,7 +10,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -63,6 +63,7 @@ from daibiao.web.desk.model_requests import get_own_request
 from daibiao.web.desk.picking import highlighted
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.edit_forms import IncomingForm, hidden_number
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.revisions import finish_request, reply_to, show_changes
 from daibiao.web.form_input import ListField, PresenceField, describe_errors, status_of
 
@@ -295,11 +296,11 @@ def _page(
 ) -> HttpResponse:
     if sent and sent.state == State.DONE:
         form.initial["answer"] = sent.text
-    context = {"desk": desk, "report": report, "form": form, "trouble": describe_errors(form)}
+    context = {"desk": desk, "report": report, "form": form, "why": describe_errors(form)}
     try:
         context |= _sheet_context(Sheet.of_report(report), desk, form)
     except Refused as error:
-        context |= {"trouble": str(error), "is_refused": True}
+        context |= {"why": str(error), "is_refused": True}
     context |= {
         "service": configured_service(report.township),
         "line": form["about"].value() or context.get("line", report.about),
@@ -309,7 +310,7 @@ def _page(
         "next_url": sent and reverse("report-sheet-reply", args=[report.pk, sent.pk]),
         "is_as_drafted": is_as_drafted(report),
     }
-    return render(request, "desk/report/fact_sheet.html", context, status=status_of(form))
+    return render_part(request, "fact_sheet", context, status_of(form))
 
 
 def _sheet_context(sheet: Sheet, desk: Desk, form: SheetForm) -> dict[str, Any]:

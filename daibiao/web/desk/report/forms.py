@@ -1,9 +1,7 @@
 """The form that chooses a new report's source and period."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
-from itertools import islice
 from pathlib import PurePath
 from typing import Any
 
@@ -11,39 +9,42 @@ from django import forms
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
+from daibiao.core.audit.reading import snapshot
 from daibiao.core.files.queries import files_of
 from daibiao.core.people.models import Person
 from daibiao.core.registers.author import Author
-from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.borrowing.source import kind_of_paper
 from daibiao.papers.reports.creation import Start
 from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
+from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import DEPUTY, Scope
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling import sample_template
+from daibiao.papers.reports.filling.file_purpose import Purpose, purpose_of
 from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
-from daibiao.papers.reports.filling.papers_for_each import subjects_in
+from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.forms import BY_SLUG, main_form
 from daibiao.papers.reports.forms.described import OTHER, READY_LINES
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.paper.templates import (
     save_town_template,
-    say_whose,
     words_to_fill,
 )
-from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.paper.word_files import store_checked_upload, word_file_of
 from daibiao.papers.reports.periods import Span, custom_span
 from daibiao.papers.reports.queries import (
     draft_of_report,
     is_borrowed,
-    period_of,
-    reports_until,
     spans,
     templates_of,
 )
-from daibiao.papers.reports.renewing.compose import is_template
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.uploads.reader import (
+    UploadedReport,
+    read_template,
+    read_uploaded_report,
+)
 from daibiao.papers.reports.uploads.structure import load_structure
 from daibiao.papers.reports.writing.drafting import (
     EventChoice,
@@ -62,10 +63,7 @@ FILE = "file"
 BLANK = "blank"
 OWN = "own"
 LENGTHS = ((Length.SHORT.value, "简短"), (Length.USUAL.value, "适中"), (Length.LONG.value, "详细"))
-BORROWED = "borrowed"
-WHOSE = (("", "按题目里的名称判断"), (OWN, "本单位自己的"), (BORROWED, "借来的，或网上找的"))
 REPORT = "report-"
-MAX_REPORTS_OFFERED = 3  # of each, this year's and earlier ones
 
 
 class NewReportForm(forms.Form):
@@ -74,12 +72,12 @@ class NewReportForm(forms.Form):
 
     A line in `about`, or a `ready` one, describes a paper in place of the source. That may be on
     one `subject`, a deputy or an event. A file or a template is counted for its `subject` and
-    `span`, or else for those that it names itself; one for `each` of a kind starts with the first.
+    `span`, or else for those that it names itself, and its text decides what is done with it.
     A `pattern` is a kept file by which a model is to write, whatever the source.
     """
 
     source = forms.ChoiceField(label="从哪里写起")
-    file = forms.FileField(label="以前的报告", required=False)
+    file = forms.FileField(label="文件", required=False, allow_empty_file=True)
     text = forms.CharField(label="粘贴的全文", required=False)
     name = forms.CharField(label="名称", max_length=100, required=False)
     length = forms.ChoiceField(label="篇幅", choices=LENGTHS, required=False)
@@ -92,16 +90,11 @@ class NewReportForm(forms.Form):
     )
     choose_cases = forms.BooleanField(required=False, widget=forms.HiddenInput)
     by_model = PresenceField()
-    renew = PresenceField()
     sample = PresenceField()
-    whose = forms.ChoiceField(choices=WHOSE, required=False)
     pattern = forms.CharField(required=False, widget=forms.HiddenInput)
     about = forms.CharField(label="要写什么", required=False)
     ready = forms.ChoiceField(choices=[(key, key) for key in READY_LINES], required=False)
     described = PresenceField()
-    each = forms.ChoiceField(
-        choices=[(kind, kind.label) for kind in KINDS_WITH_RECORD], required=False
-    )
     requirement = forms.CharField(label="上级的通知", required=False)
     subject = forms.RegexField(
         rf"^(?:{WHOLE_TOWN}|[a-z-]+:[0-9]{{1,15}})$", label="写谁或写哪一件事", required=False
@@ -111,42 +104,41 @@ class NewReportForm(forms.Form):
         self, *args: Any, desk: Desk, templates: list[Template], asked: str = "", **kwargs: Any
     ) -> None:
         super().__init__(*args, **kwargs)
-        asked = self.data.get("source", asked)  # the chosen report must be among the choices
-        self.reports = {f"{REPORT}{report.pk}": report for report in _source_reports(desk, asked)}
-        self.desk, self.past = desk, UploadedReport("")
-        self.past_text, self.only_fills = "", False
+        asked = self.data.get("source", asked)
+        self.desk, self.past, self.content = desk, UploadedReport(""), b""
+        self.past_text, self.notices = "", list[str]()
         self.templates = {str(template.pk): template for template in templates}
+        key = parse_number(asked.removeprefix(REPORT)) if asked.startswith(REPORT) else -1
+        self.earlier = Report.objects.filter(township=desk.town, pk=key).first()
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
         built_in = [
             slug
             for slug, form in BY_SLUG.items()
             if form.scope != "county" and form.is_for(desk.town)
         ]
-        self._choices("source", [FILE, BLANK, *built_in, *self.templates, *self.reports])
+        earlier = [asked] if self.earlier else []
+        self._choices("source", [FILE, BLANK, *built_in, *self.templates, *earlier])
         self._choices("span", [*self.spans, OWN])
         fix_year(self.fields.values(), desk.year)
         self.initial = {
-            "source": next(self._likeliest(asked)),
+            "source": asked if asked in {*built_in, *earlier} else self._usual_form(),
             "span": next(iter(self.spans)),
             "length": Length.USUAL.value,
         }
 
-    def _likeliest(self, asked: str) -> Iterator[str]:
-        """Yield default sources: the requested one, the term's review before a first session,
-        last year's of like length, the newest upload unless it is a template with blanks.
-        """
-        if asked in self.reports or asked in BY_SLUG:
-            yield asked
-        if not self.desk.town.is_street and self.is_first_session:
-            yield "term"
-        for key, report in self.reports.items():
-            if report.year == self.desk.year - 1 and period_of(report).is_about_as_long_as(
-                self.desk.period
-            ):
-                yield key
-        own = ((key, one) for key, one in self.templates.items() if one.county_id is None)
-        yield from (key for key, one in islice(own, 1) if not is_template(one.text))
-        yield main_form(self.desk.town)
+    def _usual_form(self) -> str:
+        is_term_over = not self.desk.town.is_street and self.is_first_session
+        return "term" if is_term_over else main_form(self.desk.town)
+
+    @property
+    def is_upload(self) -> bool:
+        return bool(self.data.get("source") == FILE)
+
+    @property
+    def upload_name(self) -> str:
+        """The file's name, or the first line of a pasted text."""
+        file, title = self.cleaned_data["file"], self.past.text.strip().partition("\n")[0]
+        return (PurePath(file.name).stem if file else title)[:MAX_NAME_CHARS] or "文稿"
 
     @cached_property
     def scope_choices(self) -> ScopeChoices:
@@ -206,11 +198,6 @@ class NewReportForm(forms.Form):
             self.add_error("file", "上传或粘贴了一份，又另选了一份。请只留一样，再试一次。")
         if not self.errors:
             cleaned["chosen"] = self._chosen(cleaned)
-        if cleaned.get("each") and not self.errors:
-            try:
-                subjects_in(self.desk.town, cleaned["chosen"].period, SubjectKind(cleaned["each"]))
-            except Refused as error:
-                self.add_error("each", str(error))
         return cleaned
 
     def _chosen(self, values: dict[str, Any]) -> Span | None:
@@ -238,18 +225,16 @@ class NewReportForm(forms.Form):
             self.add_error("file", "既选了文件又粘贴了文字，请只留一样。")
             return
         if not (file or text):
-            self.add_error(
-                "file", "请选择以前的报告或模板（Word、WPS、PDF 或文本文件），或者改选其他起点。"
-            )
+            self.add_error("file", "请选择文件，或者粘贴全文。")
             return
-        data = text.encode() or file.read(MAX_FILE_BYTES + 1)
+        self.content = text.encode() or file.read(MAX_FILE_BYTES + 1)
         try:
-            self.past = read_template(data)
+            self.past = read_template(self.content)
         except Refused as error:
             self.add_error("file", str(error))
 
     def start(self, by: Author) -> Start:
-        """Return the parameters of the new report; an uploaded file is saved as a template.
+        """Return the parameters of the new report; a file to fill is saved as a template.
 
         A model writes from the facts; an earlier report gives it its kind, and its `past_text`.
         """
@@ -296,30 +281,55 @@ class NewReportForm(forms.Form):
             )
         if cleaned["source"] == BLANK:
             return start
-        if cleaned["source"] in self.reports:
-            return replace(start, earlier=self.reports[cleaned["source"]])
+        if self.earlier and cleaned["source"].startswith(REPORT):
+            return replace(start, earlier=self.earlier, word_file=word_file_of(self.earlier))
+        purpose = purpose_of(self._text_of(cleaned["source"]), start.year)
+        if purpose is Purpose.CHECK and cleaned["source"] == FILE and not cleaned["by_model"]:
+            return self._to_check(start)
         template = self._get_or_save_template(by)
-        if cleaned["whose"]:
-            say_whose(template=template, is_borrowed=cleaned["whose"] == BORROWED, by=by)
         words, structure = template.text, load_structure(template.headings, template.beside)
-        if self.only_fills:
+        if purpose is Purpose.FILL:
             words, structure = words_to_fill(template)
-        subject = self.scope_choices.subject_for(cleaned["subject"], template.text, span.period)
-        if cleaned["each"] and not (subject and subject.kind == cleaned["each"]):
-            subject = subjects_in(town, span.period, SubjectKind(cleaned["each"]))[0]
-        scope = scope_of(town, span.period, subject)
+        scope = self.scope_of(template.text)
         return replace(
             start,
             words=words,
             pattern=template.text,  # without residents, as a model may get it
             is_borrowed=is_borrowed(template),
-            only_fills=self.only_fills,
-            is_renewal_asked=cleaned["renew"],
+            only_fills=purpose is Purpose.FILL,
             carried=structure,
             pictures=[file for file in files_of(template) if file.is_picture],
             word_file=word_file_of(template),
             book=scope.register_slug,
             row=scope.row,
+        )
+
+    def scope_of(self, text: str) -> Scope:
+        """Return the chosen subject and period, or else those that the text names."""
+        period = self.cleaned_data["chosen"].period
+        subject = self.scope_choices.subject_for(self.cleaned_data["subject"], text, period)
+        return scope_of(self.desk.town, period, subject)
+
+    def as_written(self) -> UploadedReport:
+        """Return the upload without reading its gaps as blanks. Raises Refused."""
+        return read_uploaded_report(self.content)
+
+    def _to_check(self, start: Start) -> Start:
+        """Return the start of a finished paper, whose words stay as they are. Raises Refused."""
+        upload, scope = self.as_written(), self.scope_of(self.past.text)
+        with snapshot():
+            paper = verify_upload(upload, recent_facts(scope))
+        own_file = store_checked_upload(upload.package, paper.draft) if upload.package else None
+        self.notices = [*paper.notices]
+        if upload.package and not own_file:
+            self.notices.append("这个文件的版式不能保留，导出时会按公文版式重排。")
+        return replace(
+            start,
+            book=scope.register_slug,
+            row=scope.row,
+            written=paper.draft,
+            brought=upload.pictures,
+            word_file=own_file,
         )
 
     def _described(self, start: Start) -> Start:
@@ -346,20 +356,4 @@ class NewReportForm(forms.Form):
         cleaned, town = self.cleaned_data, self.desk.town
         if cleaned["source"] != FILE:
             return templates_of(town).defer(None).get(pk=cleaned["source"])
-        title = self.past.text.strip().partition("\n")[0]
-        name = (PurePath(cleaned["file"].name).stem if cleaned["file"] else title)[
-            :100
-        ] or "往年报告"
-        return save_town_template(township=town, name=name, past=self.past, by=by)
-
-
-def _source_reports(desk: Desk, requested: str) -> list[Report]:
-    """Return the requested report, then a few from earlier years and from this year."""
-    reports = reports_until(desk.town, desk.year).filter(book="")
-    return [
-        *reports.filter(
-            pk=parse_number(requested.removeprefix(REPORT)) if requested.startswith(REPORT) else -1
-        ),
-        *reports.filter(year__lt=desk.year)[:MAX_REPORTS_OFFERED],
-        *reports.filter(year=desk.year)[:MAX_REPORTS_OFFERED],
-    ]
+        return save_town_template(township=town, name=self.upload_name, past=self.past, by=by)

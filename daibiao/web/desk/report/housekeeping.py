@@ -3,7 +3,7 @@
 from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.lib.refusal import Refused
@@ -13,6 +13,7 @@ from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.paper.templates import set_template_deleted
 from daibiao.web.desk.access import get_reporting_desk, must_write
 from daibiao.web.desk.report.access import get_writable_report
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.form_input import PresenceField, cleaned_or_refused, posted_data, status_of
 
 
@@ -33,7 +34,7 @@ def rename_paper(request: HttpRequest, report: int) -> HttpResponse:
         messages.success(request, f"已改名为《{row.name}》。")
         return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form, "is_signed": row.editions.exists()}
-    return render(request, "desk/report/rename.html", context, status=status_of(form))
+    return render_part(request, "rename", context, status_of(form))
 
 
 @require_POST

@@ -1,14 +1,13 @@
 """Add a red letterhead (版头), an imprint (版记), charts and photos to a report, and serve them."""
 
 from dataclasses import asdict, fields
-from http import HTTPStatus
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.core.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
@@ -26,6 +25,7 @@ from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     VersionForm,
 )
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import (
     PresenceField,
@@ -81,12 +81,7 @@ def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
             return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form}
     context["may_write"] = row.is_written_by(desk.author)
-    return render(
-        request,
-        "desk/report/letterhead.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
-    )
+    return render_part(request, "letterhead", context, status_of(form))
 
 
 def _initial(report: Report) -> dict[str, str]:
@@ -185,11 +180,11 @@ def _render_chooser(
         ],
         "sections": [(n, p.text.partition("。")[0]) for n, p in paragraphs if p.level],
         "may_write": report.is_written_by(desk.author),
-        "trouble": describe_errors(form),
+        "why": describe_errors(form),
         "photo_form" if isinstance(form, PhotoForm) else "chart_form": form,
         "instead": (form["instead"].value() or "") if isinstance(form, PhotoForm) else "",
     }
-    return render(request, "desk/report/chart.html", context, status=status_of(form))
+    return render_part(request, "chart", context, status_of(form))
 
 
 def _must_write(desk: Desk, report: Report) -> None:

@@ -1,4 +1,4 @@
-"""请大模型复核 on any page: show the request, send it, and take the answer."""
+"""The form of 请大模型复核, and what its dialog shows of the request."""
 
 from contextlib import suppress
 from typing import Any
@@ -8,18 +8,13 @@ from django.contrib import messages
 from django.http import HttpRequest
 from pydantic import ValidationError
 
-from daibiao.core.model_service.actions import own_request, start_request
-from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.model_service.queries import configured_service
 from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.linking.request import LinkQuestions, LinkRequest
 from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.papers.reports.models import RequestPurpose
 from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS
-from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.edit_forms import hidden_number
 from daibiao.web.form_input import ListField, PresenceField
 
 MAX_KEYS_CHARS = 500_000
@@ -28,14 +23,13 @@ MAX_KEYS_CHARS = 500_000
 class LinkingForm(forms.Form):
     """`keys` are the questions that were copied, so a later edit cannot misplace a link.
 
-    `shown` is the digest of the request that was read, and `sent` the request to the service whose
-    reply stands for an `answer`. Of the records that were `listed`, those in `fact` are ticked.
+    `shown` is the digest of the request that was read. Of the records that were `listed`, those in
+    `fact` are ticked.
     `choose` is the button that words the request anew; "all" also chooses the `proposed` cases.
     """
 
     send = PresenceField()
     shown = forms.CharField(max_length=40, required=False, widget=forms.HiddenInput)
-    sent = hidden_number(required=False)
     keys = forms.CharField(max_length=MAX_KEYS_CHARS, required=False, widget=forms.HiddenInput)
     answer = forms.CharField(label="复核的答复", max_length=MAX_ANSWER_CHARS, required=False)
     choose = forms.ChoiceField(choices=[(one, one) for one in ("ticked", "all")], required=False)
@@ -59,31 +53,12 @@ class LinkingForm(forms.Form):
             return LinkQuestions.model_validate_json(self.cleaned_data["keys"])
         return None
 
-    def reply(self, desk: Desk) -> str:
-        """Return the pasted answer, or else the service's; nothing if there is neither.
-
-        Raises Refused if the service has not answered.
-        """
-        pasted: str = self.cleaned_data["answer"]
-        sent = own_request(desk.author, self.cleaned_data["sent"] or 0)
-        if pasted or sent is None:
-            return pasted
-        if sent.state != State.DONE:
-            raise Refused("大模型还没有答完，请稍候再按。" if sent.is_open else sent.error)
-        return sent.text
-
     def as_read(self, outgoing: LinkRequest | None) -> LinkRequest | None:
         """Return the request if it is the one that the page showed. Raises Refused."""
         shown = self.cleaned_data["shown"]
         if outgoing and shown and shown != identity_of(outgoing.text):
             raise Refused("正文、台账或勾选刚有改动，没有发送。请看过现在要发出的文字再发送。")
         return outgoing
-
-    def sent_request(self, desk: Desk, outgoing: LinkRequest | None) -> ModelRequest | None:
-        """Send the request if that was pressed; return it, or the one that was sent before."""
-        if self.cleaned_data["send"] and (read := self.as_read(outgoing)):
-            return start_request(desk.author, desk.town, RequestPurpose.READING, read.text)
-        return own_request(desk.author, self.cleaned_data["sent"] or 0)
 
 
 def linking_context(

@@ -27,8 +27,8 @@ from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.groups import CONGRESS_ONLY
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.question_forms import DeputyAnswersForm, YearQuestionsForm
-from daibiao.web.desk.report.render_part import render_part
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.desk.rows.report_note import NoteForm
 from daibiao.web.form_input import posted_data, status_of

@@ -1,4 +1,4 @@
-"""写谁 and 统计期间 above the table of values, with the term's first day and its missing years."""
+"""The dialog for 写谁 and 统计期间, with the term's first day and its missing years."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -9,8 +9,7 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
-from django.views.decorators.http import require_POST
+from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.core.people.models import Term
 from daibiao.core.people.queries import usual_level
@@ -19,7 +18,9 @@ from daibiao.core.places.queries import period_of
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.term_start import save_term
+from daibiao.papers.reports.borrowing.source import PaperSource
 from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.borrowed_rows import say_whose
 from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
@@ -43,12 +44,17 @@ from daibiao.papers.reports.totals.term_totals import NOTHING_ELSE
 from daibiao.papers.reports.values import format_number
 from daibiao.text.prose.outline import reviewed_years
 from daibiao.web.date_fields import DayField
-from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
+from daibiao.web.desk.report.page import render_part
+from daibiao.web.form_input import describe_errors
 
 MAX_TERM_NUMBER = 99
 MAX_STATED_DIGITS = 12
+BORROWED = "borrowed"
+WHOSE = (("own", "本单位自己的"), (BORROWED, "借来的，或网上找的"))
 Write = Callable[[dict[str, Any]], None]
 
 
@@ -87,6 +93,7 @@ class ScopeChoices:
 class ScopeForm(VersionForm):
     subject = forms.ChoiceField(label="写谁")
     span = forms.ChoiceField(label="统计期间")
+    whose = forms.ChoiceField(label="这是谁的稿子", choices=WHOSE, required=False)
 
     def __init__(self, *args: Any, choices: ScopeChoices) -> None:
         super().__init__(*args)
@@ -157,10 +164,19 @@ class StatedYearsForm(VersionForm):
         return stated
 
 
-def scope_context(report: Report) -> dict[str, Any]:
-    """Return what `paper_scope.html` shows for a stored report."""
+def lacks_scope(report: Report) -> bool:
+    """Whether a paper on several years is counted for one, or lacks the totals of some."""
     scope = Scope.of_report(report)
+    if scope.is_several_years:
+        years = (year for total in incomplete_totals(report) for year in total.years)
+        return any(year.stated is None for year in years)
+    return bool(reviewed_years(draft_of_report(report).text, scope.year)) and may_rescope(report)
+
+
+def _scope_context(report: Report) -> dict[str, Any]:
+    scope, source = Scope.of_report(report), PaperSource.load(report.source)
     context: dict[str, Any] = {"scope": scope, "stated_years": StatedYearsForm(report=report)}
+    context["source"] = source if source.template else None
     if scope.town is None or not may_rescope(report):
         return context
     choices, span = ScopeChoices.of_report(scope.town, report)
@@ -181,9 +197,11 @@ def _latest_term(town: Township) -> Term:
     return latest or Term(township=town, level=level)
 
 
-@require_POST
+@require_http_methods(["GET", "HEAD", "POST"])
 def change_scope(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_writable_report(request, report)
+    if request.method != "POST":
+        return _dialog(request, desk, row)
     choices, _ = ScopeChoices.of_report(desk.town, row)
     form = ScopeForm(request.POST, choices=choices)
 
@@ -191,13 +209,15 @@ def change_scope(request: HttpRequest, report: int) -> HttpResponse:
         subject, span = choices.subjects.get(cleaned["subject"]), choices.spans[cleaned["span"]]
         scope = scope_of(desk.town, span.period, subject)
         rescope_report(report=row, version=cleaned["version"], scope=scope, by=desk.author)
+        if cleaned["whose"]:
+            say_whose(report=row, is_borrowed=cleaned["whose"] == BORROWED, by=desk.author)
         whom = subject.label if subject else desk.town
         messages.success(request, f"已按{whom}、{span.name}重新填写、核对。")
         named = propose_subject(draft_of_report(row).text, desk.town, span.period)
         if named and named != subject:
             messages.warning(request, f"稿子里写的是{named.label}，现在填的是{whom}的数，请核对。")
 
-    return _back_to_table(request, row, form, write, "写谁和统计期间")
+    return _write(request, desk, row, form, write)
 
 
 @require_POST
@@ -217,7 +237,7 @@ def date_term(request: HttpRequest, report: int) -> HttpResponse:
             rescope_report(report=row, version=cleaned["version"], scope=scope, by=desk.author)
         messages.success(request, "已记下首次会议日期；写错了可以在“设置 › 届次”里改。")
 
-    return _back_to_table(request, row, form, write, "本届的首次会议")
+    return _write(request, desk, row, form, write)
 
 
 @require_POST
@@ -229,15 +249,21 @@ def state_missing_years(request: HttpRequest, report: int) -> HttpResponse:
         state_years(report=row, version=cleaned["version"], totals=form.stated, by=desk.author)
         messages.success(request, "已记下。这些数以后用到时都标明是人工填报的。")
 
-    return _back_to_table(request, row, form, write, "补填没有台账的年份")
+    return _write(request, desk, row, form, write)
 
 
-def _back_to_table(
-    request: HttpRequest, report: Report, form: forms.Form, write: Write, title: str
+def _write(
+    request: HttpRequest, desk: Desk, report: Report, form: forms.Form, write: Write
 ) -> HttpResponse:
-    back = reverse("report-values", args=[report.pk])
-    return (
-        redirect(back)
-        if write_if_valid(form, write)
-        else render_rejected(request, form, title, back)
-    )
+    """Return to the paper, or to the dialog if it still asks something or refuses the form."""
+    if write_if_valid(form, write):
+        asks_more = not isinstance(form, StatedYearsForm) and lacks_scope(report)
+        return redirect("report-scope" if asks_more else "report-page", report.pk)
+    report.refresh_from_db()
+    sent = {"stated_years": form} if isinstance(form, StatedYearsForm) else {}
+    return _dialog(request, desk, report, why=describe_errors(form), sent=form.data, **sent)
+
+
+def _dialog(request: HttpRequest, desk: Desk, report: Report, **refused: Any) -> HttpResponse:
+    context = {"desk": desk, "report": report, **_scope_context(report), **refused}
+    return render_part(request, "paper_scope", context)

@@ -1,91 +1,118 @@
-"""每人一份: list the papers that a settled one gives for all of its kind, and download them."""
+"""各填一份: the papers that a settled one gives for all of its kind, to look at and download."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from io import BytesIO
+from typing import Any
 from zipfile import ZipFile
 
-from django.contrib import messages
+from django import forms
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
-from django.shortcuts import redirect, render
-from django.views.decorators.http import require_safe
+from django.shortcuts import redirect
+from django.views.decorators.http import require_http_methods
 
 from daibiao.core.registers.author import Author
+from daibiao.figures.subjects import KINDS_BY_SLUG, KINDS_WITH_RECORD, SubjectKind
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import follow_records, note_export
-from daibiao.papers.reports.drafts.template_places import load_places
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.filling.papers_for_each import PaperForOne, SettledPaper
-from daibiao.papers.reports.links import load_links
-from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
+from daibiao.papers.reports.filling.papers_for_each import PaperForOne, papers_of, set_for_each
+from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.paper.masking import hide_in_draft
 from daibiao.papers.reports.paper.pictures import pictures_of
 from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.paper.word_files import filled_file, layout_notice, require_readable
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.text.documents import docx
-from daibiao.web.desk.report.access import get_writable_report
+from daibiao.web.desk.report.access import get_writable_report, parse_number
+from daibiao.web.desk.report.draft_html import evidence_url_builder, render_copy
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.downloads import download_response
+from daibiao.web.form_input import describe_errors, posted_data
 from daibiao.web.readers import current_reader
 
-
-def _papers_of(report: Report, by: Author) -> list[PaperForOne]:
-    """Raises Refused."""
-    if report.form:
-        raise Refused("这一份是照台账起草的，写的是本人的事，不能套给别人。请用“填一份模板”。")
-    follow_records(report)
-    facts, places = recent_facts(Scope.of_report(report)), load_places(report.places)
-    draft, links = draft_of_report(report), load_links(report.links)
-    return [*SettledPaper(draft, facts, links, places, by).papers()]
+Copies = Sequence[tuple[str, Draft]]  # each with the name of its file
 
 
-@require_safe
-def list_papers(request: HttpRequest, report: int) -> HttpResponse:
+class EachForm(forms.Form):
+    """Without a `kind`, the paper stands for itself alone again."""
+
+    kind = forms.TypedChoiceField(
+        choices=[(kind, kind.label) for kind in KINDS_WITH_RECORD],
+        coerce=SubjectKind,
+        required=False,
+        empty_value=None,
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def choose_each(request: HttpRequest, report: int) -> HttpResponse:
+    """Ask for whom the papers are, or list them; with `?row=` show that subject's."""
     desk, row = get_writable_report(request, report)
-    try:
-        papers = _papers_of(row, desk.author)
-    except Refused as error:
-        messages.error(request, str(error))
-        return redirect("report-values", row.pk)
-    context = {
-        "desk": desk,
-        "report": row,
-        "kind": papers[0].subject.kind,
+    form = EachForm(posted_data(request))
+    if form.is_valid():
+        try:
+            set_for_each(report=row, kind=form.cleaned_data["kind"], by=desk.author)
+            return redirect("report-page", row.pk)
+        except Refused as error:
+            form.add_error(None, str(error))
+    why = describe_errors(form) if form.is_bound else ""
+    likely = KINDS_BY_SLUG.get(row.book) or unnamed_subject_kind(draft_of_report(row).text)
+    context = {"desk": desk, "report": row, "kinds": KINDS_WITH_RECORD, "kind": likely, "why": why}
+    if row.is_for_each:
+        try:
+            context |= _listed(row, desk.author, parse_number(request.GET.get("row", "")))
+        except Refused as error:
+            context["why"] = str(error)
+    return render_part(request, "papers_for_each", context)
+
+
+def _listed(report: Report, by: Author, shown_row: int) -> dict[str, Any]:
+    follow_records(report)
+    papers = papers_of(report, by)
+    shown = next((paper for paper in papers if paper.subject.row == shown_row), None)
+    address = evidence_url_builder(report)
+    return {
         "papers": [(paper, paper.open_words(current_reader().star)) for paper in papers],
         "unfinished": sum(bool(paper.open) for paper in papers),
-        "layout_notice": layout_notice(row, draft_of_report(row)),
+        "layout_notice": layout_notice(report, draft_of_report(report)),
+        "signed": report.editions.filter(version=report.version).exclude(copies=[]).first(),
+        "shown": shown,
+        "shown_sheet": shown and render_copy(report, shown.draft, address, {}),
     }
-    return render(request, "desk/report/papers_for_each.html", context)
 
 
-@require_safe
-def download_papers(request: HttpRequest, report: int) -> HttpResponseBase:
-    """Download a ZIP of Word files; the name of one with open blanks says so."""
-    desk, row = get_writable_report(request, report)
-    try:
-        papers = _papers_of(row, desk.author)
-    except Refused as error:
-        messages.error(request, str(error))
-        return redirect("report-values", row.pk)
+def named_copies(papers: Sequence[PaperForOne]) -> Copies:
+    """Number the papers; the name of one with open blanks says so."""
+    copies = []
+    for number, paper in enumerate(papers, 1):
+        unfinished = f"（空{len(paper.open)}处）" if paper.open else ""
+        copies.append((f"{number:02} {paper.file_name}{unfinished}", paper.draft))
+    return copies
+
+
+def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> HttpResponseBase:
+    """Return the download of a ZIP with a Word file for each copy."""
+    report = paper.report if isinstance(paper, Edition) else paper
     file = BytesIO()
     with ZipFile(file, "w") as archive:
-        for number, paper in enumerate(papers, 1):
-            unfinished = f"（空{len(paper.open)}处）" if paper.open else ""
-            archive.writestr(
-                f"{number:02} {paper.file_name}{unfinished}.docx", _word_file(row, paper)
-            )
-    note_export(report=row, ending=f"（{len(papers)}份）.zip", by=desk.author)
-    name = safe_file_name(f"{row.year}年各{papers[0].subject.kind.label}")
-    return download_response(f"{name}（{len(papers)}份）.zip", file.getvalue())
+        for name, draft in copies:
+            archive.writestr(f"{name}.docx", _word_file(report, paper, draft))
+    ending = f"（{len(copies)}份）.zip"
+    note_export(report=report, ending=ending, by=by)
+    name = safe_file_name(f"{report.year}年各{KINDS_BY_SLUG[report.book].label}")
+    return download_response(name + ending, file.getvalue())
 
 
-def _word_file(report: Report, paper: PaperForOne) -> bytes:
+def _word_file(report: Report, paper: Report | Edition, draft: Draft) -> bytes:
     with suppress(Refused):
-        if own := filled_file(report, paper.draft):
+        if own := filled_file(report, draft):
             require_readable(own, current_reader())
             return own
-    shown = hide_in_draft(paper.draft, current_reader().star)
-    blanks = [(place.start, place.end) for place in paper.open]
-    return docx.write(paper_of(shown, blanks, dress_of(report), pictures_of(report, shown)))
+    shown = hide_in_draft(draft, current_reader().star)
+    blanks = [(place.start, place.end) for place in open_places(draft)]
+    return docx.write(paper_of(shown, blanks, dress_of(paper), pictures_of(report, shown)))

@@ -1,13 +1,16 @@
-"""Say above each paragraph of the table of values which rows it counts, and let her change that."""
+"""Beside a value in focus: which rows its paragraph counts, and what else its blank can take."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Any
 
+from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import Subject
 from daibiao.figures.subperiods import stretch_label
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import ROWS
+from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.paper_scope import subjects_of
 from daibiao.papers.reports.filling.paragraph_scope import (
     PARTS_OF_A_TERM,
@@ -15,50 +18,74 @@ from daibiao.papers.reports.filling.paragraph_scope import (
     ParagraphScope,
 )
 from daibiao.papers.reports.filling.stored_table import StoredTable
-from daibiao.papers.reports.filling.value_lines import SentenceLine
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, Blank
+from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
 
 Choices = Sequence[tuple[str, str]]
+_TYPED = {FOR_ONE: "自己填，只用于这一份", FOR_ALL: "自己填，各份都用"}
 
 
 @dataclass(frozen=True)
 class ShownScope:
-    """The scope of the paragraph at `index`. It has its choices only while she changes it."""
+    """The scope of the paragraph at `index`: its `subject` and `months`, each with its name."""
 
     index: int
-    words: str
     subject: str
+    subject_name: str
     months: str
-    subjects: Choices = ()
-    parts: Choices = ()
+    months_name: str
+    subjects: Choices
+    parts: Choices
+
+
+@dataclass(frozen=True)
+class LinkSelect:
+    """Chooses what the blanks at `spans` are filled with."""
+
+    label: str
+    spans: Sequence[str]
+    choices: Choices
+    chosen: str = ""
+
+
+def value_context(table: StoredTable, row: ValueRow, by: Author) -> dict[str, Any]:
+    """Return what `paragraph_scope.html` shows for a value or a blank."""
+    kinds = [paragraph.kind for paragraph in table.review.draft.paragraphs]
+    blanks = [one for one in table.rows if one.state is ValueState.OPEN and not one.is_marked]
+    likely = ((one, one.likely_offer) for one in blanks if one.paragraph == row.paragraph)
+    in_table = _table_around(kinds, row.paragraph)
+    return {
+        "paragraph_scope": ParagraphScopes(table).shown(row),
+        "likely_offers": [(one, offer) for one, offer in likely if offer],
+        "empty_cells": [one.span for one in blanks if one.paragraph in in_table],
+        "link_selects": [*_link_selects(table, row, in_table, by)],
+    }
 
 
 class ParagraphScopes:
     def __init__(self, table: StoredTable) -> None:
         self._table, self._paper = table, table.reader.period.book.facts.scope
 
-    def shown(self, lines: Sequence[SentenceLine], editing: int | None) -> dict[int, ShownScope]:
-        """Return by the offset of its first line the scope of each paragraph that has a number."""
-        if self._paper.town is None or self._paper.is_of_event:
-            return {}
-        firsts = {line.paragraph: line.start for line in reversed(lines)}
-        places = (row.place for line in reversed(lines) for row in line.rows[::-1] if row.place)
-        numbers = {one.sentence.paragraph: one for one in places if one.mention.amount}
-        shown = {}
-        for index, place in numbers.items():
-            if self._table.reader.draft.paragraphs[index].kind in ROWS:
-                continue
-            scope = self._table.ranker.scope_at(place)
-            subject = scope.subject.value if scope.subject else ""
-            whom = self._subjects.get(subject, "") if subject else str(self._paper.place)
-            when = self._parts.get(scope.months) or stretch_label(scope.months)
-            choices = ([*self._subjects.items()], [*self._parts.items()]) * (index == editing)
-            shown[firsts[index]] = ShownScope(
-                index, f"{whom} · {when}", subject, scope.months, *choices
-            )
-        return shown
+    def shown(self, row: ValueRow) -> ShownScope | None:
+        """Return the scope at a number in prose; None where there is none to choose."""
+        is_in_table = self._table.reader.draft.paragraphs[row.paragraph].kind in ROWS
+        if is_in_table or not (self._subjects and row.place and row.place.mention.amount):
+            return None
+        scope = self._table.ranker.scope_at(row.place)
+        subject = scope.subject.value if scope.subject else ""
+        return ShownScope(
+            row.paragraph,
+            subject,
+            self._subjects.get(subject, ""),
+            scope.months,
+            self._parts.get(scope.months) or stretch_label(scope.months),
+            [*self._subjects.items()],
+            [*self._parts.items()],
+        )
 
     def chosen(self, subject: str, months: str) -> ParagraphScope:
-        """Return the scope that the selects sent. Raises Refused."""
+        """Return the scope that the page sent. Raises Refused."""
         if subject not in self._subjects or months not in self._parts:
             raise Refused("请重新选这一段写谁和统计期间。")
         return ParagraphScope(Subject.parse(subject), months)
@@ -77,3 +104,62 @@ class ParagraphScopes:
         parts = PARTS_OF_A_TERM if paper.is_several_years else PARTS_OF_A_YEAR
         is_divisible = paper.is_several_years or paper.is_year
         return {"": "全年" if paper.is_year else "整个统计期间"} | (parts if is_divisible else {})
+
+
+def _table_around(kinds: Sequence[str], index: int) -> range:
+    """Return the paragraphs of the table that has this one; none for prose."""
+    if kinds[index] != "row":
+        return range(0)
+    first, last = index, index
+    while first and kinds[first - 1] == "row":
+        first -= 1
+    while last + 1 < len(kinds) and kinds[last + 1] == "row":
+        last += 1
+    return range(first, last + 1)
+
+
+def _link_selects(
+    table: StoredTable, row: ValueRow, paragraphs: range, by: Author
+) -> Iterator[LinkSelect]:
+    """Yield the choice for a cell's column or row, or for one blank of a paper on a subject."""
+    facts = table.reader.period.book.facts
+    if not (paragraphs or facts.scope.subject):
+        return
+    linker = BlankLinker(table.template, SubjectColumns(facts, by))
+    overlapping = (
+        one for one in table.template.blanks if one.start < row.end and row.start < one.end
+    )
+    if (blank := next(overlapping, None)) is None:
+        return
+    owner, cell = linker.owner_of(blank), table.template.cells.get(blank)
+    if cell and cell.above and owner != linker.scope.subject:
+        yield from _line_selects(table, linker, blank, paragraphs)
+    elif (columns := linker.column_choices(owner)) and not (cell and cell.is_total):
+        yield LinkSelect("这一处填", [blank.span], [*_TYPED.items(), *columns], blank.link)
+
+
+def _line_selects(
+    table: StoredTable, linker: BlankLinker, blank: Blank, paragraphs: range
+) -> Iterator[LinkSelect]:
+    """A column or a row can be linked as a whole if each of its cells is somebody else's."""
+    draft = table.review.draft
+
+    def position(one: Blank) -> tuple[int, int]:
+        index = draft.paragraph_at(one.start)
+        return index, draft.text.count("\t", draft.starts[index], one.start)
+
+    positions = {one: position(one) for one in table.template.cells if linker.owner_of(one)}
+    own = position(blank)
+    for axis, label in ((1, "整列改用"), (0, "整行改用")):
+        line = [
+            one for one, at in positions.items() if at[0] in paragraphs and at[axis] == own[axis]
+        ]
+        owners = [linker.owner_of(one) for one in line]
+        if len(line) > 1 and len(set(owners)) == len(owners):
+            starts = {one.start for one in line}
+            offers = (offer for row in table.rows if row.start in starts for offer in row.offers)
+            codes = [one.chip.code for one in line if one.chip]
+            codes += (operand.key for offer in offers for operand in offer.link.operands[:1])
+            choices = [*linker.figure_choices(line, codes), *linker.column_choices(owners[0])]
+            spans = [one.span for one in line]
+            yield LinkSelect(label, spans, [*choices, (FOR_ONE, "清空，自己填")])

@@ -1,10 +1,9 @@
-"""Per-paragraph choices in the report editor, and the cards of paragraphs awaiting a decision."""
+"""The choices for one paragraph of a paper, and what the records could still add to it."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from daibiao.core.people.visibility import may_see
 from daibiao.core.registers.author import Author
@@ -21,17 +20,17 @@ from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.forms.breaks import index_of_whole, without_breaks
 from daibiao.papers.reports.forms.composer import follows_outline, subjects_in
+from daibiao.papers.reports.forms.form import parts_in
 from daibiao.papers.reports.forms.outline import outdated_paragraphs
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.revisions.order import fingerprints_of
 from daibiao.papers.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.papers.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR
 from daibiao.papers.reports.sentences.rendering import Renderer
 from daibiao.papers.reports.stories.questions import questions_for
 from daibiao.papers.reports.stories.story import story_of
-from daibiao.papers.reports.writing.case_choice import takes_cases
 from daibiao.papers.reports.writing.drafting import news_body, opens_new_term
 from daibiao.papers.reports.writing.gaps import (
     missing_towns,
@@ -47,65 +46,35 @@ from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (
     DecisionForm,
 )
-from daibiao.web.desk.report.quick_edits import run_quick_edit
-from daibiao.web.desk.report.render_part import render_part
-from daibiao.web.desk.report.sentence_checks import shown_cases
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.sentence_sources import sentence_context
 from daibiao.web.office_wording import worded
-
-
-@dataclass(frozen=True)
-class DecisionCard:
-    """A paragraph that awaits a decision; `replacement` is this year's text for an outdated one."""
-
-    index: int
-    quote: str
-    subjects: tuple[str, ...] = ()
-    replacement: str = ""
-    practice: str = ""
-    unmatched: tuple[str, ...] = ()
-    is_written: bool = False
-
-    @property
-    def subject_names(self) -> str:
-        return _names(self.subjects)
 
 
 def _names(keys: tuple[str, ...] | list[str]) -> str:
     return "、".join(worded(subjects()[key].name) for key in keys if key in subjects())
 
 
-def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str, Any]:
-    """Return the sidebar context for paragraph decisions and missing subjects."""
+def gaps_context(report: Report, review: Review) -> dict[str, Any]:
+    """Return what `gaps.html` shows: the subjects and the facts that the paper lacks."""
+    facts = recent_facts(Scope.of_report(report))
     draft, scope = review.draft, facts.scope
-    quotes = [MARKS.sub("", paragraph.text) for paragraph in draft.paragraphs]
-    outdated = [
-        DecisionCard(
-            old.index,
-            quotes[old.index],
-            old.subjects,
-            old.replacement.text.replace(MARK, "") if old.replacement else "",
-            practice=old.practice,
-            unmatched=old.unmatched,
-            is_written=old.is_written,
-        )
-        for old in outdated_paragraphs(draft, facts)
-    ]
     # Any other report lacks nearly every subject; writing them all waits until the clerk asks.
     is_built_in = report.form in BY_SLUG and follows_outline(draft, BY_SLUG[report.form])
     expected = usual_subjects(report.form, scope) if is_built_in and scope.takes_statements else []
     is_yearly = is_built_in and "opening" in BY_SLUG[report.form].subjects
-    planned = [key for card in outdated if card.replacement for key in card.subjects]
-    unreported = {} if report.form else unreported_events(draft, planned, facts)
+    outdated = outdated_paragraphs(draft, facts)
+    planned = [key for old in outdated if old.replacement for key in old.subjects]
+    is_prose = 2 * sum(one.kind in ROWS for one in draft.paragraphs) < len(draft.paragraphs)
+    is_own_review = is_prose and not (report.form or report.book)
+    unreported = unreported_events(draft, planned, facts) if is_own_review else {}
     return {
-        "outdated": outdated,
+        "missing_parts": [
+            part for part, is_in in parts_in(report.form, BY_SLUG, draft.text) if not is_in
+        ],
         "unreported": [
             (key, worded(subjects()[key].name), text) for key, text in unreported.items()
         ],
-        "replaceable": sum(bool(card.replacement) for card in outdated),
-        "proposals": [DecisionCard(index, quotes[index]) for index in review.proposals],
-        "unseen_cases": shown_cases(review, facts),
-        "takes_cases": takes_cases(report) and not any(one.model for one in review.checked),
         "invitation": _invitation(report, draft, facts) if is_built_in else "",
         "news": "\n".join((draft.title, *news_body(draft))) if report.form == "bulletin" else "",
         "is_first_session": report.form == "presidium" and opens_new_term(facts),
@@ -116,7 +85,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
         "first_year": plain_text(Renderer(facts).render("{first_event:year}"))
         if scope.is_several_years
         else "",
-        "subjects": offered_subjects() if scope.town else {},
+        "has_subjects": scope.town is not None and is_prose,
         "is_built_in": is_built_in,
         "unused": _unused(report, draft, facts) if is_built_in else [],
         "unknown": _names(unknown_subjects(expected, facts)),
@@ -197,7 +166,12 @@ def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
 def _choices(report: Report, draft: Draft, index: int, viewer: Author) -> dict[str, Any]:
     chosen, facts = draft.paragraphs[index], recent_facts(Scope.of_report(report))
     present = subjects_in(draft)
+    old = next((one for one in outdated_paragraphs(draft, facts) if one.index == index), None)
+    has_topics = old is not None and not old.is_written and facts.scope.town is not None
     common = {
+        "mark": fingerprints_of(draft)[index],
+        "topics": offered_subjects() if has_topics else {},
+        "chosen_topics": old.subjects if old else (),
         "quote": MARKS.sub("", chosen.text),
         "is_text": chosen.kind not in ROWS and not chosen.pictures,
         "takes_sheet": form_of(report) is not None,
@@ -225,11 +199,6 @@ def _choices(report: Report, draft: Draft, index: int, viewer: Author) -> dict[s
     }
 
 
-@require_POST
-def apply_paragraph_choice(request: HttpRequest, report: int) -> HttpResponse:
-    return run_quick_edit(request, report, DecisionForm(request.POST), _steer)
-
-
-def _steer(form: DecisionForm, report: Report, by: Author) -> str:
+def apply_paragraph_choice(form: DecisionForm, report: Report, by: Author) -> str:
     version = form.cleaned_data["version"]
     return decide(report=report, version=version, decision=form.chosen, by=by) + "。"

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -29,6 +29,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request
 from daibiao.web.desk.report.access import get_writable_report, parse_number
 from daibiao.web.desk.report.edit_forms import IncomingForm, OrderForm
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.revisions import part_choices, show_changes
 from daibiao.web.form_input import describe_errors, posted_data, status_of
 
@@ -80,13 +81,12 @@ def _send(request: HttpRequest, desk: Desk, report: Report, shown: str) -> HttpR
         )
     if not sent.is_open:
         raise Refused(sent.error)
-    return redirect("report-polished", report.pk, sent.pk, 0)
+    return redirect("report-polished", report.pk, sent.pk)
 
 
 @require_safe
-def show_reply(request: HttpRequest, report: int, pk: int, index: int) -> HttpResponse:
-    """Show the reply as it comes, and then as changes. The request knows its part, not `index`."""
-    del index
+def show_reply(request: HttpRequest, report: int, pk: int) -> HttpResponse:
+    """Show the reply as it comes, and then as changes."""
     desk, row = get_writable_report(request, report)
     sent = get_own_request(desk, pk)
     if sent.report not in {row.pk, None}:
@@ -110,7 +110,7 @@ def _page(
     context = {
         "desk": desk,
         "report": report,
-        "trouble": describe_errors(form) if form.is_bound else "",
+        "why": describe_errors(form) if form.is_bound else "",
         "parts": parts,
         "chosen": chosen,
         "instruction": form["instruction"].value() or ""
@@ -122,9 +122,9 @@ def _page(
         "shown": identity_of(outgoing),
         "service": configured_service(report.township),
         "model_request": sent,
-        "next_url": sent and reverse("report-polished", args=[report.pk, sent.pk, 0]),
+        "next_url": sent and reverse("report-polished", args=[report.pk, sent.pk]),
     }
-    return render(request, "desk/report/revision_order.html", context, status=status_of(form))
+    return render_part(request, "revision_order", context, status_of(form))
 
 
 def _remarks(report: Report, draft: Draft, index: int) -> str:

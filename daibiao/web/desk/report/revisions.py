@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from daibiao.core.model_service.actions import own_request, settle_request
 from daibiao.core.model_service.models import ModelRequest, State
@@ -40,8 +40,7 @@ from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.edit_forms import IncomingForm, RevisionForm
-from daibiao.web.desk.report.quick_edits import run_quick_edit
-from daibiao.web.desk.report.render_part import render_part
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.form_input import posted_data
 
 
@@ -168,12 +167,7 @@ def _answered_remarks(report: Report, comparison: Comparison) -> list[MarginNote
     return [note for note in told if note.paragraph in changed]
 
 
-@require_POST
-def accept_revision(request: HttpRequest, report: int) -> HttpResponse:
-    return run_quick_edit(request, report, RevisionForm(request.POST), _accept)
-
-
-def _accept(form: RevisionForm, report: Report, by: Author) -> str:
+def accept_revision(form: RevisionForm, report: Report, by: Author) -> str:
     version, changes = form.cleaned_data["version"], form.cleaned_data["change"]
     apply_changes(report=report, version=version, changes=changes, by=by)
     if form.cleaned_data["remark"]:

@@ -8,15 +8,13 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
-from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.linking.request import LinkQuestions
 from daibiao.papers.reports.model_requests import request_of, start_reading
 from daibiao.papers.reports.models import Report, RequestPurpose
-from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import comes_from_table, get_writable_report
+from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.link_forms import LinkingForm, linking_context, report_outcome
-from daibiao.web.desk.report.render_part import render_part
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.form_input import describe_errors, posted_data
 
 
@@ -27,30 +25,22 @@ def read_again(request: HttpRequest, report: int) -> HttpResponse:
     if form.is_valid() and not form.cleaned_data["choose"]:
         try:
             _send_or_take(request, form, row, desk)
-            return _next_page(request, row, is_sent=form.cleaned_data["send"])
+            is_waiting = form.cleaned_data["send"] and request_of(
+                row, RequestPurpose.READING, desk.author
+            )
+            return redirect("report-second-reading" if is_waiting else "report-page", row.pk)
         except Refused as error:
             form.add_error(None, str(error))
-    from_table = comes_from_table(request)
     context = {
         "desk": desk,
         "report": row,
-        "title": "请大模型复核",
         "form": form,
         "why": describe_errors(form) if form.is_bound else "",
         "model_request": request_of(row, RequestPurpose.READING, desk.author),
-        "next_url": reverse("report-values" if from_table else "report-sign", args=[row.pk]),
-        "from_table": from_table,
+        "next_url": reverse("report-page", args=[row.pk]),
     }
     context |= linking_context(request_for_links(row, choice=form.choice), row.township, form)
     return render_part(request, "second_reading", context)
-
-
-def _next_page(request: HttpRequest, report: Report, *, is_sent: bool) -> HttpResponse:
-    """The table shows what an answer filled and what is still open."""
-    is_filling = comes_from_table(request) or open_places(draft_of_report(report))
-    if is_filling and is_sent:
-        return redirect(reverse("report-second-reading", args=[report.pk]) + "?table")
-    return redirect("report-values" if is_filling else "report-sign", report.pk)
 
 
 def _send_or_take(request: HttpRequest, form: LinkingForm, report: Report, desk: Desk) -> None:

@@ -6,8 +6,6 @@ from urllib.parse import urlencode
 from django import forms
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils.html import escape
 from django.views.decorators.http import require_http_methods
 
 from daibiao.core.registers.author import Author
@@ -19,7 +17,6 @@ from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.editing.sentence_facts import (
     choose_link,
-    correct_value,
     find_place,
     find_sentence,
     likely_facts,
@@ -28,18 +25,16 @@ from daibiao.papers.reports.editing.sentence_facts import (
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.value_answers import OPERAND
 from daibiao.papers.reports.filling.value_choices import choices_for
-from daibiao.papers.reports.filling.value_table import NO_FACT
 from daibiao.papers.reports.links import Link, Linker, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report
 from daibiao.papers.reports.sheet.fact_book import SETTING, FactBook
-from daibiao.web.desk.report.access import comes_from_table, get_desk_and_report, parse_number
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
+from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.query_form import QueryForm, asked_query
 from daibiao.web.desk.report.quick_edits import run_quick_edit
-from daibiao.web.desk.report.render_part import render_part
 from daibiao.web.desk.report.sentence_checks import shown_fact, shown_sentence
 from daibiao.web.readers import current_reader
 
@@ -50,14 +45,13 @@ _FIXED_LINKS = {"none": Link(Linker.CLERK), "auto": Link(Linker.PROGRAM)}
 
 
 class SourceForm(VersionForm):
-    """The sentence `identity` gets the fact `add`, loses the fact `drop`, or takes a correction.
+    """The sentence `identity` gets the fact `add`, or loses the fact `drop`.
 
     Or the value at the offset `value` gets a `link`: a key with its selector, `none` or `auto`.
     """
 
     identity = forms.CharField(max_length=40, widget=forms.HiddenInput)
     add = forms.CharField(max_length=300, required=False, widget=forms.HiddenInput)
-    correct = forms.CharField(max_length=300, required=False, widget=forms.HiddenInput)
     value = hidden_number(required=False)
     link = forms.CharField(max_length=1000, required=False, widget=forms.HiddenInput)
     drop = forms.CharField(max_length=300, required=False, widget=forms.HiddenInput)
@@ -98,18 +92,15 @@ def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
         if "value" in request.GET:
             place, reader = find_place(row, sentence.identity, parse_number(request.GET["value"]))
             context |= _chooser_context(request, row, place, reader, words)
-            context["choosing"] = _choosing(request, sentence.identity, place.mention.start)
+            context["place"] = {"identity": sentence.identity, "value": place.mention.start}
+            context["place_query"] = urlencode(context["place"])
         else:
             offered = likely_facts(row, words or sentence.text)
             context["offered"] = [shown_fact(fact, row, words or sentence.text) for fact in offered]
         context["sentence"] = sentence
     except Refused as error:
         context["notice"] = str(error)
-    if "row" not in request.GET:
-        return render_part(request, "sentence_sources", context)
-    if "choices" not in context:  # it is closed, or its sentence has changed
-        return HttpResponse(escape(context["notice"]) if request.GET["row"] else "")
-    return render(request, "desk/report/value_chooser.html", context)
+    return render_part(request, "sentence_sources", context)
 
 
 def _chooser_context(
@@ -126,33 +117,13 @@ def _chooser_context(
     return {
         "title": f"“{clause}{said.words}”是哪个数",
         "value": said,
-        "beside": (text[: said.start], text[said.end :]),
         "choices": choices,
         "query_form": form or (choices.offer and QueryForm(choices.offer)),
     }
 
 
-def _choosing(request: HttpRequest, identity: str, value: int) -> dict[str, Any]:
-    """Return what the chooser's buttons send: the table's form in a `row`, or else their own."""
-    place, row = {"identity": identity, "value": str(value)}, request.GET.get("row", "")
-    if row:
-        place["row"] = row
-        button = {"form": "values", "name": "choose", "prefix": f"{row} {OPERAND}"}
-        button["none"] = f"{row} {NO_FACT}"
-    else:
-        place |= {"table": ""} if comes_from_table(request) else {}
-        button = {"form": "sources", "name": "link", "prefix": "", "none": NO_FACT}
-    return {"row": row, "place": place, "query": urlencode(place), **button}
-
-
 def _set_fact(form: SourceForm, report: Report, by: Author) -> str:
     cleaned = form.cleaned_data
-    if cleaned["correct"]:
-        version, identity, wanted = cleaned["version"], cleaned["identity"], cleaned["correct"]
-        done = correct_value(
-            report=report, version=version, by=by, identity=identity, wanted=wanted
-        )
-        return f"已{done}。"
     if cleaned["link"] and cleaned["value"] is not None:
         key, _, selector = cleaned["link"].partition(" ")
         link = _FIXED_LINKS.get(key) or Link(Linker.CLERK, (Operand(key, selector),))

@@ -1,0 +1,38 @@
+"""Write what is left to do in a stored paper into its Word file, as comments."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
+from daibiao.papers.reports.filling.todo_list import TodoKind
+from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.pictures import pictures_of
+from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.paper.word_files import filled_file
+from daibiao.text.documents import docx
+from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
+
+
+def commented_file(report: Report) -> bytes:
+    """Return the report's own Word file, or else a new one, with a comment at each open place."""
+    table = table_of(report)
+    draft, annotations = table.review.draft, [*_annotations(table)]
+    with suppress(Refused, NotCommentable):
+        if package := filled_file(report, draft):
+            return add_comments(package, draft.text, annotations)
+    paper = paper_of(draft, pictures=pictures_of(report, draft))
+    return add_comments(docx.write(paper), draft.text, annotations)
+
+
+def _annotations(table: StoredTable) -> Iterator[Annotation]:
+    """The chairperson's remarks are never exported."""
+    for item in (one for one in table.todos if one.kind is not TodoKind.COMMENT):
+        start, end = item.spans[0] if item.spans else (item.start, item.start + 1)
+        level = {TodoKind.ERROR: "不符", TodoKind.BLANK: "待填"}.get(item.kind, "请看一看")
+        yield Annotation(start, end, f"{level}：{item.message or '这里还空着'}。")
+    if rows := [row for row in table.rows if row.state is ValueState.NOT_COMPARED]:
+        words = "、".join(row.words for row in rows)
+        message = f"全文有{len(rows)}处没能同台账核对，请自行查实：{words}。"
+        yield Annotation(rows[0].start, rows[0].end, message)

@@ -1,0 +1,268 @@
+"""List what is left to do in a stored paper. Its page, the list and signing all show this."""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from daibiao.papers.reports.check_results import Cause, CheckedSentence, Level, Problem
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.findings import BORROWED, Remark
+from daibiao.papers.reports.drafts.review import Review, ShownChip, UnseenCase
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
+from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.forms.sections import is_prose
+from daibiao.text.proofreading.rule import Level as FindingLevel
+
+Span = tuple[int, int]
+# Findings that are about the writing, and not about what is said.
+_SPELLING = frozenset(
+    {"typo", "word_substitution", "punctuation", "mixed_separator", "number_form"}
+)
+
+
+class TodoKind(StrEnum):
+    """In the order in which the page sums them up."""
+
+    ERROR = "error"
+    QUESTION = "question"
+    BLANK = "blank"
+    OUTDATED = "outdated"
+    BORROWED = "borrowed"
+    CASE = "case"
+    SENTENCE = "sentence"
+    PROPOSAL = "proposal"
+    COMMENT = "comment"
+    REMINDER = "reminder"
+    SPELLING = "spelling"
+
+    @property
+    def blocks_signing(self) -> bool:
+        """The others are stored with the edition if they are left."""
+        return self not in {TodoKind.COMMENT, TodoKind.REMINDER, TodoKind.SPELLING}
+
+
+_KINDS_OF_STATES = {
+    ValueState.ERROR: TodoKind.ERROR,
+    ValueState.QUESTION: TodoKind.QUESTION,
+    ValueState.OPEN: TodoKind.BLANK,
+}
+
+
+@dataclass(frozen=True, kw_only=True)
+class TodoItem:
+    """One decision, on the words at `spans`. Without any it is on the whole `paragraph`.
+
+    `start` is the offset that orders it. It is about a `row`, a `chip` that differs from the
+    records, a `case`, or its `remarks`. The remark of a row, or of a checked `sentence`, settles
+    that whole sentence.
+    """
+
+    kind: TodoKind
+    start: int
+    paragraph: int
+    spans: tuple[Span, ...] = ()
+    message: str = ""
+    row: ValueRow | None = None
+    chip: ShownChip | None = None
+    case: UnseenCase | None = None
+    sentence: CheckedSentence | None = None
+    remarks: tuple[Remark, ...] = ()
+
+    @property
+    def key(self) -> str:
+        """Names it within one version of the text."""
+        if self.row:
+            return value_key(self.row)
+        identity = self.remarks[0].identity[:8] if self.remarks else ""
+        return f"{self.kind}-{self.start}-{identity}"
+
+    @property
+    def has_sure_correction(self) -> bool:
+        return self.kind is TodoKind.SPELLING and self.remarks[0].mended is not None
+
+
+def value_key(row: ValueRow) -> str:
+    return f"value-{row.span}"
+
+
+def list_todos(review: Review, rows: Sequence[ValueRow]) -> list[TodoItem]:
+    """Return the items in the order of the paper, with spelling last.
+
+    `rows` are the values of the reviewed draft. No words are asked about twice.
+    """
+    items = [
+        *_paragraph_items(review),
+        *_value_items(review, rows),
+        *changed_chip_items(review),
+        *_sentence_items(review, rows),
+        *_borrowed_items(review),
+        *_finding_items(review),
+    ]
+    return sorted(items, key=lambda item: (item.kind is TodoKind.SPELLING, item.start))
+
+
+def list_hints(review: Review) -> list[TodoItem]:
+    """Return the proofreader's guesses, which are underlined but not counted."""
+    hints = (one for one in review.heeded if one.finding.level == FindingLevel.HINT)
+    return [_of_remarks(TodoKind.REMINDER, [one]) for one in hints if not _is_grouped(one, review)]
+
+
+def _value_items(review: Review, rows: Iterable[ValueRow]) -> Iterator[TodoItem]:
+    """A value that differs waits until it is corrected, or its sentence is kept for a reason."""
+    noted = zip(review.checked, review.noted, strict=False)
+    by_sentence = {sentence.start: remark for sentence, remark in noted}
+    # These have items of their own, which hold their corrections.
+    taken = [(shown.placed.start, shown.placed.end) for shown in review.changed]
+    taken += _spans_of(one for one in review.remarks if one.finding.kind == WRONG_TOTAL)
+    for row in (one for one in rows if one.state.needs_clerk):
+        remark = None
+        if row.state is not ValueState.OPEN and row.place:
+            remark = by_sentence.get(row.place.sentence.start)
+            is_taken = any(start < row.end and row.start < end for start, end in taken)
+            if is_taken or (remark and remark.is_kept):
+                continue
+        yield TodoItem(
+            kind=_KINDS_OF_STATES[row.state],
+            start=row.start,
+            paragraph=row.paragraph,
+            spans=((row.start, row.end),),
+            message=row.value.message if row.value else row.why,
+            row=row,
+            remarks=(remark,) if remark else (),
+        )
+
+
+def changed_chip_items(review: Review) -> Iterator[TodoItem]:
+    """Yield each linked value that the records give otherwise by now."""
+    for shown in review.changed:
+        placed = shown.placed
+        now = f"台账里现在是“{shown.now}{shown.unit}”" if shown.now else "记录已作废或修改"
+        yield TodoItem(
+            kind=TodoKind.ERROR,
+            start=placed.start,
+            paragraph=placed.paragraph,
+            spans=((placed.start, placed.end),),
+            message=f"写的是“{placed.chip.text}{shown.unit}”，{now}",
+            chip=shown,
+        )
+
+
+def _sentence_items(review: Review, rows: Sequence[ValueRow]) -> Iterator[TodoItem]:
+    """Yield the sentences with a problem that is no value's, and the unconfirmed cases."""
+    differing = [row for row in rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
+    for sentence, remark in review.unsettled:
+        problems = [one for one in sentence.problems if not _is_of_value(one, sentence, differing)]
+        if not problems:
+            continue
+        first = next((one for one in problems if one.level is Level.ERROR), problems[0])
+        span = (sentence.start + first.start, sentence.start + first.end)
+        yield TodoItem(
+            kind=TodoKind.ERROR if first.level is Level.ERROR else TodoKind.SENTENCE,
+            start=span[0],
+            paragraph=sentence.paragraph,
+            spans=(span if first.start < first.end else (sentence.start, sentence.end),),
+            message="；".join(problem.message for problem in problems),
+            sentence=sentence,
+            remarks=(remark,),
+        )
+    for case in review.unseen_cases:
+        told = case.sentence
+        yield TodoItem(
+            kind=TodoKind.CASE,
+            start=told.start,
+            paragraph=told.paragraph,
+            spans=((told.start, told.end),),
+            message="这句话照记录的原话写入，请核对",
+            case=case,
+        )
+
+
+def _is_of_value(problem: Problem, sentence: CheckedSentence, rows: Iterable[ValueRow]) -> bool:
+    return problem.cause is Cause.CHANGED_CHIP or any(
+        row.place
+        and row.value
+        and row.place.sentence.start == sentence.start
+        and (row.value.start, row.value.end) == (problem.start, problem.end)
+        for row in rows
+    )
+
+
+def _paragraph_items(review: Review) -> Iterator[TodoItem]:
+    """Yield last year's paragraphs, the proposed ones, and the comments."""
+    starts = review.draft.starts
+    marked: dict[int, list[Remark]] = defaultdict(list)
+    for remark in (one for one in review.heeded if _is_in_outdated_prose(one, review.draft)):
+        marked[remark.paragraph].append(remark)
+    for index, remarks in marked.items():
+        yield TodoItem(
+            kind=TodoKind.OUTDATED,
+            start=starts[index],
+            paragraph=index,
+            spans=_spans_of(remarks),
+            message="带底色的句子可能是去年的事",
+            remarks=(*remarks,),
+        )
+    for index in review.proposals:
+        message = "这一段是拟出的，请审定"
+        yield TodoItem(
+            kind=TodoKind.PROPOSAL, start=starts[index], paragraph=index, message=message
+        )
+    for remark in review.comments:
+        yield TodoItem(
+            kind=TodoKind.COMMENT,
+            start=starts[remark.paragraph],
+            paragraph=remark.paragraph,
+            message=remark.finding.message,
+            remarks=(remark,),
+        )
+
+
+def _borrowed_items(review: Review) -> Iterator[TodoItem]:
+    """Yield one item for all the borrowed words of a sentence."""
+    starts = [sentence.start for sentence in sentences_of(review.draft)] if review.borrowed else []
+    by_sentence: dict[int, list[Remark]] = defaultdict(list)
+    for remark in review.borrowed:
+        by_sentence[bisect_right(starts, remark.finding.start)].append(remark)
+    return (_of_remarks(TodoKind.BORROWED, remarks) for remarks in by_sentence.values())
+
+
+def _finding_items(review: Review) -> Iterator[TodoItem]:
+    for remark in review.heeded:
+        finding = remark.finding
+        if _is_grouped(remark, review) or finding.level == FindingLevel.HINT:
+            continue
+        if remark.unmarked:
+            kind = TodoKind.OUTDATED
+        elif finding.level == FindingLevel.ERROR:
+            kind = TodoKind.ERROR
+        else:
+            kind = TodoKind.SPELLING if finding.kind in _SPELLING else TodoKind.REMINDER
+        yield _of_remarks(kind, [remark])
+
+
+def _is_grouped(remark: Remark, review: Review) -> bool:
+    """Whether it is decided together with the others of its sentence or its paragraph."""
+    return remark.finding.kind == BORROWED or _is_in_outdated_prose(remark, review.draft)
+
+
+def _is_in_outdated_prose(remark: Remark, draft: Draft) -> bool:
+    return remark.unmarked is not None and is_prose(draft.paragraphs[remark.paragraph])
+
+
+def _of_remarks(kind: TodoKind, remarks: Sequence[Remark]) -> TodoItem:
+    return TodoItem(
+        kind=kind,
+        start=remarks[0].finding.start,
+        paragraph=remarks[0].paragraph,
+        spans=_spans_of(remarks),
+        message="；".join(dict.fromkeys(remark.finding.message for remark in remarks)),
+        remarks=(*remarks,),
+    )
+
+
+def _spans_of(remarks: Iterable[Remark]) -> tuple[Span, ...]:
+    findings = (remark.finding for remark in remarks)
+    return tuple((one.start, one.end) for one in findings if one.start < one.end)

@@ -1,0 +1,100 @@
+"""提纲和依据: a paper's headings, the figures behind its sentences, and the findings put aside."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from django.http import HttpRequest, HttpResponse
+from django.views.decorators.http import require_safe
+
+from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.note_findings import TO_READ
+from daibiao.papers.reports.drafts.sentences import written_spans
+from daibiao.papers.reports.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.papers.reports.filling.todo_list import list_hints
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.forms.form import parts_in
+from daibiao.papers.reports.queries import kept_of, review_of, wanted_of
+from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.values import format_number
+from daibiao.text.proofreading.typos.bigrams import reduced_notice
+from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.page import render_part
+from daibiao.web.desk.report.pane import list_lines
+
+MAX_QUOTE_CHARS = 60
+SHOWN_GROUNDS = (Ground.RELATED, Ground.PROVED, Ground.PLAN)
+
+
+@dataclass(frozen=True)
+class OutlineLine:
+    number: int
+    text: str
+    level: int
+    figures: int
+
+
+@dataclass(frozen=True)
+class SentenceEvidence:
+    """`figures` are each a code, a name, and a number with its measure word."""
+
+    paragraph: int
+    quote: str
+    figures: tuple[tuple[str, str, str], ...]
+
+
+@require_safe
+def show_outline(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
+    counted, kept = wanted_of(row), kept_of(row)
+    review, may_write = review_of(row, counted), row.is_written_by(desk.author)
+    dismissed = (one for one in review.kept if one.finding.code != TO_READ and may_write)
+    context = {
+        "desk": desk,
+        "report": row,
+        "may_write": may_write,
+        "headings": [*_headings(review.draft)],
+        "parts": parts_in(row.form, BY_SLUG, review.draft.text),
+        "proved": group_by_evidence(review.draft, counted),
+        "hints": list_lines(list_hints(review), review.draft),
+        "dismissed": [(remark, kept[remark.identity]) for remark in dismissed],
+        "typo_notice": reduced_notice(),
+    }
+    return render_part(request, "outline", context)
+
+
+def _headings(draft: Draft) -> Iterator[OutlineLine]:
+    """Yield each heading with the number of figures under it, down to the next of any level."""
+    headings = [(n, p) for n, p in enumerate(draft.paragraphs) if p.level]
+    ends = [*(number for number, _ in headings[1:]), len(draft.paragraphs)]
+    for (number, paragraph), end in zip(headings, ends, strict=False):
+        figures = sum(number <= placed.paragraph < end for placed in draft.chips)
+        yield OutlineLine(number, paragraph.text.partition("。")[0], paragraph.level or 1, figures)
+
+
+def group_by_evidence(draft: Draft, context: ReportContext) -> dict[Ground, list[SentenceEvidence]]:
+    """Group the sentences that have figures on their subject by their evidence."""
+    placed = ((place.start, place.chip.code) for place in draft.chips)
+    # What was written from the records, or was checked, needs no search for figures behind it.
+    backed = [
+        *(start for start, _ in written_spans(draft)),
+        *(p.start for p in draft.chips if p.chip.cites_record),
+        *(sentence.start for sentence in context.checked),
+    ]
+    grounded = [*assess_sentences(draft.text, placed, context.values, context.names, backed)]
+    groups = {
+        ground: [_line(one, draft, context) for one in grounded if one.ground is ground]
+        for ground in SHOWN_GROUNDS
+    }
+    return {ground: lines for ground, lines in groups.items() if lines}
+
+
+def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceEvidence:
+    counted = ((code, context.values[code]) for code in sentence.figures)
+    figures = tuple(
+        (code, figure.name, f"{format_number(figure.value)}{figure.unit}")
+        for code, figure in counted
+        if figure.value is not None
+    )
+    quote = excerpt(sentence.quote, MAX_QUOTE_CHARS)
+    return SentenceEvidence(draft.paragraph_at(sentence.start), quote, figures)

@@ -1,0 +1,95 @@
+"""The page of a paper, and the dialogs and panels that open on it."""
+
+from functools import cache, partial
+from http import HTTPStatus
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_safe
+
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.papers.reports.actions import follow_records
+from daibiao.papers.reports.assistant.fact_sheets import form_of
+from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
+from daibiao.papers.reports.editing.editing_lock import holder_of
+from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.paper.word_files import word_file_of
+from daibiao.papers.reports.periods import describe_period
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.signing.approval import may_approve
+from daibiao.papers.reports.writing.case_choice import takes_cases
+from daibiao.papers.reports.writing.news_piece import account_of, has_unanswered_masks
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.draft_html import evidence_url_builder, render_draft
+from daibiao.web.desk.report.editor_payload import build_editor_payload
+
+
+@require_safe
+def show_page(request: HttpRequest, report: int) -> HttpResponse:
+    """Show the text at once. The page then fetches its pane, which brings what is left to do."""
+    desk, row = get_desk_and_report(request, report)
+    follow_records(row)
+    return render_page(request, desk, row, {})
+
+
+def render_page(
+    request: HttpRequest,
+    desk: Desk,
+    report: Report,
+    parts: dict[str, str],
+    status: int = HTTPStatus.OK,
+) -> HttpResponse:
+    """Render the page. `parts` may have the HTML of its `pane`, or of a `dialog` that is open."""
+    scope = Scope.of_report(report)
+    context = {
+        "desk": desk,
+        "report": report,
+        "scope": scope,
+        "period_name": describe_period(scope.period),
+        "document": build_editor_payload(report),
+        "sheet": render_draft(report, draft_of_report(report), evidence_url_builder(report)),
+        "pressed": report.pressed if report.pressed.get("version") == report.version else None,
+        "edition": report.editions.only("number", "version").first(),
+        "holder": holder_of(report, desk.author),
+        "may_write": report.is_written_by(desk.author),
+        "may_approve": may_approve(report, desk.author),
+        "takes_sheet": form_of(report) is not None,
+        "takes_cases": takes_cases(report),
+        "is_as_drafted": partial(is_as_drafted, report),
+        "has_own_file": cache(lambda: word_file_of(report) is not None),
+        **_account_context(desk, report),
+        **parts,
+    }
+    return render(request, "desk/report/page.html", context, status=status)
+
+
+def render_part(
+    request: HttpRequest, part: str, context: dict[str, Any], status: int | None = None
+) -> HttpResponse:
+    """Render a dialog or a panel: alone for the page's script, and else open on the whole page.
+
+    `context` has the `desk` and the `report`. Without a `status`, one with a `why` is a refusal.
+    """
+    if status is None:
+        status = HTTPStatus.UNPROCESSABLE_ENTITY if context.get("why") else HTTPStatus.OK
+    html = render_to_string(f"desk/report/{part}.html", context, request)
+    if "HX-Request" in request.headers:
+        return HttpResponse(html, status=status)
+    return render_page(request, context["desk"], context["report"], {"dialog": html}, status)
+
+
+def _account_context(desk: Desk, report: Report) -> dict[str, Any]:
+    """Return what `account_notes.html` takes for a news piece; nothing for another reader."""
+    note = account_of(report)
+    if note is None or not (desk.may_write and desk.may_see(PersonalData.WORKBOOK)):
+        return {}
+    row = BY_SLUG[note.book].model._default_manager.filter(pk=note.row).first()
+    return {
+        "asks_about_account": not note.is_released or has_unanswered_masks(report),
+        "other_day": note.other_day(getattr(row, "event", None)),
+    }

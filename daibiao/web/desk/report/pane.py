@@ -1,0 +1,221 @@
+"""The pane beside a paper: what is left to do, and the marks that the editor draws for it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_safe
+
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.actions import follow_records
+from daibiao.papers.reports.borrowing.source import PaperSource, kind_of_paper, prose_of
+from daibiao.papers.reports.drafts.draft import MARKS, Draft
+from daibiao.papers.reports.drafts.findings import NOT_RECORDED
+from daibiao.papers.reports.drafts.language_model import queue_model_check
+from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
+from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
+from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report, templates_of
+from daibiao.papers.reports.revisions.outline import describe_length
+from daibiao.papers.reports.sheet.past_report import digest_of
+from daibiao.papers.reports.signing.approval import describe_approval
+from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report
+from daibiao.web.desk.report.draft_html import chip_label
+from daibiao.web.desk.report.page import render_page
+from daibiao.web.desk.report.paper_scope import lacks_scope
+from daibiao.web.desk.report.paragraphs import gaps_context
+from daibiao.web.desk.report.place_cards import Action
+from daibiao.web.desk.report_notices import request_notices
+from daibiao.web.office_wording import worded
+from daibiao.web.readers import current_reader
+
+MAX_QUOTE_CHARS = 24
+MAX_ERRORS_NAMED = 3
+MOSTLY_BORROWED = 0.5
+GROUP_NAMES = {
+    TodoKind.ERROR: "要改正的",
+    TodoKind.QUESTION: "待确认的数",
+    TodoKind.BLANK: "空着的",
+    TodoKind.OUTDATED: "去年的内容",
+    TodoKind.BORROWED: "台账里没有或已过时的",
+    TodoKind.CASE: "待核对的事例",
+    TodoKind.SENTENCE: "要看一看的句子",
+    TodoKind.PROPOSAL: "待审定的段落",
+    TodoKind.COMMENT: "批注",
+    TodoKind.REMINDER: "提醒",
+    TodoKind.SPELLING: "字词",
+}
+
+
+@dataclass(frozen=True)
+class TodoLine:
+    """A line that leads to the `item`. Its `action` settles all the items that it stands for."""
+
+    item: TodoItem
+    words: str
+    action: Action | None = None
+
+
+@require_safe
+def show_pane(request: HttpRequest, report: int) -> HttpResponse:
+    """Render the pane for the page's script, or else the whole page with it.
+
+    With `?follow` the draft first follows the records; the script asks so while nothing is typed.
+    """
+    desk, row = get_desk_and_report(request, report)
+    is_whole_page = "HX-Request" not in request.headers
+    if is_whole_page or "follow" in request.GET:
+        follow_records(row)
+    html = render_to_string("desk/report/pane.html", _pane_context(desk, row), request)
+    return render_page(request, desk, row, {"pane": html}) if is_whole_page else HttpResponse(html)
+
+
+@require_safe
+def show_count(request: HttpRequest, report: int) -> HttpResponse:
+    """Say in the list of papers how much is left to do in one."""
+    desk, row = get_desk_and_report(request, report)
+    follow_records(row)
+    context = {"report": row, "todos": visible_todos(desk, row)}
+    return render(request, "desk/report/todo_count.html", context)
+
+
+@require_safe
+def show_caveats(request: HttpRequest, report: int) -> HttpResponse:
+    """List what the signer will have to accept. It is slow, so the pane asks after a pause."""
+    desk, row = get_writable_report(request, report)
+    context = {
+        "report": row,
+        "caveats": caveats_of(row, table_of(row).review),
+        "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
+    }
+    return render(request, "desk/report/caveats.html", context)
+
+
+def visible_todos(desk: Desk, report: Report) -> list[TodoItem]:
+    """The remarks on a draft are only for those who write it."""
+    may_write = report.is_written_by(desk.author)
+    return [one for one in todos_of(report) if may_write or one.kind is not TodoKind.COMMENT]
+
+
+def list_lines(todos: Sequence[TodoItem], draft: Draft) -> list[TodoLine]:
+    """Return a line for each item, with its words and what is wrong with them."""
+    text = current_reader().star(draft.text)  # first, since half a name is not recognised
+    return [TodoLine(item, _describe(item, draft, text)) for item in todos]
+
+
+def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
+    draft, may_write = draft_of_report(report), report.is_written_by(desk.author)
+    unread = queue_model_check(draft.text)  # first, so that late results show next time
+    todos, edition = visible_todos(desk, report), report.editions.only("number", "version").first()
+    is_signed = edition is not None and edition.version == report.version
+    table, lines = None if is_signed else table_of(report), list_lines(todos, draft)
+    context = {
+        "desk": desk,
+        "report": report,
+        "may_write": may_write,
+        "signed": edition if is_signed else None,
+        "lines": lines,
+        "summary": [*_summary(lines, may_write=may_write)],
+        "is_ready": not any(item.kind.blocks_signing for item in todos),
+        "marks": [*_marks(report, todos, table if may_write else None)],
+        "unread": unread,
+        "length": describe_length(draft),
+        "notices": request_notices(report, desk.author),
+        "approval": "" if is_signed else describe_approval(report),
+    }
+    if table:
+        context |= gaps_context(report, table.review) | {"counts": table.counts}
+        context |= {"own_paper": _own_paper(report, draft), "lacks_scope": lacks_scope(report)}
+    return context
+
+
+def _describe(item: TodoItem, draft: Draft, text: str) -> str:
+    if item.chip:
+        return f"{worded(chip_label(item.chip.placed.chip.code))}：{item.message}"
+    first = draft.starts[item.paragraph]
+    start, end = item.spans[0] if item.spans else (first, first + MAX_QUOTE_CHARS)
+    if item.kind is TodoKind.BLANK:
+        start = max(first, start - MAX_QUOTE_CHARS // 2)
+    words = MARKS.sub("", text[start:end]).partition("\n")[0].replace("\t", " ").strip()
+    quote = f"“{excerpt(words, MAX_QUOTE_CHARS)}”" if words else ""
+    return quote + item.message if quote not in item.message else item.message
+
+
+def _summary(lines: Sequence[TodoLine], *, may_write: bool) -> Iterator[TodoLine]:
+    """Yield the first few errors, and one line for each other kind."""
+    for kind, name in GROUP_NAMES.items():
+        own = [line for line in lines if line.item.kind is kind]
+        if kind is TodoKind.ERROR and len(own) <= MAX_ERRORS_NAMED:
+            yield from own
+        elif own:
+            action = _bulk_action(kind, [line.item for line in own]) if may_write else None
+            yield TodoLine(own[0].item, f"{name}{len(own)}处", action)
+
+
+def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> Action | None:
+    """No such press fills blanks, or confirms a case or a sentence that is in doubt."""
+    if kind is TodoKind.PROPOSAL:
+        return Action("全部采用", "steer", {"decision": "accept_all"})
+    if kind is TodoKind.SPELLING:
+        label, verb = "照改", "mend-all"
+        chosen = [item for item in items if item.has_sure_correction]
+    elif kind is TodoKind.BORROWED:
+        label, verb = "都确有其事", "ours"
+        chosen = [one for one in items if all(r.finding.code == NOT_RECORDED for r in one.remarks)]
+    elif kind is TodoKind.SENTENCE:
+        label, verb = "都属实", "settle"
+        chosen = [one for one in items if one.sentence and one.sentence.lacks_only_source]
+    else:
+        return None
+    if len(chosen) < len(items):
+        label = f"{len(chosen)}处{label}"
+    identities = [remark.identity for item in chosen for remark in item.remarks]
+    return Action(label, verb, {"identity": identities}) if chosen else None
+
+
+def _marks(
+    report: Report, todos: Sequence[TodoItem], table: StoredTable | None
+) -> Iterator[dict[str, Any]]:
+    """Yield the open places in their order; with a `table`, also the others that can be pressed."""
+    for item in todos:
+        offer = item.row.likely_offer if table and item.row else None
+        yield _mark_of(item, item.kind) | {
+            "isOpen": True,
+            "blocks": item.kind.blocks_signing,
+            "offer": offer.words if offer and item.kind is TodoKind.BLANK else "",
+        }
+    if table:
+        yield from (_mark_of(item, "hint") for item in list_hints(table.review))
+        chips = {placed.start: placed.end for placed in table.review.draft.chips}
+        for row in (one for one in table.rows if not (one.state.needs_clerk or one.is_routine)):
+            spans = [(row.start, chips.get(row.start, row.end))]
+            yield {"key": value_key(row), "kind": row.state, "spans": spans, "start": row.start}
+    moved = {(one["code"], one["paragraph"]) for one in report.moved.get("changes", ())}
+    for placed in draft_of_report(report).chips if moved else ():
+        if (placed.chip.code, placed.paragraph) in moved:
+            yield {"kind": "moved", "spans": [(placed.start, placed.end)]}
+
+
+def _mark_of(item: TodoItem, kind: str) -> dict[str, Any]:
+    names = ("key", "spans", "start", "paragraph")
+    return {name: getattr(item, name) for name in names} | {"kind": kind}
+
+
+def _own_paper(report: Report, draft: Draft) -> dict[str, Any] | None:
+    """Return the built-in paper to write instead of one that is mostly borrowed."""
+    source, town = PaperSource.load(report.source), report.township
+    if not source.is_borrowed or town is None or report.form or report.book:
+        return None
+    share, kind = source.share_of(prose_of(draft)), kind_of_paper(draft.title, town)
+    if share < MOSTLY_BORROWED or not kind:
+        return None
+    texts = templates_of(town).values_list("pk", "text")
+    template = next((key for key, text in texts if digest_of(text) == source.template), None)
+    return {"percent": round(100 * share), "form": BY_SLUG[kind], "template": template}

@@ -1,0 +1,368 @@
+"""The card under the place in focus: what is known of it, and the actions that settle it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
+from django.views.decorators.http import require_safe
+
+from daibiao.figures.codes import figure_of
+from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
+from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
+from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
+from daibiao.papers.reports.filling.value_table import (
+    NO_FACT,
+    SUGGESTED,
+    RowGone,
+    ValueOffer,
+    ValueRow,
+    ValueState,
+    first_offers,
+)
+from daibiao.papers.reports.forms.outline import outdated_paragraphs
+from daibiao.papers.reports.forms.sections import is_prose
+from daibiao.papers.reports.links import Linker
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.report.access import get_writable_report
+from daibiao.web.desk.report.page import render_part
+from daibiao.web.desk.report.paragraph_scopes import value_context
+from daibiao.web.desk.report.sentence_checks import show_case
+from daibiao.web.readers import current_reader
+
+SEEN = "已看过，保留原文"
+MAX_FACT_CHARS = 60
+CHARS_BEFORE, CHARS_AFTER = 18, 12
+Fields = Mapping[str, str | int | Sequence[str]]
+
+
+@dataclass(frozen=True)
+class Action:
+    """A press that sends `fields` to the edit called `verb`, or else opens the dialog at `url`.
+
+    `detail` is the address of what the pane shows while it is highlighted. The `url` of one that
+    `leaves_page` is another page.
+    """
+
+    label: str
+    verb: str = ""
+    fields: Fields = field(default_factory=dict)
+    note: str = ""
+    url: str = ""
+    detail: str = ""
+    is_highlighted: bool = False
+    leaves_page: bool = False
+
+    @property
+    def pairs(self) -> Iterator[tuple[str, object]]:
+        for name, value in self.fields.items():
+            values = [value] if isinstance(value, str | int) else value
+            yield from ((name, one) for one in values)
+
+
+@dataclass(frozen=True)
+class Card:
+    """`name` tells the place from the others. `minor` are the actions in its foot.
+
+    `entry` sends what is typed as its field `entry_field`. `detail` is as for an action.
+    """
+
+    name: str
+    lines: Sequence[str] = ()
+    actions: Sequence[Action] = ()
+    minor: Sequence[Action] = ()
+    entry: Action | None = None
+    entry_field: str = "words"
+    detail: str = ""
+
+    @property
+    def options(self) -> list[tuple[str, Action, bool]]:
+        """All actions, each with the id of its form and whether it is minor."""
+        actions = enumerate([*self.actions, *self.minor])
+        return [(f"place-{n}", action, n >= len(self.actions)) for n, action in actions]
+
+
+@require_safe
+def show_place(request: HttpRequest, report: int) -> HttpResponse:
+    """Render the card of the place whose key is `at`, and for a value what its paragraph counts."""
+    desk, row = get_writable_report(request, report)
+    key, table = request.GET.get("at", ""), table_of(row)
+    item = next(
+        (one for one in (*todos_of(row), *list_hints(table.review)) if one.key == key), None
+    )
+    value = next((one for one in table.rows if value_key(one) == key), None)
+    cards, context = CardBuilder(desk, row, table), {"desk": desk, "report": row}
+    if value:
+        context |= {"card": cards.of_value(value, item), **value_context(table, value, desk.author)}
+    else:
+        context["card"] = cards.of_item(item) if item else Card("这一处已经变了", [str(RowGone())])
+    return render_part(request, "place", context)
+
+
+class CardBuilder:
+    def __init__(self, desk: Desk, report: Report, table: StoredTable) -> None:
+        self.desk, self.report, self.table, self.draft = desk, report, table, table.review.draft
+        self.facts = table.reader.period.book.facts
+
+    def of_value(self, row: ValueRow, item: TodoItem | None) -> Card:
+        """Return the card of a blank or a value, whether or not it has an `item` to do."""
+        lines = [*self._known_of(row), row.why, row.earlier and f"原稿是{row.earlier}"]
+        card = Card(
+            self._name_of(row),
+            [line for line in lines if line],
+            minor=[*self._chooser(row)],
+            detail=self._detail_of(row),
+        )
+        if row.takes_typing:
+            card = replace(card, entry=Action("填上", "type", {"span": row.span}, "或者自己填"))
+        if row.state is ValueState.OPEN:
+            stay = ("保留原文", "confirm") if row.is_marked else ("照原样留着", "leave")
+            minor = [Action(*stay, {"span": row.span}), *card.minor]
+            return replace(card, actions=[*self._offers(row)], minor=minor)
+        if row.state is ValueState.LEFT:
+            return replace(card, actions=[Action("还是要填", "reopen", {"span": row.span})])
+        if item and row.state is ValueState.ERROR:
+            return self._of_error(card, row, item)
+        if item:
+            adopt = [Action("照台账改", "adopt", _choice(row, one.key)) for one in row.offers[:1]]
+            return replace(card, actions=[*adopt, _not_this_number(row)])
+        return replace(card, actions=[*self._offers(row)])
+
+    def _of_error(self, card: Card, row: ValueRow, item: TodoItem) -> Card:
+        actions = []
+        if row.value and row.value.correction:
+            label = f"改为{row.value.correction}"
+            actions.append(Action(label, "correct", {"span": row.span}, is_highlighted=True))
+        if not item.remarks:
+            return replace(card, actions=[*actions, _not_this_number(row)])
+        return _with_reason(replace(card, actions=actions), item)
+
+    def _name_of(self, row: ValueRow) -> str:
+        """The words beside it are cut from the masked text, since half a name is not recognised."""
+        text = current_reader().star(self.draft.text)
+        before = text[max(0, row.start - CHARS_BEFORE) : row.start].rpartition("\n")[2]
+        after = text[row.end : row.end + CHARS_AFTER].partition("\n")[0]
+        return f"{row.state.label}：{row.heading} {before}{text[row.start : row.end]}{after}"
+
+    def _known_of(self, row: ValueRow) -> Iterator[str]:
+        value = row.value
+        if row.state is ValueState.LEFT:
+            yield "这一处照原样留着"
+        elif value is None:
+            return
+        elif row.state.needs_clerk:
+            yield value.message
+        elif row.state is ValueState.NOT_COMPARED:
+            is_said = value.linker is not Linker.PROGRAM
+            yield f"台账里没有这个数（{value.linked_by}）" if is_said else "没能同台账核对"
+        else:
+            is_total = value.counterpart is not None and value.counterpart.total is not None
+            recorded = value.counterpart.text if value.counterpart and is_total else value.recorded
+            how = "取自台账" if row.state is ValueState.FILLED else "与台账一致"
+            who = "" if value.linker is Linker.PROGRAM else f"（{value.linked_by}）"
+            yield f"{how}{who}：{recorded}" if recorded else "与正文或统计期间一致"
+
+    def _offers(self, row: ValueRow) -> Iterator[Action]:
+        """A place that somebody has linked gets the offers back that it had at first."""
+        if row.suggestion:
+            yield Action(row.suggestion, "choose", _choice(row, SUGGESTED), is_highlighted=True)
+        likely = None if row.suggestion or row.state is not ValueState.OPEN else row.likely_offer
+        for offer in row.offers:
+            yield self._offer(row, offer, offer.key, is_highlighted=offer is likely)
+        if row.place and row.takes_typing and not row.offers:
+            for offer in first_offers(row.place, self.table.reader, self.table.ranker):
+                (operand, *others) = offer.link.operands
+                if not (others or offer.link.formula) and offer.words != row.words:
+                    yield self._offer(row, offer, f"={operand.key} {operand.selector}")
+
+    def _offer(
+        self, row: ValueRow, offer: ValueOffer, key: str, *, is_highlighted: bool = False
+    ) -> Action:
+        who = "" if offer.link.linker is Linker.PROGRAM else offer.link.linker.label
+        who = offer.chosen_before or who
+        notes = [offer.counts_what, who and f"（{who}）"]
+        if not offer.fact.total:
+            notes.append("\n" + excerpt(current_reader().star(offer.fact.text), MAX_FACT_CHARS))
+        return Action(
+            offer.words if row.takes_typing else "就是这个数",
+            "choose",
+            _choice(row, key),
+            "".join(notes),
+            detail=self._rows_url(offer.fact.key),
+            is_highlighted=is_highlighted,
+        )
+
+    def _chooser(self, row: ValueRow) -> Iterator[Action]:
+        if row.place and row.can_be_linked:
+            query = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
+            yield Action("另选", url=reverse("report-sources", args=[self.report.pk], query=query))
+
+    def _detail_of(self, row: ValueRow) -> str:
+        """Return the address of its chip's evidence, or of the rows that it was compared with."""
+        for placed in self.draft.chips:
+            if row.start < placed.end and placed.start < row.end:
+                query = {"report": self.report.pk, "start": placed.start}
+                return reverse("evidence", args=[placed.chip.code], query=query)
+        facts = row.value.facts if row.value else ()
+        if facts and not facts[0].total:
+            return self._sentence_url(row.paragraph, row.start)
+        facts = facts or tuple(offer.fact for offer in row.offers)
+        return self._rows_url(facts[0].key) if facts else ""
+
+    def _rows_url(self, code: str) -> str:
+        query = {"report": self.report.pk, "rows": 1}
+        return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
+
+    def _sentence_url(self, paragraph: int, offset: int) -> str:
+        sentences = self.table.reader.sentence_keys
+        before = sum(one.paragraph == paragraph and one.end <= offset for one in sentences)
+        query = {"index": paragraph, "sentence": before}
+        return reverse("report-paragraph", args=[self.report.pk], query=query)
+
+    def of_item(self, item: TodoItem) -> Card:
+        """Return the card of anything to do but a blank or a value."""
+        card = Card(item.message, [item.message])
+        if item.chip:
+            return self._of_changed_chip(card, item)
+        if item.sentence or item.case:
+            card = replace(card, detail=self._sentence_url(item.paragraph, item.start))
+        is_paragraph = is_prose(self.draft.paragraphs[item.paragraph])
+        build = {
+            TodoKind.OUTDATED: self._of_paragraph if is_paragraph else self._of_marked,
+            TodoKind.BORROWED: self._of_borrowed,
+            TodoKind.CASE: self._of_case,
+            TodoKind.SENTENCE: self._of_sentence,
+            TodoKind.PROPOSAL: self._of_proposal,
+            TodoKind.COMMENT: self._of_comment,
+        }.get(item.kind, self._of_finding)
+        return build(card, item)
+
+    def _of_changed_chip(self, card: Card, item: TodoItem) -> Card:
+        query = {"report": self.report.pk, "start": item.start}
+        code = item.chip.placed.chip.code if item.chip else ""
+        return replace(
+            card,
+            lines=[*card.lines, "更正后还在的，请改写这一句。"],
+            actions=[Action("按台账更正", "refresh")],
+            detail=reverse("evidence", args=[code], query=query),
+        )
+
+    def _of_finding(self, card: Card, item: TodoItem) -> Card:
+        remark = item.remarks[0]
+        fields, replacement = {"identity": remark.identity}, remark.finding.replacement
+        if not item.sentence:
+            card = replace(card, lines=[f"{item.message}（{remark.finding.code}）"])
+        if remark.mended:
+            label = f"改成“{replacement}”" if replacement else "删去"
+            card = replace(card, actions=[Action(label, "mend", fields, is_highlighted=True)])
+        if item.kind is TodoKind.ERROR:
+            return _with_reason(card, item)
+        keep = Action("不用改", "keep", {**fields, "reason": SEEN})
+        return replace(card, actions=[*card.actions, keep])
+
+    def _of_sentence(self, card: Card, item: TodoItem) -> Card:
+        fields = {"identity": item.remarks[0].identity}
+        return replace(card, actions=[Action("已核对，这句话属实", "settle", fields)])
+
+    def _of_borrowed(self, card: Card, item: TodoItem) -> Card:
+        rows = borrowed_rows(self.report, self.table.review)
+        row = next(one for one in rows if item.remarks[0] in one.remarks)
+        actions = [
+            Action(one.label, "instead", {"choice": one.key}, one.words) for one in row.alternatives
+        ]
+        label = "仍要保留" if row.is_out_of_date else "确有其事，保留"
+        keep = Action(label, "ours", {"identity": [one.identity for one in row.remarks]})
+        return replace(card, actions=[keep, *actions])
+
+    def _of_case(self, card: Card, item: TodoItem) -> Card:
+        if item.case is None:
+            return card
+        shown = show_case(item.case, self.table.review, self.facts)
+        actions = [Action("确认事例", "settle", {"identity": item.case.identity})]
+        if shown.slot:
+            fields: Fields = {
+                "decision": "remove_case",
+                "index": item.paragraph,
+                "value": shown.slot,
+            }
+            actions.append(Action("删除", "steer", fields))
+        lines = [*card.lines, *(f"记录里写的是：{text}" for text in shown.quoted)]
+        if shown.doubtful:
+            lines.append(f"可能是姓名或私事：{'、'.join(shown.doubtful)}")
+        return replace(card, lines=lines, actions=actions)
+
+    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
+        minor = []
+        if "＿＿" in self.draft.paragraphs[item.paragraph].text and not self.report.book:
+            query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
+            url = reverse("report-material", query=query, fragment=anchor)
+            minor.append(Action("从常见的不足里选", url=url, leaves_page=True))
+        actions = [_decision("采用", "accept", item), _decision("删除", "remove", item)]
+        return replace(card, actions=actions, minor=minor)
+
+    def _of_comment(self, card: Card, item: TodoItem) -> Card:
+        fields = {"identity": item.remarks[0].identity}
+        note = next(one for one in open_remarks(self.report) if one.identity == fields["identity"])
+        minor = [Action("删去", "withdraw", fields)] * is_own_remark(note, self.desk.author)
+        actions = [Action("已处理", "settle", fields)]
+        return replace(card, lines=[f"批注：{item.message}"], actions=actions, minor=minor)
+
+    def _of_marked(self, card: Card, item: TodoItem) -> Card:
+        """Last year's heading, row of a table or picture."""
+        fields, paragraph = (
+            {"identity": item.remarks[0].identity},
+            self.draft.paragraphs[item.paragraph],
+        )
+        actions = [
+            Action("保留", "mend", {**fields, "stays": "kept"}),
+            Action("删除", "mend", fields),
+        ]
+        if paragraph.is_pictured and len(paragraph.pictures) == 1:
+            query = {"instead": paragraph.pictures[0]}
+            url = reverse("report-chart", args=[self.report.pk], query=query)
+            actions.insert(1, Action("换一张", url=url))
+        return replace(card, actions=actions)
+
+    def _of_paragraph(self, card: Card, item: TodoItem) -> Card:
+        """Last year's paragraph, with this year's words for it."""
+        outdated = [*outdated_paragraphs(self.draft, self.facts)]
+        old = next((one for one in outdated if one.index == item.paragraph), None)
+        lines = [*card.lines]
+        actions = [_decision("保留原文", "keep", item), _decision("删除去年的句子", "cut", item)]
+        if old and old.replacement:
+            words = old.replacement.text.replace(MARK, "")
+            actions.insert(0, replace(_decision("换成今年的", "replace", item), note=words))
+        if old and old.practice:
+            lines.append(f"“{old.practice}”今年还在做吗？还在做就保留，不做了就删除。")
+        lines += (
+            f"“{lead}”在今年的台账里没有可写的事。" for lead in (old.unmatched if old else ())
+        )
+        minor = []
+        if count := sum(one.replacement is not None for one in outdated):
+            minor.append(Action(f"全部换成今年的（{count}段）", "steer", {"decision": "replace"}))
+        elif len(outdated) > 1:
+            minor.append(Action("全部删除去年的句子", "steer", {"decision": "cut"}))
+        detail = reverse("report-paragraph", args=[self.report.pk], query={"index": item.paragraph})
+        return replace(card, lines=lines, actions=actions, minor=minor, detail=detail)
+
+
+def _choice(row: ValueRow, key: str) -> Fields:
+    return {"choice": f"{row.span} {key}"}
+
+
+def _not_this_number(row: ValueRow) -> Action:
+    return Action("说的不是这个数", "choose", _choice(row, NO_FACT))
+
+
+def _decision(label: str, decision: str, item: TodoItem) -> Action:
+    return Action(label, "steer", {"decision": decision, "index": item.paragraph})
+
+
+def _with_reason(card: Card, item: TodoItem) -> Card:
+    """An error stays only for a reason, which is stored with the edition."""
+    entry = Action("保留原文", "keep", {"identity": item.remarks[0].identity}, "不改的，写明理由")
+    return replace(card, entry=entry, entry_field="reason")

@@ -1,0 +1,186 @@
+/* 代表之家 report-places.js: the card under the place in focus, which works like an input method.
+   Arrows choose, Enter takes, typed words are the clerk's own, and Tab goes to the next place. */
+(function () {
+  "use strict";
+  const { fetchPart } = window.daibiao.reportPanels;
+  const GAP_PIXELS = 6;
+  const isPhone = () => matchMedia("(max-width: 860px)").matches;
+  const rankOf = (mark) => Number(mark.kind === "spelling");
+
+  /* `events`: detail(address) for the pane, step(by) for Tab, and left() for Escape. */
+  class Places {
+    constructor(element, editor, events) {
+      Object.assign(this, { element, editor, events, marks: [], current: null, isBusy: false });
+      this.turn = 0;
+      element.addEventListener("keydown", (event) => this.press(event));
+      element.addEventListener("input", () => this.highlight(null));
+      element.addEventListener("click", ({ target }) => {
+        if (target.closest("[data-skip]")) events.step(1);
+        if (target.closest("[data-leave]")) this.leave();
+      });
+      window.addEventListener("resize", () => this.position());
+    }
+
+    get waiting() {
+      return this.marks.filter((mark) => mark.isOpen);
+    }
+    get entry() {
+      return this.element.querySelector("[data-saves-on-leaving]");
+    }
+    get options() {
+      return Array.from(this.element.querySelectorAll("[role=option]"));
+    }
+    get highlighted() {
+      return this.element.querySelector("[aria-selected=true]");
+    }
+    get control() {
+      const list = this.element.querySelector("[role=listbox]");
+      /* A phone's keyboard would cover the offers. */
+      return (isPhone() ? list : this.entry || list) || this.element.querySelector("[data-leave]");
+    }
+
+    show(marks) {
+      this.marks = marks;
+      this.editor.show(marks);
+      if (this.current && !this.isBusy) this.editor.focusMark(this.current.key);
+    }
+
+    /* Return the open place after or before one, or undefined at the end. */
+    beside(mark, by) {
+      const { waiting } = this,
+        index = waiting.findIndex((one) => one.key === mark?.key);
+      if (index >= 0 || !mark) return waiting[index + by];
+      return by > 0 ? this.from(mark) : waiting.filter((one) => one.start < mark.start).pop();
+    }
+
+    /* Return the first open place that is not before one which has just been settled. */
+    from(mark) {
+      return this.waiting.find(
+        (one) => (rankOf(one) - rankOf(mark) || one.start - mark.start) >= 0,
+      );
+    }
+
+    async open(mark, { takesFocus = true } = {}) {
+      const turn = ++this.turn,
+        html = await fetchPart(`${this.element.dataset.address}?at=${mark.key}`);
+      if (turn !== this.turn) return;
+      const typedAhead = this.isBusy ? this.entry?.value : "";
+      this.isBusy = false;
+      if (html === null) return this.close();
+      this.current = mark;
+      this.element.innerHTML = html;
+      this.element.hidden = false;
+      this.element.dataset.kind = mark.kind;
+      const scope = document.getElementById("paragraph-scope");
+      scope.textContent = "";
+      scope.append(this.element.querySelector("[data-for-pane]"));
+      if (typedAhead && this.entry?.name === "words") this.entry.value = typedAhead;
+      this.editor.focusMark(mark.key);
+      this.highlight(this.entry?.value ? null : this.highlighted);
+      this.position();
+      if (takesFocus) this.control.focus({ preventScroll: true });
+      this.reveal(takesFocus);
+    }
+
+    /* The pane keeps what it shows, so that it can be reached from the text. */
+    close() {
+      this.turn += 1;
+      Object.assign(this, { current: null, isBusy: false });
+      this.element.hidden = true;
+      this.element.textContent = "";
+      this.editor.focusMark(null);
+    }
+
+    leave() {
+      const mark = this.current;
+      this.close();
+      this.events.left(mark);
+    }
+
+    /* Until the next card comes, keys press nothing; digits wait in the box for the next blank. */
+    beginPress() {
+      this.isBusy = true;
+      this.sent = this.entry?.value;
+      if (this.entry) this.entry.value = "";
+    }
+
+    refuse(why) {
+      this.isBusy = false;
+      const alert = this.element.querySelector("[role=alert]");
+      if (!alert) return;
+      if (this.entry) this.entry.value = this.sent;
+      Object.assign(alert, { hidden: false, textContent: why });
+      this.control.focus();
+      this.entry?.select();
+    }
+
+    highlight(option) {
+      const list = this.element.querySelector("[role=listbox]");
+      this.options.forEach((one) => one.setAttribute("aria-selected", one === option));
+      for (const control of [this.entry, list].filter(Boolean))
+        if (option) control.setAttribute("aria-activedescendant", option.id);
+        else control.removeAttribute("aria-activedescendant");
+      this.events.detail(option?.dataset.detail || this.element.firstElementChild.dataset.detail);
+    }
+
+    press(event) {
+      /* During a composition these keys belong to the input method; Safari says so only by 229. */
+      if (event.isComposing || event.keyCode === 229) return;
+      const action = {
+        ArrowDown: () => this.move(1),
+        ArrowUp: () => this.move(-1),
+        Enter: () => event.repeat || this.take(),
+        Tab: () => this.events.step(event.shiftKey ? -1 : 1),
+        Escape: () => this.leave(),
+      }[event.key];
+      if (!action) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (!this.isBusy) action();
+    }
+
+    move(by) {
+      const { options } = this,
+        index = options.indexOf(this.highlighted),
+        next = index < 0 ? Math.min(0, by) : index + by;
+      const option = options[(next + options.length) % options.length];
+      this.highlight(option);
+      option?.scrollIntoView({ block: "nearest" });
+    }
+
+    take() {
+      if (this.highlighted) this.highlighted.click();
+      else if (this.entry?.value.trim()) this.entry.form.requestSubmit();
+    }
+
+    position() {
+      const box = this.current && this.editor.boxOf(this.current);
+      if (!box) return;
+      const page = this.element.parentElement,
+        frame = page.getBoundingClientRect(),
+        widest = page.clientWidth - this.element.offsetWidth - GAP_PIXELS,
+        left = Math.max(GAP_PIXELS, Math.min(box.left - frame.left - GAP_PIXELS, widest));
+      this.element.style.setProperty("--left", `${left + page.scrollLeft}px`);
+      this.element.style.setProperty(
+        "--top",
+        `${box.bottom - frame.top + page.scrollTop + GAP_PIXELS}px`,
+      );
+    }
+
+    /* Scroll no further than it takes to show both the place and its card. */
+    reveal(mayJump) {
+      const box = this.editor.boxOf(this.current),
+        page = this.element.parentElement;
+      if (!box) return;
+      const top = document.querySelector(".ed-bar").getBoundingClientRect().bottom,
+        room = innerHeight - top - this.element.offsetHeight,
+        isShown = box.top > top && box.bottom < top + room - 2 * GAP_PIXELS;
+      if (isShown || !(mayJump || isPhone())) return;
+      const wanted = top + Math.max(0, (room - box.bottom + box.top) / 2),
+        by = Math.max(box.top - wanted, box.bottom - top - room + 2 * GAP_PIXELS);
+      (isPhone() ? window : page).scrollBy(0, by);
+    }
+  }
+
+  window.daibiao.reportPlaces = { Places, isPhone };
+})();
