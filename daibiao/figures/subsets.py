@@ -127,7 +127,9 @@ _TAUGHT_AT_A_HOME = Subset(
     has(event__home__isnull=False) | has(event__place__contains="代表之家"),
     "有{rows}场培训看不出是不是在代表之家办的",
 )
-_HEARD_AT_A_HOME = Subset(has(home__isnull=False), "有{rows}条意见没有填“代表之家”")
+_HEARD_AT_A_HOME = Subset(
+    has(home__isnull=False) | has(hidden_home__isnull=False), "有{rows}条意见没有填“代表之家”"
+)
 _PAID_FOR_A_SESSION = Subset(
     has(event__kind=EventKind.SESSION)
     | (has(event=None, occasion__regex="人代会|代表大会") & ~has(occasion__contains="闭会")),

@@ -26,7 +26,7 @@ from daibiao.records.matters.models import Opinion, Rework, Suggestion
 from daibiao.records.matters.models.opinions import ROUND_FIELDS
 from daibiao.records.matters.models.secrecy import (
     A_SPEAKER,
-    OWN_WORDS,
+    SET_ASIDE,
     THE_SPEAKER,
     confidential_fellows,
     hide_speaker,
@@ -193,14 +193,14 @@ RowNames = dict[tuple[Any, str], str]
 def _logged_columns(register_row: RegisterRow) -> Columns:
     """Map each (table, name in the log) to its column and model field.
 
-    If the person asked for secrecy, restricted columns and the own words are omitted, even for
-    earlier acts. So are the texts of a record that was made from such an opinion.
+    If the person asked for secrecy, restricted columns, places and the own words are omitted, even
+    for earlier acts. So are the texts of a record that was made from such an opinion.
     """
     columns: Columns = {}
     is_secret = getattr(register_row.row, "secret", False)
     quoting = quoting_fields(register_row.row)
     for form_field in get_form_fields(register_row.slug):
-        is_own = is_secret and (form_field.column.restricted or form_field.name == OWN_WORDS)
+        is_own = is_secret and (form_field.column.restricted or form_field.name in SET_ASIDE)
         if is_own or form_field.name in quoting:
             continue
         table, field = _locate_field(register_row, form_field)

@@ -14,6 +14,8 @@ def _home_of(row: Opinion) -> int | None:
     """Return the home at which its deputy received that day, or else its village's only one."""
     if row.channel == Channel.SCAN:  # without a home it is a letter to a deputy
         return None
+    if row.hidden_home_id and not row.village_id:  # it has one, which secrecy has set aside
+        return None
     homes = _homes_of_reception(row) or _homes_of_village(row)
     return homes.pop() if len(homes) == 1 else None
 

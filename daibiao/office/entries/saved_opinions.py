@@ -14,7 +14,8 @@ from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.notifications import withdraw_quotes, withdraw_title
 from daibiao.records.supervision.models import LivelihoodProject
 
-# The texts in which a record that is made from an opinion repeats its words.
+# The texts in which a record that is made from an opinion repeats its words. Each has a twin,
+# `hidden_` and its name, that keeps what was written before the speaker asked for secrecy.
 QUOTING_FIELDS: dict[Any, tuple[str, ...]] = {
     Suggestion: ("title", "content"),
     LivelihoodProject: ("name",),
@@ -31,7 +32,7 @@ def follow_opinion(opinion: Opinion, before: Mapping[str, Any], by: Author) -> N
         return
     withdraw_quotes(opinion, before)
     if opinion.content != before["content"]:
-        _replace_quotes(opinion, before["content"], by.asked_already())
+        _follow_in_records(opinion, before, by.asked_already())
     if opinion.secret != before["secret"]:
         follow = withhold_complaints if opinion.secret else disclose_complaints
         follow(opinion, by.asked_already())
@@ -43,20 +44,57 @@ def quoting_fields(row: Any) -> tuple[str, ...]:
     return names if names and row.opinion_id and row.opinion.secret else ()
 
 
-def _replace_quotes(opinion: Opinion, former: str, by: Author) -> None:
-    """Put the opinion's present text where the records made from it repeat the former one."""
-    for table, names in QUOTING_FIELDS.items():
-        for record in table.objects.filter(opinion=opinion):
-            stored, texts = {name: getattr(record, name) for name in names}, {}
-            for name, text in stored.items():
-                room = table._meta.get_field(name).max_length
-                texts[name] = requote(text, former, opinion.content)[:room]
-            if texts == stored:
-                continue
-            if isinstance(record, Suggestion) and texts["title"] != record.title:
-                withdraw_title(record)
-            vars(record).update(texts)
-            save(row=record, township=opinion.township_id, by=by)
+def withheld_texts(opinion: Opinion) -> list[tuple[str, str]]:
+    """Return (label, text) for what its records said before the speaker asked for secrecy."""
+    return [
+        (record._meta.get_field(_hidden(name)).verbose_name, text)
+        for record in _records_made_from(opinion)
+        for name in QUOTING_FIELDS[type(record)]
+        if (text := getattr(record, _hidden(name)))
+    ]
+
+
+def _hidden(name: str) -> str:
+    return f"hidden_{name}"
+
+
+def _records_made_from(opinion: Opinion) -> list[Any]:
+    return [row for table in QUOTING_FIELDS for row in table.objects.filter(opinion=opinion)]
+
+
+def _follow_in_records(opinion: Opinion, before: Mapping[str, Any], by: Author) -> None:
+    """Bring the texts of the records made from the opinion in line with its changed text."""
+    for record in _records_made_from(opinion):
+        texts: dict[str, str] = {}
+        for name in QUOTING_FIELDS[type(record)]:
+            texts[name], texts[_hidden(name)] = _shown_and_hidden(record, name, opinion, before)
+        if all(getattr(record, name) == text for name, text in texts.items()):
+            continue
+        if opinion.secret and isinstance(record, Suggestion) and texts["title"] != record.title:
+            withdraw_title(record)
+        vars(record).update(texts)
+        save(row=record, township=opinion.township_id, by=by)
+
+
+def _shown_and_hidden(
+    record: Any, name: str, opinion: Opinion, before: Mapping[str, Any]
+) -> tuple[str, str]:
+    """Return what one text of the record now shows, and what it keeps for the clerk.
+
+    No program can tell which reworded clause gives a speaker away, so a late request for secrecy
+    sets the whole text aside. Lifting the secrecy puts it back, unless it was written anew.
+    """
+    shown, hidden = getattr(record, name), getattr(record, _hidden(name))
+    room = record._meta.get_field(name).max_length
+    # The deputies vote on a candidate project by its name, which the whole town has read.
+    is_public = isinstance(record, LivelihoodProject) and record.candidate
+    if shown and not before["secret"] and not is_public:
+        return opinion.content[:room], shown
+    is_stand_in = shown == before["content"][:room]
+    if is_stand_in and hidden and not opinion.secret:
+        return hidden, ""
+    text = opinion.content if is_stand_in else requote(shown, before["content"], opinion.content)
+    return text[:room], hidden if opinion.secret else ""
 
 
 def requote(text: str, former: str, present: str) -> str:

@@ -123,5 +123,5 @@ def _name_handler(
     if is_direct and opinion.deputy is not None:
         return _name_deputy(opinion, opinion.deputy, row)
     if route == Route.VILLAGE:
-        return str(opinion.open_village or "村里")
+        return str(opinion.village or "村里")
     return "镇上" if route == Route.TOWNSHIP else ""

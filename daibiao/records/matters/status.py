@@ -191,7 +191,7 @@ def handler_of(row: Opinion) -> Holder:
     if row.route == Route.COUNTY:
         return Holder(Party.COUNTY)
     if row.route == Route.VILLAGE and row.unit is None:
-        return Holder(Party.OFFICE, f"{row.open_village or '村组'}（人大办跟踪）")
+        return Holder(Party.OFFICE, f"{row.village or '村组'}（人大办跟踪）")
     return _unit_holder(row.unit)
 
 

@@ -324,8 +324,8 @@ def _render_slip(
     context = {
         "slip": slip,
         "town": slip.township,
-        "home": opinion.home,
-        "phone": public_phone_of(opinion.home),
+        "home": opinion.own_home,
+        "phone": public_phone_of(opinion.own_home),
         "way": progress,
         "status": opinion_status,
         "answer": rounds[-1].answer,

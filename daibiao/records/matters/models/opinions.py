@@ -54,6 +54,7 @@ from daibiao.records.matters.models.secrecy import (
     guard_lifting,
     guard_secrecy,
     hide_speaker_in,
+    move_places,
     phones_of_speaker,
 )
 from daibiao.records.matters.rules import none_before
@@ -108,6 +109,25 @@ class Opinion(Row, NotesFilled):
     hidden_phone = models.CharField("保密的电话", max_length=40, blank=True)
     # Their own words; `content` then holds the clerk's summary, so every reader of it is safe.
     hidden_content = models.TextField("保密的原话", blank=True)
+    # Their village, and the village's home at which they spoke, which would tell the same.
+    hidden_village = models.ForeignKey(
+        Village,
+        verbose_name="保密的所在村",
+        on_delete=models.PROTECT,
+        related_name="+",
+        null=True,
+        blank=True,
+        db_index=False,
+    )
+    hidden_home = models.ForeignKey(
+        Home,
+        verbose_name="保密的代表之家",
+        on_delete=models.PROTECT,
+        related_name="+",
+        null=True,
+        blank=True,
+        db_index=False,
+    )
     is_erased = models.BooleanField("个人信息已删除", default=False)
     village = models.ForeignKey(
         Village, verbose_name="所在村", on_delete=models.PROTECT, null=True, blank=True
@@ -236,9 +256,9 @@ class Opinion(Row, NotesFilled):
         return f"保密意见{self.pk}号，待写摘要" if is_bare else self.content
 
     @property
-    def open_village(self) -> Village | None:
-        """The village that handlers are told; it could give a confidential speaker away."""
-        return None if self.secret else self.village
+    def own_home(self) -> Home | None:
+        """The home at which the speaker spoke. That of a confidential opinion is not for others."""
+        return self.home or self.hidden_home
 
     def is_asked(self) -> bool:
         """Whether a unit waits for the presidium's answer."""
@@ -247,7 +267,8 @@ class Opinion(Row, NotesFilled):
     @property
     def is_letter(self) -> bool:
         """Whether a resident wrote this to one deputy, by that deputy's own code."""
-        return self.channel == Channel.SCAN and self.deputy_id is not None and not self.home_id
+        has_home = self.home_id or self.hidden_home_id
+        return self.channel == Channel.SCAN and self.deputy_id is not None and not has_home
 
     @property
     def is_closed_by_addressee(self) -> bool:
@@ -335,6 +356,7 @@ class Opinion(Row, NotesFilled):
             self.phone = self.hidden_phone or self.phone
             self.hidden_speaker = self.hidden_phone = ""
         hide_speaker_in(self, self)
+        move_places(self)
         if not self.secret:
             self.content, self.hidden_content = self.own_words, ""
         elif self.content and self.content != NO_SUMMARY and not self.hidden_content:
@@ -489,7 +511,7 @@ REGISTER = Register(
             heading="要求保密",
             hidden_in_list=True,
             kind=Kind.YES_NO,
-            help="反映人、电话和原话只有本镇人大干事能看到，别人看到的是干事写的摘要",
+            help="反映人、电话、所在村和原话只有本镇人大干事能看到，别人看到的是干事写的摘要",
         ),
         Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("村别",)),
         Column(

@@ -1,4 +1,4 @@
-"""Keep a confidential speaker's name, telephone and own words out of what others read."""
+"""Keep a confidential speaker's name, telephone, village and own words out of what others read."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -20,7 +20,7 @@ ONLY_THE_CLERK_LIFTS = "反映人要求保密，只有本乡镇人大干事能�
 ONLY_THE_CLERK_SUMMARISES = "反映人要求保密，摘要只有本乡镇人大干事能写。"
 ONLY_THE_CLERK_REWRITES = "反映人要求保密，已有的备注只有本乡镇人大干事能看、能改。这一栏请留空。"
 LIFTING_QUESTION = (
-    "取消保密以后，别人能看到原话，主席团和接待的代表还能看到反映人的姓名、电话和附件。"
+    "取消保密以后，别人能看到原话和所在村，主席团和接待的代表还能看到反映人的姓名、电话和附件。"
     "本人同意了吗？"
 )
 # Stands where others would read the speaker's own words, until the clerk has summarised them.
@@ -28,6 +28,7 @@ NO_SUMMARY = "（保密意见，待人大干事写摘要）"
 THE_SPEAKER = "本人"
 A_SPEAKER = "有关反映人"  # in a text that several opinions share
 OWN_WORDS = "content"
+SET_ASIDE = frozenset({OWN_WORDS, "village", "home"})  # unrestricted columns that secrecy hides
 # The remark is restricted, and the name itself stays in its hidden column.
 OPEN_TEXTS = {
     "Opinion": ("content", "answer", "outcome_line", "interim_reply"),
@@ -94,6 +95,23 @@ def phones_of_speaker(opinion: Any) -> str:
         longer = f"{stored}、{phone}".lstrip("、")
         stored = longer if len(longer) <= room else stored
     return stored
+
+
+def move_places(opinion: Any) -> None:
+    """Move the village, and a home that lies in a village, into or out of the hidden fields.
+
+    Lists, filters and figures then tie a confidential opinion to no village, whoever asks.
+    """
+    if not opinion.secret:
+        if opinion.hidden_village_id or opinion.hidden_home_id:
+            opinion.village = opinion.village or opinion.hidden_village
+            opinion.home = opinion.own_home
+            opinion.hidden_village = opinion.hidden_home = None
+        return
+    if opinion.village:
+        opinion.hidden_village, opinion.village = opinion.village, None
+    if opinion.home and opinion.home.village_id:
+        opinion.hidden_home, opinion.home = opinion.home, None
 
 
 def guard_secrecy(opinion: Any, before: Mapping[str, Any], by: Author) -> None:

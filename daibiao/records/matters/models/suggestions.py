@@ -88,6 +88,11 @@ class Suggestion(Row, NotesFilled):
     )
     title = models.CharField("标题", max_length=200)
     content = models.TextField("建议正文", blank=True)
+    # As they were written before the speaker of `opinion` asked for secrecy; for the clerk alone.
+    hidden_title = models.CharField(
+        "保密以前的建议标题", max_length=200, blank=True, default="", db_default=""
+    )
+    hidden_content = models.TextField("保密以前的建议正文", blank=True, default="", db_default="")
     topic = models.CharField("领域", max_length=12, choices=SuggestionTopic, blank=True)
     lead = models.ForeignKey(
         Person,

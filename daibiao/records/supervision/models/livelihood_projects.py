@@ -44,6 +44,10 @@ class LivelihoodProject(Row, NotesFilled):
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     name = models.CharField("项目名称", max_length=100)
+    # As it was written before the speaker of `opinion` asked for secrecy; for the clerk alone.
+    hidden_name = models.CharField(
+        "保密以前的项目名称", max_length=100, blank=True, default="", db_default=""
+    )
     collected_on = models.DateField("征集时间", null=True, blank=True)
     candidate = models.BooleanField("列为候选", default=False)
     listed_on = models.DateField("列为候选日期", null=True, blank=True)

@@ -440,9 +440,9 @@ def _reachable(opinion: Opinion) -> bool:
 
 
 def _announcements(waiting: Sequence[Opinion]) -> list[VillageAnnouncement]:
-    """Group opinions without a phone number by village; secret ones are never announced."""
+    """Group opinions without a phone number by village; a confidential one has none."""
     by_village: dict[Village, list[Opinion]] = {}
     for opinion in waiting:
-        if opinion.village is not None and not _reachable(opinion) and not opinion.secret:
+        if opinion.village is not None and not _reachable(opinion):
             by_village.setdefault(opinion.village, []).append(opinion)
     return [VillageAnnouncement(village, opinions) for village, opinions in by_village.items()]

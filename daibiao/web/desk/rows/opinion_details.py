@@ -8,6 +8,7 @@ from django.http import HttpRequest
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.core.registers.standing import Standing
 from daibiao.office.entries.register_row import RegisterRow
+from daibiao.office.entries.saved_opinions import withheld_texts
 from daibiao.records.matters.feedback import STATES_WITH_RESULT
 from daibiao.records.matters.merging import OPEN_STATES
 from daibiao.records.matters.models import Opinion, OpinionRequest, Rework
@@ -32,6 +33,7 @@ class OpinionCard:
     may_see: bool
     has_slip: bool
     speaker: str
+    withheld: Sequence[tuple[str, str]]  # the former texts of its records, by label
 
     @property
     def last(self) -> Rework | None:
@@ -78,6 +80,7 @@ def build_opinion_card(request: HttpRequest, desk: Desk, entry: RegisterRow) -> 
         may_see=may_see,
         has_slip=Slip.objects.filter(opinion=row).exists(),
         speaker=who if may_see and is_unmasked(request, desk, entry) else "",
+        withheld=withheld_texts(row) if may_see else (),
     )
 
 

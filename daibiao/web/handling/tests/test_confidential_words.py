@@ -48,6 +48,12 @@ def assert_unseen(*words: str, pages: list[tuple[Client, str]]) -> None:
     assert [(where, one) for where, text in texts.items() for one in words if one in text] == []
 
 
+def lift_secrecy() -> None:
+    opinion = Opinion.objects.get()
+    opinion.secret = False
+    save(row=opinion, township=opinion.township_id, by=OPERATOR)
+
+
 def test_nobody_but_the_clerk_reads_it_and_nobody_else_can_pass_it_on() -> None:
     roles = Roles()
     key = confide(roles).opinion_id
@@ -201,14 +207,16 @@ def test_handlers_learn_neither_the_village_nor_a_name_that_only_the_words_have(
     page, of_county = f"/registers/opinions/{key}/", f"/county/matters/{key}/"
     assert "已复核，并告知尚德福。" in read(roles.clerk, page)
     assert_unseen("尚德福", pages=[(roles.county, page), (roles.chair, page)])
-    Opinion.objects.update(village=a_village(roles.town), deputy=roles.person)
+    village = a_village(roles.town).name
+    open_form(roles.clerk, f"{page}edit/", "village").send(roles.clerk, village=village)
+    Opinion.objects.update(deputy=roles.person)
     pages = [(roles.unit, f"/unit/opinions/{key}/"), (roles.deputy, f"/m/words/{key}/")]
     assert_unseen("尚德福", "柳湾村", pages=pages)
     assert all("告知尚**" in read(*one) for one in pages)
     Opinion.objects.update(route="county", result="open", resulted_on=None)
     pages = [(roles.county, of_county), (roles.county, "/county/matters/"), pages[1]]
     assert_unseen("柳湾村", pages=pages)
-    Opinion.objects.update(secret=False)
+    lift_secrecy()
     assert all("柳湾村" in read(*one) for one in pages)
 
 
@@ -258,7 +266,8 @@ def test_a_summary_that_is_taken_back_leaves_the_messages() -> None:
 def test_late_secrecy_takes_the_words_out_of_the_suggestion_made_from_them() -> None:
     roles = Roles()
     opinion = roles.letter(WORDS).opinion
-    paper = roles.suggestion(title="住磨坊隔壁，低保评议不公", content=f"{WORDS}建议逐户复核。")
+    written = ("关于磨坊旁一户低保的建议", f"{WORDS}这位木匠多次反映，建议逐户复核。")
+    paper = roles.suggestion(title=written[0], content=written[1])
     link_next_record(source=opinion, record=paper, by=OPERATOR, is_made=True)
     notify_units_of_suggestion(paper, [roles.handler])
     page, made = f"/registers/opinions/{opinion.pk}/", f"/registers/suggestions/{paper.pk}/"
@@ -269,10 +278,42 @@ def test_late_secrecy_takes_the_words_out_of_the_suggestion_made_from_them() -> 
     ]
     assert all("磨坊" in read(*one) for one in pages)
     open_form(roles.clerk, f"{page}edit/", "content").send(roles.clerk, secret="是")  # noqa: S106
-    assert_unseen("尚德福", "磨坊", pages=pages)
+    assert_unseen("尚德福", "磨坊", "木匠", pages=[*pages, (roles.chair, page)])
     assert made not in read(roles.chair, "/search/?q=磨坊")
+    assert all(text in read(roles.clerk, page) for text in written)
     write_summary(opinion=opinion, summary=SUMMARY, by=OPERATOR)
-    assert Suggestion.objects.get().content == f"{SUMMARY}建议逐户复核。"
+    texts = Suggestion.objects.values_list("title", "content")
+    assert texts.get() == (SUMMARY, SUMMARY)
+    open_form(roles.clerk, f"{made}edit/", "title").send(roles.clerk, title="关于复核低保的建议")
+    lift_secrecy()
+    assert texts.get() == ("关于复核低保的建议", written[1])
+
+
+@pytest.mark.slow
+def test_only_the_clerk_learns_the_village_by_page_filter_history_or_home() -> None:
+    roles = Roles()
+    village = a_village(roles.town)
+    home = Home.objects.create(township=roles.town, name="柳湾联络站", village=village)
+    slip = store_submission(
+        home=home,
+        word=Submission(words=WORDS, deputy=roles.person),
+        sending=RequestInfo(at=timezone.now()),
+    )
+    page, of_village = f"/registers/opinions/{slip.opinion_id}/", "/registers/opinions/?village={}"
+    finding = (of_village.format(village.pk), "/figures/opinions.received@village=柳湾村/")
+    assert all(page in read(roles.chair, path) for path in finding)
+    open_form(roles.clerk, f"{page}edit/", "content").send(roles.clerk, secret="是")  # noqa: S106
+
+    for client in (roles.chair, roles.county):
+        assert_unseen("柳湾", pages=[(client, page), (client, f"{page}letter/hand-over/")])
+        assert all(page not in read(client, path) for path in finding)
+    form = open_form(roles.chair, f"{page}edit/", "village")
+    assert (form.value("village"), form.value("home")) == ("", "")
+    form.send(roles.chair, topic="welfare")
+    assert all(name in read(roles.clerk, page) for name in ("柳湾村", "柳湾联络站"))
+    assert not Opinion.objects.get().is_letter
+    lift_secrecy()
+    assert Opinion.objects.values_list("village", "home").get() == (village.pk, home.pk)
 
 
 @pytest.mark.slow
@@ -289,9 +330,7 @@ def test_late_secrecy_keeps_an_earlier_complaint_for_the_clerk_until_it_is_lifte
     shown = read(roles.clerk, page)
     assert "瓦房" in shown
     assert re.findall(r'btn-primary"[^>]*>(\w+)</a>', shown) == ["写摘要"]
-    opinion.refresh_from_db()
-    opinion.secret = False
-    save(row=opinion, township=roles.town.pk, by=OPERATOR)
+    lift_secrecy()
     assert Rework.objects.get().why == "我家瓦房漏雨"
 
 
