@@ -119,4 +119,6 @@ def _names_in(sentence: str) -> tuple[TaggedName, ...]:
 
     persons = find_persons(sentence, weights, MIN_PROBABILITY_OF_EDGE)
     readings = {(start, end): probability for start, end, probability in persons}
-    return tuple(choose_names(sentence, readings))
+    # The network may take a paragraph's indent of two em spaces for a name.
+    names = choose_names(sentence, readings)
+    return tuple(name for name in names if sentence[name.start : name.end].strip())
