@@ -20,8 +20,8 @@ def set_quotes_aside(apps: Apps, _: object) -> None:
     numbers = apps.get_model("registers", "SealedNumber").objects
     suggestions = apps.get_model("matters", "Suggestion").objects
     made = suggestions.filter(opinion__secret=True, opinion__content=NO_SUMMARY)
-    for suggestion in made.select_related("opinion"):
-        words = suggestion.opinion.hidden_content
+    for suggestion in made.annotate(own_words=F("opinion__hidden_content")):
+        words = suggestion.own_words
         for name in ("title", "content"):
             text = getattr(suggestion, name)
             if not words or words not in text:
