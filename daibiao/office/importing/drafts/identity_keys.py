@@ -28,7 +28,7 @@ UNCONVERTED_TYPES = frozenset({int, date, type(None)})
 
 # columns moved aside on a confidential row, and where they go
 HIDDEN: dict[type[Model], dict[str, str]] = {
-    Opinion: {"speaker": "hidden_speaker", "phone": "hidden_phone", "content": "hidden_content"}
+    Opinion: {name: f"hidden_{name}" for name in ("speaker", "phone", "content", "village", "home")}
 }
 # child tables, which have no register
 CHILD_IDENTITY: dict[type[Model], tuple[str, ...]] = {

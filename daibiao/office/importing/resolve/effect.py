@@ -9,9 +9,11 @@ from django.db.models import Model
 from daibiao.core.registers.register import Register
 from daibiao.lib.date_ranges import is_coarser
 from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.identity_keys import HIDDEN
 from daibiao.office.importing.merge.agreement import value_as_known
 from daibiao.office.importing.merge.questions import MAX_SHOWN, describe_field
 from daibiao.office.importing.models import Did
+from daibiao.records.matters.models import Opinion
 
 MAX_LISTED_CHANGES = 500
 MAX_LISTED_ADDITIONS = 30
@@ -107,7 +109,7 @@ def _column_changes(draft: Draft) -> Iterator[tuple[str, str, str, bool]]:
         texts = [describe_field(row, column) for row in (former, now)]
         if old == new and texts[0] == texts[1]:
             continue
-        if getattr(now, "secret", False) and column.name.endswith(("speaker", "phone", "content")):
+        if getattr(now, "secret", False) and column.name.endswith(tuple(HIDDEN[Opinion])):
             texts = [_CONFIDENTIAL, _CONFIDENTIAL]
         is_kept = is_coarser(old, new) or (
             column.name in _GROWING_TEXTS and bool(new) and old in new

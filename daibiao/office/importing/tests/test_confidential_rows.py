@@ -1,16 +1,20 @@
 """A row that asks for secrecy is confidential or held, and is found again by its own words."""
 
+from datetime import date
 from pathlib import Path
 
 import pytest
 
 from daibiao.core.people.models import Role
+from daibiao.core.places.models import Village
 from daibiao.core.registers.author import Author
+from daibiao.core.registers.row_creation import record
 from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from tests.support import desk
+from tests.support.builders import OPERATOR
 
 pytestmark = pytest.mark.slow
 TITLE, HEADINGS = "群众意见登记簿", "日期,反映人,反映内容,要求保密"
@@ -78,3 +82,20 @@ def test_no_question_quotes_a_confidential_remark(clerk: Clerk) -> None:
     (asked,) = questions(verdict)
     assert "已阅" in asked.problem.message
     assert "裁缝铺" not in repr(asked)
+
+
+def test_a_line_with_its_village_finds_the_confidential_opinion_that_hides_it(clerk: Clerk) -> None:
+    village = Village.objects.create(township=clerk.town, name="柳湾村")
+    typed = Opinion(
+        township=clerk.town,
+        received_on=date(2025, 3, 6),
+        speaker="孙一平",
+        village=village,
+        content="砂场夜里偷采河砂",
+        secret=True,
+    )
+    record(row=typed, by=OPERATOR)
+    line = "2025.3.6,孙一平,柳湾村,砂场夜里偷采河砂"
+    verdict = clerk.load(clerk.file(TITLE, "日期,反映人,所在村,反映内容", line))
+    assert ([*counts(verdict)], questions(verdict)) == (["same"], [])
+    assert Opinion.objects.values_list("village", "hidden_village").get() == (None, village.pk)

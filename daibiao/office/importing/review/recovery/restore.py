@@ -42,7 +42,19 @@ GENERIC_LINKS = {
     "reminders.Urging": "register",
 }
 # Resetting these would disclose a name, or count a record that somebody voided.
-NEVER_RESET = frozenset({"secret", "hidden_speaker", "hidden_phone", "hidden_content", "standing"})
+NEVER_RESET = frozenset(
+    {
+        "secret",
+        "hidden_speaker",
+        "hidden_phone",
+        "hidden_content",
+        "hidden_village_id",
+        "hidden_home_id",
+        "hidden_title",
+        "hidden_name",
+        "standing",
+    }
+)
 
 
 @dataclass
