@@ -17,7 +17,7 @@ from daibiao.lib.sheets.references import copied_formula
 from daibiao.lib.sheets.xlsx_package import Package
 from daibiao.lib.sheets.zipped import CORRUPTION_ERRORS
 
-Element = etree._Element
+Element = etree._Element  # noqa: SLF001 - lxml has no public name for it
 WORKBOOK = "xl/workbook.xml"
 STYLES = "xl/styles.xml"
 _CHAIN = "xl/calcChain.xml"

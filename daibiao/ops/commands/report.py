@@ -37,7 +37,12 @@ from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
 from daibiao.papers.reports.filling.paper_scope import scope_of
-from daibiao.papers.reports.filling.papers_for_each import PaperForOne, SettledPaper, subjects_in
+from daibiao.papers.reports.filling.papers_for_each import (
+    PaperForOne,
+    SettledPaper,
+    subjects_in,
+    with_own_lists,
+)
 from daibiao.papers.reports.filling.renewal import (
     LinkedRenewal,
     renew_for,
@@ -51,6 +56,7 @@ from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.linking.answer import LinkAnswer
 from daibiao.papers.reports.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.links import NO_LINKS
+from daibiao.papers.reports.lists.rows import with_own_rows
 from daibiao.papers.reports.paper.exporting import export, writer_for
 from daibiao.papers.reports.paper.own_file import (
     CannotCarry,
@@ -202,11 +208,8 @@ def _require_fitting_format(past: UploadedReport, args: argparse.Namespace) -> N
 
 def _with_own_lists(paper: PaperForOne, form: OpenedForm, chosen: ChosenScope) -> PaperForOne:
     """Return one subject's paper with the form's lists, narrowed to that subject."""
-    if not form.lists:
-        return paper
-    scope = replace(chosen.scope, row=paper.subject.row)
-    draft, _ = form.with_lists(paper.draft, scope)
-    return replace(paper, draft=draft, open=open_places(draft))
+    own = replace(paper, draft=with_own_rows(paper.draft, form.lists))
+    return with_own_lists(own, [one.settings for one in form.lists], chosen.scope)
 
 
 def _fill(

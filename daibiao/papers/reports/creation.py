@@ -1,6 +1,6 @@
 """Create a report and count its numbers."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from django.db import transaction
@@ -19,17 +19,17 @@ from daibiao.papers.reports.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
-from daibiao.papers.reports.drafts.margin_notes import with_notes
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, with_notes
 from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import as_stored
-from daibiao.papers.reports.drafts.template_places import dump_places, follow_edit
+from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, follow_edit
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_event
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
+from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form, with_period_in_title
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
@@ -160,21 +160,36 @@ def start_report(*, start: Start, by: Author) -> Report:
         if start.written:
             draft, notes = link_numbers(draft, notes, FactBook(drafted.facts))
         places = places_of_template(form.text, draft) if start.words else []
-        if form.lists:
-            rest, (draft, lists) = draft, form.with_lists(draft, scope)
-            places = follow_edit(places, rest.text, draft.text)
-            moved = {id(paragraph): at for at, paragraph in enumerate(draft.paragraphs)}
-            notes = [replace(n, paragraph=moved[id(rest.paragraphs[n.paragraph])]) for n in notes]
-            report.lists = dump_lists(one.settings for one in lists)
+        draft, notes = _with_lists(report, form, replace(drafted, draft=draft), notes, places)
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.register_slug, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
     report.name, report.paragraphs = name[:MAX_NAME_CHARS], with_notes(as_stored(draft), notes)
-    report.places, report.form_key = dump_places(places), form.key
     report.source = start.source.dump()
     report.full_clean()
     _store(report, start, drafted, by)
     return report
+
+
+def _with_lists(
+    report: Report,
+    form: OpenedForm,
+    rest: DraftedPaper,
+    notes: Iterable[MarginNote],
+    places: Sequence[TemplatePlace],
+) -> tuple[Draft, list[MarginNote]]:
+    """Return the draft with the form's lists and its notes; the report gets what goes with them."""
+    draft, lists = form.with_lists(rest.draft, rest.facts.scope)
+    moved = {id(paragraph): at for at, paragraph in enumerate(draft.paragraphs)}
+    report.places = dump_places(
+        follow_edit(places, rest.draft.text, draft.text) if lists else places
+    )
+    report.lists, report.form_key = dump_lists(one.settings for one in lists), form.key
+    if not lists:
+        return draft, [*notes]
+    return draft, [
+        replace(n, paragraph=moved[id(rest.draft.paragraphs[n.paragraph])]) for n in notes
+    ]
 
 
 @transaction.atomic
@@ -198,7 +213,7 @@ def _store(report: Report, start: Start, drafted: DraftedPaper, by: Author) -> N
 
 
 def _from_own_file(start: Start) -> Start:
-    """Return the start with the empty form in place of an earlier paper that was filled into one."""
+    """Return the start with the empty form in place of an earlier paper on it."""
     earlier = start.earlier
     if not (earlier and earlier.form_key and earlier.township == start.township):
         return start
@@ -206,11 +221,13 @@ def _from_own_file(start: Start) -> Start:
     if package is None:
         return start
     upload = read_template(package)
+    span = start.span or custom_span(start.period.first, start.period.last)
+    words, structure = with_period_in_title(upload.text, upload.carried, span)
     return replace(
         start,
         earlier=None,
-        words=upload.text,
-        carried=upload.carried,
+        words=words,
+        carried=structure,
         pictures=picture_files(earlier).values(),
         word_file=word_file_of(earlier),
         only_fills=True,

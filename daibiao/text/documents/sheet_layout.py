@@ -109,7 +109,7 @@ def _last_row_of_table(sheet: ShownSheet, first: int, worded: Sequence[int]) -> 
         columns = range(left, sheet.last_column(first) + 1)
         while last + 1 in sheet.hidden_rows or _continues_box(sheet, last + 1, columns):
             last += 1
-        if last > first:
+        if last > first or first + 1 in sheet.words:
             return last
     for row in (one for one in worded if one > first):
         words = [*sheet.words[row].values()]

@@ -5,19 +5,28 @@ from collections.abc import Iterable, Sequence
 from rapidfuzz import fuzz
 
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, Piece, merge_text
+from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
 from daibiao.text.documents.blanks import is_example_row
 
 # A chip of a list holds a cell of one record, or a column's sum. `lists/following.py` renews them.
 LIST_PREFIX = "list."
 LIST_TOTAL = f"{LIST_PREFIX}total"
-LIST_CELL_NAME = "台账里的一条记录"
 MIN_SAME_HEADER_RATIO = 80
 CellPieces = tuple[Piece, ...]
 
 
 def is_list_code(code: str) -> bool:
     return code.startswith(LIST_PREFIX)
+
+
+def is_of_table(code: str) -> bool:
+    """Whether a chip is a list's cell or a column's sum, which no figure stands behind."""
+    return code == COLUMN_SUM or is_list_code(code)
+
+
+def table_chip_name(code: str) -> str:
+    return COLUMN_SUM_NAME if code in {COLUMN_SUM, LIST_TOTAL} else "台账里的一条记录"
 
 
 def row_code(key: int) -> str:

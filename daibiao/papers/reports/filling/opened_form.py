@@ -19,10 +19,11 @@ from daibiao.papers.reports.lists.registers import listed_registers
 from daibiao.papers.reports.lists.rows import WrittenList, with_own_rows, write_lists
 from daibiao.papers.reports.lists.settings import OPEN, ListSettings, column_of_link, load_lists
 from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.periods import Span
 from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.reader.selection import in_days
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
-from daibiao.papers.reports.reader.tables.time_headings import split_time
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
 from daibiao.papers.reports.renewing.prior_bindings import ChosenFigure
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.text.prose.cells import Cell, cells_of, is_number
@@ -72,6 +73,19 @@ def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -
     }
     links |= _links_in(earlier, scope) if earlier else {}
     return replace(form, chosen=tuple(_chosen_cells(links, form.text, scope)))
+
+
+def with_period_in_title(
+    text: str, structure: SourceStructure, span: Span
+) -> tuple[str, SourceStructure]:
+    """Return a form whose title names this span, if it named another part of a year."""
+    named = period_of_form(text)
+    start = text.find(named.words) if named.ends else -1
+    if start < 0:
+        return text, structure
+    end, shift = start + len(named.words), len(span.title) - len(named.words)
+    held = (replace(one, at=one.at + shift) if one.at >= end else one for one in structure.held)
+    return text[:start] + span.title + text[end:], replace(structure, held=tuple(held))
 
 
 def _as_known(

@@ -92,7 +92,7 @@ class ListCells:
     def column(
         self, link: str, records: Sequence[ListedRecord], heading: str = ""
     ) -> list[CellPieces]:
-        """Return each record's cell, in the unit of the heading; an empty one where it is unknown."""
+        """Return each record's cell in the heading's unit; an empty one where it is unknown."""
         if link.startswith(FIGURE):
             return self._counts(link.removeprefix(FIGURE), records, heading)
         texts = ((record, self._words(link, record, heading)) for record in records)

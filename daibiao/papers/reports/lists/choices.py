@@ -1,6 +1,7 @@
 """What a page shows of a paper's lists, and the choices that a person makes there."""
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -13,6 +14,7 @@ from daibiao.papers.reports.drafts.draft import piece_text
 from daibiao.papers.reports.editing.storage import Conflict
 from daibiao.papers.reports.facts.owner_codes import code_for, figures_countable_for, sample_owner
 from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.lists.cells import TooManyRows
 from daibiao.papers.reports.lists.following import store_lists
 from daibiao.papers.reports.lists.headings import HeadingReader, link_name
 from daibiao.papers.reports.lists.reading import heading_reader, propose_links
@@ -151,16 +153,28 @@ class ShownList:
         return f"{empty}行空着：{why}" if empty else ""
 
 
-def has_lists(report: Report) -> bool:
-    return bool(report.lists)
-
-
 def lists_of(report: Report, viewer: Author) -> list[ShownList]:
     """Return the lists that the report's text has. Raises TooManyRows."""
     lists = load_lists(report.lists)
     _, written = write_lists(draft_of_report(report), lists, Scope.of_report(report))
     indexes = {id(settings): index for index, settings in enumerate(lists)}
     return [ShownList(indexes[id(one.cells.settings)], one, viewer) for one in written]
+
+
+def open_place_at(
+    report: Report, offset: int, viewer: Author
+) -> tuple[ShownList | None, ShownColumn | None]:
+    """Return the list and the unlinked column that a blank stands for; no column for all rows."""
+    draft = draft_of_report(report)
+    index = draft.paragraph_at(offset)
+    at = draft.text.count("\t", draft.starts[index], offset)
+    with suppress(TooManyRows):
+        for shown in (one for one in lists_of(report, viewer) if index in one.written.rows):
+            if not shown.settings.is_settled:
+                return shown, None
+            if at in shown.settings.open_columns:
+                return shown, shown.offers_for(at)
+    return None, None
 
 
 def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:

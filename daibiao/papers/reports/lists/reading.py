@@ -90,7 +90,7 @@ class _ShapeReader:
         return next(self._of_spare_rows(), None)
 
     def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:
-        """Return each register with how many headings are its columns, and if the title names it."""
+        """Return each register, how many headings are its own, and if the title names it."""
         ranked = []
         for listed in listed_registers().values():
             reader = heading_reader(listed, self.scope, self.by, self.title)

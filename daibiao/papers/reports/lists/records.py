@@ -79,7 +79,7 @@ def load_records(
 
 
 def _deputies(seats: Iterable[Any], listed: ListedRegister, town: Township) -> list[ListedRecord]:
-    """Return each person once, by the town's own seat if there is one, in the order of districts."""
+    """Return each person once, by the town's own seat if any, in the order of districts."""
     by_person: dict[int, list[Any]] = {}
     for seat in sorted(seats, key=lambda one: (one.level != Level.TOWNSHIP, one.pk)):
         by_person.setdefault(seat.person_id - town.pk, []).append(seat)

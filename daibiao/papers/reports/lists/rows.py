@@ -104,7 +104,10 @@ class _ListWriter:
         records = [record for record, _ in pairs if record]
         listed = self.cells.in_order() if self._selects_rows else records
         fresh = self._fresh_cells(listed)
-        digest = sha256(repr((settings.links, settings.is_settled, fresh)).encode()).hexdigest()
+        paper = self.cells.scope.period, self.cells.scope.subject
+        digest = sha256(
+            repr((settings.links, settings.is_settled, paper, fresh)).encode()
+        ).hexdigest()
         if digest != settings.digest:
             rows = self._with_open_places([*self._merged(pairs, fresh)], pairs)
             total = [*self._total_row(draft.paragraphs[span.stop : span.stop + 1], rows)]
@@ -135,7 +138,7 @@ class _ListWriter:
         return [*zip(records, rows, strict=True)], unknown
 
     def _selected(self, old: Sequence[Paragraph]) -> tuple[list[Pair], dict[int, str]]:
-        """Return each record with its row so far. A row that was deleted stays so; others' follow."""
+        """Return each record with its row so far unless that was deleted, then the added rows."""
         present = {code: row for row in old if (code := code_of_row(row))}
         deleted = {*self.settings.listed} - present.keys() if present else set()
         records = self.cells.in_order() if self.settings.is_settled else []

@@ -13,11 +13,12 @@ COLUMN, TICK, FIGURE = "column:", "tick:", "figure:"
 class ListSettings(BaseModel):
     """`links` has one link for each of the `headings`; a person linked the `chosen` columns.
 
-    `header` finds the list in its paper. `conditions` are the accepted values by the key of a query's column. Rows that are not
-    `is_settled` are only offered, because of the `unread` words of the title. With a `name_column`
-    the form has named its rows, and each finds its record. Otherwise it had so many `spare_rows`.
-    `merged` are the columns that their left neighbour covers. `listed` are the codes of the
-    records when the rows were last written, and `digest` is of all that they said then.
+    `header` finds the list in its paper. `conditions` are the accepted values by the key of a
+    query's column. Rows that are not `is_settled` are only offered, because of the `unread` words
+    of the title. With a `name_column` the form has named its rows, and each finds its record.
+    Otherwise it had so many `spare_rows`. `merged` are the columns that their left neighbour
+    covers. `listed` are the codes of the records when the rows were last written, and `digest` is
+    of all that they said then.
     """
 
     model_config = ConfigDict(frozen=True)

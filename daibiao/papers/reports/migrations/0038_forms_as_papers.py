@@ -2,7 +2,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    dependencies = [("reports", "0036_deleted_papers_and_signed_letterheads")]
+    dependencies = [("reports", "0037_papers_for_each")]
 
     operations = [
         migrations.AddField(

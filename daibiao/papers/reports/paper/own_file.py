@@ -67,7 +67,7 @@ def hidden_content_notice(package: bytes) -> str:
 
 @dataclass(frozen=True)
 class _List:
-    """The spare rows at the offsets `span` of a file's text, and the `paragraphs` that fill them."""
+    """The spare rows at the offsets `span` of a file's text, and their `paragraphs`."""
 
     span: range
     first_blank: int
@@ -92,7 +92,7 @@ class _List:
 
 
 def _lists(text: str, draft: Draft) -> Iterator[_List]:
-    """Yield each run of spare rows whose place in the draft has records, or another number of rows."""
+    """Yield each run of spare rows, unless the draft has only typed into them."""
     lines, done = text.split("\n"), 0
     starts = starts_of(lines)
     is_spare = ["\t" in line and is_spare_row(line.split("\t")) for line in lines]

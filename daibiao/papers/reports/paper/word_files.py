@@ -1,4 +1,4 @@
-"""Keep the Word or Excel file of a template, of the reports started from it, and of their editions."""
+"""Keep the Word or Excel file of a template, of its reports, and of their editions."""
 
 from contextlib import suppress
 

@@ -1,5 +1,6 @@
 """A form's list gets a row for each record, in Word and in Excel, and remembers its links."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -13,7 +14,12 @@ from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.county_links import CountyForm
+from daibiao.papers.reports.filling.papers_for_each import papers_of
+from daibiao.papers.reports.filling.rescoping import rescope_report
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.lists import cells
 from daibiao.papers.reports.lists.cells import TooManyRows
 from daibiao.papers.reports.lists.choices import (
@@ -32,9 +38,9 @@ from daibiao.papers.reports.lists.titles import read_title
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.periods import quarter
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
-from daibiao.papers.reports.tests.small_town import town
+from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
@@ -192,8 +198,33 @@ def test_choices_change_the_rows_and_the_next_paper_has_them(town: Township, end
 
     sketch = ROSTER.replace("2025年", "2025年第三季度")
     assert filled_lines(town, sketch, ending)[1:] == expected
-    again = Start(township=town, year=2025, period=quarter(2025, 3).period, earlier=report)
-    assert lines_of(start_report(start=again, by=OPERATOR), ending)[1:] == expected
+
+
+@in_both_formats
+def test_a_form_is_filled_again_for_the_next_quarter(town: Township, ending: str) -> None:
+    sketch = "2025年第一季度统计表\n项目|本季度|本年累计\n甲项||"
+    report = start_form(town, build_form(sketch, ending), 2025)
+    for row in reversed(table_of(report).rows):
+        chosen = {row.span: f"{OPERAND}suggestions.received"}
+        take_answers(
+            report=report, answers=TableAnswers(version=report.version, chosen=chosen), by=OPERATOR
+        )
+    span = next(one for one in spans(town, 2025, YEAR) if one.key == "q3")
+    again = Start(township=town, year=2025, period=span.period, span=span, earlier=report)
+    report = start_report(start=again, by=OPERATOR)
+    assert (report.name, lines_of(report, ending)[1]) == ("2025年第三季度统计表", "甲项|1|3")
+
+
+def test_the_rows_follow_another_period_and_each_subject(town: Township) -> None:
+    sketch = "履职登记表\n姓名|周林|性别|\n提出的建议\n序号|案由|提出日期|备注\n|||"
+    report = start_form(town, build_form(sketch, "docx"), 2025)
+    titles = {
+        one.subject.name: one.draft.text.partition("备注")[2] for one in papers_of(report, OPERATOR)
+    }
+    assert (titles["吴梅"], titles["郑兰"]) == ("\n1\t装路灯\t2025年5月5日\t", "")
+    scope = replace(Scope.of_report(report), period=quarter(2025, 2))
+    rescope_report(report=report, version=report.version, scope=scope, by=OPERATOR)
+    assert lines_of(report, "docx")[2:] == ["1|=修桥|2025年8月5日|"]
 
 
 def test_another_register_can_be_listed(town: Township) -> None:
@@ -314,11 +345,11 @@ def test_a_column_may_be_a_period(
 
 @in_both_formats
 def test_a_tick_box_is_no_blank_and_the_office_is_named(town: Township, ending: str) -> None:
-    sketch = "征询意见表\n填报单位（盖章）：      填报日期：\n办理态度|□满意  □不满意\n收到代表建议（件）|"
+    sketch = "征询表\n填报单位（盖章）：   填报日期：\n态度|□满意 □不满意\n收到代表建议（件）|"
     report = start_form(town, build_form(sketch, ending), 2025)
     assert not open_places(draft_of_report(report))
     assert "填报单位（盖章）：青山镇" in draft_of_report(report).text
-    assert lines_of(report, ending) == ["办理态度|□满意  □不满意", "收到代表建议（件）|3"]
+    assert lines_of(report, ending) == ["态度|□满意 □不满意", "收到代表建议（件）|3"]
 
 
 def test_a_blank_inside_an_excel_cell_is_filled(town: Township) -> None:

@@ -5,6 +5,7 @@ from typing import Any
 from django.urls import reverse
 
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.papers.reports.drafts.list_rows import table_chip_name
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.details import value_at
 from daibiao.papers.reports.facts.kinds import KINDS
@@ -17,9 +18,11 @@ from daibiao.web.desk.access import Desk
 MAX_RECORDS_SHOWN = 30
 
 
-def column_sum_context(desk: Desk, report: Report) -> dict[str, Any]:
-    """A table's total rests on the cells above it, and on no record of its own."""
-    return {"desk": desk, "report": report, "title": COLUMN_SUM_NAME, "now": "同一列各行相加"}
+def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
+    """A table's total rests on the cells above it, and a list's cell on its row's record."""
+    title = table_chip_name(code)
+    now = "同一列各行相加" if title == COLUMN_SUM_NAME else "这一行的记录里所对应的一栏"
+    return {"desk": desk, "report": report, "title": title, "now": now}
 
 
 def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:

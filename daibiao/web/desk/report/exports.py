@@ -5,7 +5,7 @@ from http import HTTPStatus
 from urllib.parse import quote
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.http.response import HttpResponseBase
 from django.views.decorators.http import require_safe
 
 from daibiao.core.files.rules import MEDIA, FileKind
@@ -23,15 +23,17 @@ from daibiao.papers.reports.drafts.template_places import held_starts, left_span
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
+from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.paper.exporting import WRITERS
 from daibiao.papers.reports.paper.masking import hide_in_draft, mask_draft
 from daibiao.papers.reports.paper.own_file import Spans
 from daibiao.papers.reports.paper.pictures import pictures_of
 from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.paper.word_files import filled_file, require_readable
+from daibiao.papers.reports.paper.word_files import filled_file, own_ending, require_readable
 from daibiao.papers.reports.queries import (
     check_report,
     chip_values_of,
@@ -42,32 +44,63 @@ from daibiao.papers.reports.queries import (
 )
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper
+from daibiao.text.documents.reader_xlsx import is_workbook
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.public_numbers import hidden_numbers_of
-from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.access import get_desk_and_report, require_writer
+from daibiao.web.desk.report.page import render_part
+from daibiao.web.desk.report.papers_for_each import archive_response, named_copies
 from daibiao.web.readers import current_reader
 
 TYPES = {
     "docx": MEDIA[FileKind.WORD],
+    "xlsx": MEDIA[FileKind.SHEET],
     "pdf": "application/pdf",
     "html": "text/html; charset=utf-8",
     "txt": "text/plain; charset=utf-8",
 }
-NAMES = {"docx": "Word 文档", "pdf": "PDF", "html": "网页", "txt": "纯文字"}
+ARCHIVE, WORKBOOK = "zip", "xlsx"
+NAMES = {"docx": "Word 文档", "xlsx": "Excel 表格", "pdf": "PDF", "html": "网页", "txt": "纯文字"}
 _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 
 @require_safe
-def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponse:
+def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponseBase:
     """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记.
 
-    One that began as a Word file is that file, filled, unless `?layout=standard`.
+    One that began as a Word file is that file, filled, unless `?layout=standard`. With
+    `?copy=commented` it has a comment at each open place. A ZIP has the papers for each subject.
     """
     desk, row = get_desk_and_report(request, report)
-    if ending not in TYPES:
-        raise Http404
-    is_public = request.GET.get("copy") == "public"
     follow_records(row)
+    if ending == ARCHIVE and row.is_for_each:
+        return _export_copies(request, desk, row)
+    if not can_export(row, ending):
+        raise Http404
+    if ending == "docx" and request.GET.get("copy") == "commented":
+        return _export_commented(request, desk, row)
+    return _export_text(request, desk, row, ending)
+
+
+def _export_copies(request: HttpRequest, desk: Desk, report: Report) -> HttpResponseBase:
+    require_writer(desk, report)
+    try:
+        return archive_response(report, named_copies(papers_of(report, desk.author)), desk.author)
+    except Refused as error:
+        return render_part(request, "export", {"desk": desk, "report": report, "why": str(error)})
+
+
+def _export_commented(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
+    require_writer(desk, report)
+    try:
+        content = commented_file(report)
+        return own_file_response(request, report, content, report.name, "（核对）")
+    except Refused as error:
+        return offer_standard_layout(request, desk, report, error)
+
+
+def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> HttpResponse:
+    is_public = request.GET.get("copy") == "public" and ending != WORKBOOK
     draft = draft_of_report(row)
     places = () if is_public else open_places(draft, left_spans(row.places))
     masks, outdated = ([], []) if is_public else (MASK.findall(draft.text), _outdated(row, draft))
@@ -81,9 +114,9 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
             "hidden_numbers": hidden_numbers_of(row, masks, author_of(request.user)),
             "is_standard": wants_standard_layout(request),
         }
-        return render(request, "desk/report/export.html", context)
+        return render_part(request, "export", context)
     marked, offered = with_offers(draft, table_of(row).rows if places else ())
-    if ending == "docx" and not (is_public or wants_standard_layout(request)):
+    if wants_own_file(request, row, ending) and not is_public:
         try:
             if own := filled_file(row, marked, offered):
                 return own_file_response(request, row, own, row.name)
@@ -103,9 +136,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         data = WRITERS[f".{ending}"](paper)
     except PdfUnavailable as error:
         context = {"desk": desk, "report": row, "why": str(error)}
-        return render(
-            request, "desk/report/export.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
-        )
+        return render_part(request, "export", context)
     if ending == "docx" and not is_public:
         remember_export(row, data)
     note_export(report=row, ending=f"{'（公开稿）' if is_public else ''}.{ending}", by=desk.author)
@@ -120,6 +151,16 @@ def _typeset(report: Report, draft: Draft, marked: Draft, open_spans: Spans) -> 
     return paper_of(shown, spans, dress_of(report), pictures_of(report, draft))
 
 
+def can_export(paper: Report | Edition, ending: str) -> bool:
+    """Only a paper that began as an Excel form can be a workbook."""
+    return ending in TYPES and (ending != WORKBOOK or own_ending(paper) == WORKBOOK)
+
+
+def wants_own_file(request: HttpRequest, paper: Report | Edition, ending: str) -> bool:
+    is_standard = ending != WORKBOOK and wants_standard_layout(request)
+    return ending == own_ending(paper) and not is_standard
+
+
 def wants_standard_layout(request: HttpRequest) -> bool:
     return request.GET.get("layout") == "standard"
 
@@ -129,16 +170,19 @@ def own_file_response(
 ) -> HttpResponse:
     """Return the download of the clerk's own file. Raises NotForThisReader."""
     require_readable(content, current_reader())
-    remember_export(report, content)
-    note_export(report=report, ending=f"{edition}.docx", by=author_of(request.user))
-    return file_response(content, name + edition, "docx")
+    ending = WORKBOOK if is_workbook(content) else "docx"
+    if ending != WORKBOOK:
+        remember_export(report, content)
+    note_export(report=report, ending=f"{edition}.{ending}", by=author_of(request.user))
+    return file_response(content, name + edition, ending)
 
 
 def offer_standard_layout(
     request: HttpRequest, desk: Desk, report: Report, reason: Refused
 ) -> HttpResponse:
-    context = {"desk": desk, "report": report, "why": str(reason), "offers_standard": True}
-    return render(request, "desk/report/export.html", context)
+    is_word = not request.path.endswith(f"/{WORKBOOK}/")  # a workbook has no other layout
+    context = {"desk": desk, "report": report, "why": str(reason), "offers_standard": is_word}
+    return render_part(request, "export", context, HTTPStatus.OK)
 
 
 def _outdated(report: Report, draft: Draft) -> list[tuple[Placed, str]]:

@@ -37,7 +37,11 @@ from daibiao.papers.reports.reader.tables.labels import (
     labelled_numbers,
     with_full_name,
 )
-from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
+from daibiao.papers.reports.reader.tables.time_headings import (
+    HeadingTime,
+    period_of_form,
+    split_time,
+)
 from daibiao.text.prose.cells import (
     PLAIN_NUMBER,
     Cell,
@@ -204,11 +208,8 @@ def _cell_bindings(
     all_cells = {one.start: one for cells in form_cells(text) for one in cells}
     blanks = {start: one for start, one in all_cells.items() if one.is_blank}
     card_names = {start: one.card_name for start, one in all_cells.items()}
-    is_time_unclear = period_of_form(text).is_unclear and not frame.years
     for rows in tables_in(text):
-        selection = _selection_at(rows[0][-1].start, paragraphs, town)
-        # What is counted for a period that the title does not clearly name is only offered.
-        selection = replace(selection, is_guessed=True) if is_time_unclear else selection
+        selection = _selection_at(text, rows[0][-1].start, paragraphs, town)
         is_whole = not (selection.doubt or selection.names)
         subject, text_above = _table_subject(text, rows), lines_above_table(text, rows)
         figures, problems = dict[int, str](), dict[int, str]()
@@ -223,9 +224,7 @@ def _cell_bindings(
             why = _why_no_count(blank, untimed, town) if time.is_countable else _NOT_OF_THE_PERIOD
             readings = _under_name(card_names.get(cell.start), read_labels, town)
             match = ("", why) if why else _first_match(readings, about, names)
-            code = time.narrow(match[0]) if match[0] else ""
-            figures[cell.start] = code
-            problems[cell.start] = _NOT_OF_THE_PERIOD if match[0] and not code else match[1]
+            figures[cell.start], problems[cell.start] = _in_its_time(match, time)
         figures = _with_totals(rows, figures)
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
@@ -249,9 +248,19 @@ def _with_totals(rows: Sequence[list[Cell]], figures: dict[int, str]) -> dict[in
     return figures | dict(total_row_figures(cells, figures))
 
 
-def _selection_at(offset: int, paragraphs: Sequence[Paragraph], town: TownSetting) -> Selection:
+def _in_its_time(match: tuple[str, str], time: HeadingTime) -> tuple[str, str]:
+    code = time.narrow(match[0]) if match[0] else ""
+    return code, _NOT_OF_THE_PERIOD if match[0] and not code else match[1]
+
+
+def _selection_at(
+    text: str, offset: int, paragraphs: Sequence[Paragraph], town: TownSetting
+) -> Selection:
+    """What is counted for a period that a form's title does not clearly name is only offered."""
     above = paragraphs[: bisect(paragraphs, offset, key=attrgetter("start"))]
-    return above[-1].selection if above else Selection(subject=town.owner)
+    selection = above[-1].selection if above else Selection(subject=town.owner)
+    is_unclear = period_of_form(text).is_unclear and not town.frame.years
+    return replace(selection, is_guessed=True) if is_unclear else selection
 
 
 def _labelled(
