@@ -65,8 +65,8 @@ def insert_rows(workbook: EditedWorkbook, insertion: Insertion) -> None:
     """Add the rows. Sums, merged cells, rules, pictures and the print area follow."""
     for name in workbook.sheet_parts:
         _move_formulas(workbook.sheet(name), name, insertion)
-    for name in workbook.part(WORKBOOK).iter("{*}definedName"):
-        name.text = insertion.in_formula(name.text or "", "")
+    for area in workbook.part(WORKBOOK).iter("{*}definedName"):
+        area.text = insertion.in_formula(area.text or "", "")
     sheet = workbook.sheet(insertion.sheet)
     _copy_rows(sheet_data(sheet), insertion)
     _move_merged_cells(sheet, insertion)

@@ -61,8 +61,8 @@ def fill_workbook(
         for index, own in by_line.items()
         for cell in _replaced_cells(lines[index], moved(lines[index]), starts[index], own)
     ]
-    for run, one in runs:
-        cells += _listed_cells(run, [*map(moved, run)], one)
+    for run, listed in runs:
+        cells += _listed_cells(run, [*map(moved, run)], listed)
     try:
         with edit_workbook(package) as workbook:
             for insertion in sorted(insertions, key=lambda one: -one.last):

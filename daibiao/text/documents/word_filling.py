@@ -74,8 +74,7 @@ def replace_words(
         raise NotFillable
     if not lists:
         return filled
-    for one in lists:
-        roots.add(_write_rows(one, origins[one.start]).getroottree().getroot())
+    roots |= {_write_rows(one, origins[one.start]).getroottree().getroot() for one in lists}
     return pack(package, {name: root for name, root in collector.roots.items() if root in roots})
 
 

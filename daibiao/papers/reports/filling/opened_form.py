@@ -64,8 +64,7 @@ def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -
     form = OpenedForm(read.text, read.structure, key, read.found)
     earlier = Report.objects.filter(township=town, form_key=key).order_by("-edited_at").first()
     sent = Template.objects.filter(county=town.county_id or 0, form_key=key).first()
-    for source in filter(None, (sent, earlier)):
-        known = load_lists(source.lists)
+    for known in (load_lists(source.lists) for source in (sent, earlier) if source):
         form = form.with_settings(_as_known(one.settings, known, scope, by) for one in form.lists)
     links = {
         (label, column, count): (_moved(code, None, scope.subject), "")

@@ -4,6 +4,7 @@ The workbook is read when the paper is first opened: a restore has no files yet 
 """
 
 from datetime import date
+from typing import Any
 
 from django.db import migrations
 from django.utils import timezone
@@ -11,13 +12,13 @@ from django.utils import timezone
 OLD, NEW = "reports.CountyTable", "reports.Report"
 
 
-def make_papers(apps, schema_editor):
+def make_papers(apps: Any, _: Any) -> None:
     reports = apps.get_model("reports", "Report").with_deleted
     files = apps.get_model("files", "Attachment").objects
     numbers = apps.get_model("registers", "SealedNumber").objects
     for table in apps.get_model("reports", "CountyTable").objects.order_by("pk"):
         year = timezone.localdate(table.kept_at).year
-        periods = sorted({(first, last) for _, _, first, last, _ in table.typed})
+        periods = sorted({(first, last) for *_cell, first, last, _number in table.typed})
         attached = [*files.filter(table=OLD, row=table.pk)]
         files.filter(table=OLD, row=table.pk).delete()
         for first, last in periods or [(f"{year}-01-01", f"{year}-12-31")]:

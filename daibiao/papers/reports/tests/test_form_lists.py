@@ -61,7 +61,7 @@ ROSTER = f"2025年人大代表名册\n序号|代表姓名|性别|家住|备注\n
 @pytest.fixture(scope="module")
 def recorded_town(module_transaction: None) -> Township:
     town = a_township()
-    town.county = County.objects.create(code="yunling", name="云岭县")
+    town.county = County.objects.create(name="云岭县")
     town.save()
     group = Group.objects.create(township=town, name="第一代表小组")
     for number, (name, (sex, village, led)) in enumerate(DEPUTIES.items()):

@@ -52,8 +52,8 @@ from daibiao.web.desk.report.citations import citation_context, table_cell_conte
 from daibiao.web.desk.report.draft_html import render_copy
 from daibiao.web.desk.report.exports import (
     ARCHIVE,
-    NAMES,
     can_export,
+    export_kinds,
     file_response,
     offer_standard_layout,
     own_file_response,
@@ -107,7 +107,7 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
         "cited": _signed_facts(row),
         "residents": residents_of(draft, Facts(Scope.of_report(row.report))),
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
-        "kinds": NAMES.items(),
+        "kinds": export_kinds(row),
         "has_own_file": word_file_of(row) is not None,
         "before": before,
         "changes": list(changed_figures(frozen_figures_of(before), figures)) if before else [],

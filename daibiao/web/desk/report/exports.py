@@ -156,6 +156,12 @@ def can_export(paper: Report | Edition, ending: str) -> bool:
     return ending in TYPES and (ending != WORKBOOK or own_ending(paper) == WORKBOOK)
 
 
+def export_kinds(paper: Report | Edition) -> list[tuple[str, str]]:
+    """Return the endings that it can be exported with and their names, its own file's first."""
+    kinds = ((ending, name) for ending, name in NAMES.items() if can_export(paper, ending))
+    return sorted(kinds, key=lambda kind: kind[0] != WORKBOOK)
+
+
 def wants_own_file(request: HttpRequest, paper: Report | Edition, ending: str) -> bool:
     is_standard = ending != WORKBOOK and wants_standard_layout(request)
     return ending == own_ending(paper) and not is_standard

@@ -217,8 +217,7 @@ def _cell_bindings(
         for cell, labels in numbers if is_whole else ():
             untimed, time = split_time(labels, frame)
             read_labels = [time_words.get(label, in_yuan(label)) for label in untimed]
-            if cell.start in measured:
-                read_labels.append(unit_heading(measured[cell.start]))
+            read_labels += [unit_heading(measured[cell.start])] if cell.start in measured else []
             blank = blanks.get(cell.start)
             about = [] if blank and not blank.above else subject  # a card's title counts nothing
             why = _why_no_count(blank, untimed, town) if time.is_countable else _NOT_OF_THE_PERIOD
