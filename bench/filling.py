@@ -49,7 +49,7 @@ def time_table(client: Client, copies: int, times: int) -> None:
     title, _, body = (EXAMPLE / "briefing-template.txt").read_text("utf-8").partition("\n")
     text = f"{title}\n{OPEN_BLANKS}{body.partition('五、')[0] * copies}"
     sent = {"source": "file", "text": text, "span": "office"}
-    url = client.post("/report/new/?template&year=2026", sent)["Location"]
+    url = client.post("/report/new/?year=2026", sent)["Location"]
 
     def press() -> None:
         report = Report.objects.latest("pk")

@@ -224,7 +224,7 @@ def test_an_excel_form_opens_among_the_countys_tables(clerk: Client) -> None:
         workbook.worksheets[0].append(row)
     workbook.save(file)
     sent = {"source": "file", "file": SimpleUploadedFile("统计表.xlsx", file.getvalue())}
-    answer = clerk.post("/report/new/?template&year=2026", sent)
+    answer = clerk.post("/report/new/?year=2026", sent)
     table = CountyTable.objects.get()
     assert answer["Location"].endswith(f"/{table.pk}/")
     assert [place for _, place, _ in table.cells] == ["B2"]

@@ -65,7 +65,7 @@ def client_of(role: Role, town: Township) -> Client:
 
 def start(clerk: Client, content: bytes, **fields: str) -> Report:
     sent = {"source": "file", "file": SimpleUploadedFile("模板.docx", content), "span": "office"}
-    assert clerk.post("/report/new/?template&year=2026", sent | fields).status_code == 302
+    assert clerk.post("/report/new/?year=2026", sent | fields).status_code == 302
     return Report.objects.latest("pk")
 
 

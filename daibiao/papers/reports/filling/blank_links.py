@@ -72,6 +72,14 @@ class BlankLinker:
         figures = figures_countable_for(owner, offered)
         return [(FIGURE + one.code, f"{one.name}（{one.unit}）") for one in figures]
 
+    def offered_columns(self, blank: Blank) -> Iterator[tuple[str, str, str]]:
+        """Yield the link, label and value of each column whose noun follows the blank: XXX村."""
+        owner = self.owner_of(blank)
+        for link, label in self.column_choices(owner):
+            if isinstance(owner, Subject) and self._widened(blank, link) != blank:
+                value = self.columns.chip(owner, link.removeprefix(COLUMN))
+                yield from [(link, label, value.text)] if value else ()
+
     def fillings(self, answers: GridAnswers) -> list[Filling]:
         """Return what the answers write into the paper. Raises LinkGone."""
         blanks = {blank.span: blank for blank in self.template.blanks}

@@ -9,8 +9,10 @@ from django.views.decorators.http import require_safe
 
 from daibiao.figures.codes import figure_of
 from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
 from daibiao.papers.reports.filling.value_table import (
     NO_FACT,
@@ -122,7 +124,7 @@ class CardBuilder:
         if row.state is ValueState.OPEN:
             stay = ("保留原文", "confirm") if row.is_marked else ("照原样留着", "leave")
             minor = [Action(*stay, {"span": row.span}), *card.minor]
-            return replace(card, actions=[*self._offers(row)], minor=minor)
+            return replace(card, actions=[*self._columns(row), *self._offers(row)], minor=minor)
         if row.state is ValueState.LEFT:
             return replace(card, actions=[Action("还是要填", "reopen", {"span": row.span})])
         if item and row.state is ValueState.ERROR:
@@ -165,6 +167,18 @@ class CardBuilder:
             how = "取自台账" if row.state is ValueState.FILLED else "与台账一致"
             who = "" if value.linker is Linker.PROGRAM else f"（{value.linked_by}）"
             yield f"{how}{who}：{recorded}" if recorded else "与正文或统计期间一致"
+
+    def _columns(self, row: ValueRow) -> Iterator[Action]:
+        """In a paper on a subject, offer what its record has for the blank."""
+        if self.facts.scope.subject is None or row.suggestion or row.offers:
+            return
+        linker = BlankLinker(self.table.template, SubjectColumns(self.facts, self.desk.author))
+        blanks = (one for one in self.table.template.blanks if one.span == row.span)
+        for link, label, value in (
+            one for blank in blanks for one in linker.offered_columns(blank)
+        ):
+            fields = {"span": row.span, "link": link}
+            yield Action(value, "link", fields, f"登记的{label}", is_highlighted=True)
 
     def _offers(self, row: ValueRow) -> Iterator[Action]:
         """A place that somebody has linked gets the offers back that it had at first."""

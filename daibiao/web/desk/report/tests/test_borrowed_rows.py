@@ -1,4 +1,4 @@
-"""A borrowed template's sentences are rows of the table, and the command says the same."""
+"""A borrowed template's sentences are places to settle, and the command says the same."""
 
 import argparse
 import io
@@ -17,8 +17,9 @@ from daibiao.papers.reports.assistant.returned_texts import adopt_answer
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import review_of
 from daibiao.text.documents.reader import read
-from daibiao.web.desk.report.tests.test_value_table import clerk, recorded_town
+from daibiao.web.desk.report.tests.test_place_cards import clerk, recorded_town
 from tests.support.builders import OPERATOR
+from tests.support.paper_page import PaperPage
 
 __all__ = ["clerk", "recorded_town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -40,7 +41,7 @@ def word_file() -> bytes:
     return file.getvalue()
 
 
-def start(clerk: Client, address: str = "?template&year=2025", **fields: Any) -> Report:
+def start(clerk: Client, address: str = "?year=2025", **fields: Any) -> Report:
     sent = {"source": "file", "file": SimpleUploadedFile("借.docx", word_file()), "span": "office"}
     assert clerk.post(f"/report/new/{address}", sent | fields).status_code == 302
     return Report.objects.latest("pk")
@@ -48,22 +49,17 @@ def start(clerk: Client, address: str = "?template&year=2025", **fields: Any) ->
 
 def test_each_sentence_takes_an_answer_and_her_file_follows(clerk: Client) -> None:
     report = start(clerk)
-    url = f"/report/{report.pk}/values/"
-
-    def press(**button: Any) -> Any:
-        report.refresh_from_db()
-        return clerk.post(url, {"version": report.version, **button})
-
-    named, ended = clerk.get(url).context["borrowed"]
-    assert "台账里没有“夜访百家”" in clerk.get(f"/report/{report.pk}/sign-off/").text
-    (debris,) = (one for one in review_of(report).heeded if one.finding.level == "error")
-    lamps = review_of(report).open[0]
-    press(mend=debris.identity, **{f"typed.{lamps.start}-{lamps.end}": "20"})
-    assert press(accept="")["Location"] == url
-    press(instead=ended.alternatives[0].key)
-    assert press(instead=ended.alternatives[0].key).status_code == 422
-    press(ours=named.identities)
-    assert press(accept="")["Location"].endswith("/sign-off/")
+    page = PaperPage(clerk, report)
+    assert "台账里没有“夜访百家”" in page.part("sign-off/").text
+    page.type("XX盏", "20")
+    page.press(page.todos[-1], "删去")
+    assert not page.can_be_signed
+    ended = page.todos[-1]
+    alternative = page.card(ended).context["card"].actions[1]
+    page.press(ended, alternative.label)
+    assert page.edit("instead", **alternative.fields).status_code == 422
+    page.press(None, "都确有其事")
+    assert page.can_be_signed
     text = read(clerk.get(f"/report/{report.pk}/export/docx/").content)
     assert "“夜访百家”" in text
     assert text.strip().endswith("二、下一步工作打算\n加强监督。")
@@ -86,7 +82,7 @@ def test_signing_tells_what_came_with_the_template(clerk: Client) -> None:
 
 def test_a_mostly_borrowed_paper_offers_the_towns_own(clerk: Client) -> None:
     report = start(clerk)
-    offer = clerk.get(f"/report/{report.pk}/values/").context["own_paper"]
+    offer = clerk.get(f"/report/{report.pk}/side/").context["own_paper"]
     sent = {"source": offer["form"].slug, "first": "2025-01-01", "last": "2025-12-31"}
     clerk.post("/report/new/?year=2025", sent)
     own = Report.objects.latest("pk")
@@ -99,8 +95,10 @@ def test_a_mostly_borrowed_paper_offers_the_towns_own(clerk: Client) -> None:
 
 
 def test_she_says_whose_text_it_is(clerk: Client) -> None:
-    report = start(clerk, whose="own")
-    assert clerk.get(f"/report/{report.pk}/values/").context["own_paper"] is None
+    report = start(clerk)
+    sent = {"version": report.version, "subject": "town", "span": "office", "whose": "own"}
+    clerk.post(f"/report/{report.pk}/scope/", sent)
+    assert clerk.get(f"/report/{report.pk}/side/").context["own_paper"] is None
     assert Template.objects.get().is_borrowed is False
 
 

@@ -58,7 +58,7 @@ def add_suggestion(town: Township, title: str = "修水塔") -> None:
     save(row=row, township=town.pk, by=OPERATOR)
 
 
-@pytest.mark.parametrize("page", ["", "values/", "read/", "sign-off/"])
+@pytest.mark.parametrize("page", ["", "side/", "sign-off/"])
 def test_each_page_of_a_draft_has_todays_numbers_and_lists_what_moved(
     clerk: Client, report: Report, town: Township, page: str
 ) -> None:
@@ -132,8 +132,9 @@ def test_the_first_of_the_papers_for_each_follows_like_the_others(
     clerk: Client, town: Township
 ) -> None:
     report = template(of_deputy(town, "周林"), "述职报告\n本人提出建议XX件。")
+    clerk.post(f"/report/{report.pk}/each/", {"kind": "deputy"})
     add_suggestion(town)
-    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/each/files/")))
+    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/export/zip/")))
     assert "建议3件" in next(read(file) for name, file in files.items() if "周林" in name)
 
 
@@ -143,7 +144,7 @@ def test_a_file_is_not_dropped_for_a_saved_template(
 ) -> None:
     saved = Template.objects.create(township=town, name="旧的", text=f"{TITLE}代表XX名。")
     sent = {"source": saved.pk, "file": SimpleUploadedFile(name, "总结".encode())}
-    assert "请只留一样" in clerk.post("/report/new/?template&year=2025", sent).text
+    assert "请只留一样" in clerk.post("/report/new/?year=2025", sent).text
     assert not Report.objects.exists()
 
 

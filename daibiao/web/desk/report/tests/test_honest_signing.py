@@ -3,37 +3,35 @@
 import pytest
 from django.test import Client
 
-from daibiao.papers.reports.queries import review_of
-from daibiao.papers.reports.tests.drafting import text_of
-from daibiao.web.desk.report.tests.test_value_table import Table, clerk, recorded_town
+from daibiao.web.desk.report.tests.test_place_cards import clerk, paper, recorded_town
 
 __all__ = ["clerk", "recorded_town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-def test_a_misquoted_political_name_is_not_covered_by_one_press(clerk: Client) -> None:
-    table = Table(clerk, "坚持以习近平新时代中国特色社会主义为指导，依法履职。")
-    assert table.press(accept="")["Location"] == table.url
-    (error,) = review_of(table.report).heeded
-    assert table.press(dismiss=error.identity).status_code == 422
-    table.press(mend=error.identity)
-    assert "社会主义思想为指导" in text_of(table.report)
-    assert table.press(accept="")["Location"].endswith("/sign-off/")
+def test_a_misquoted_political_name_stays_only_for_a_reason(clerk: Client) -> None:
+    page = paper(clerk, "坚持以习近平新时代中国特色社会主义为指导，依法履职。")
+    (error,) = page.todos
+    assert not page.can_be_signed
+    assert "不用改" not in page.labels(error)
+    assert page.press(error, "保留原文", reason="").status_code == 422
+    page.press(error, "改成")
+    assert "社会主义思想为指导" in page.text
+    assert page.can_be_signed
 
 
-def test_every_page_counts_the_same_reminders_and_none_ticks_the_words(clerk: Client) -> None:
-    table = Table(clerk, "按照年初制定的计划，学习《组织法》，对代表发放务工补贴。")
-    page, address = clerk.get(table.url).text, f"/report/{table.report.pk}"
-    assert "校对提醒1处" in page
-    assert "照此改正" in page
-    assert "没能核对" not in page
-    assert "校对 1\n" in clerk.get(f"{address}/side/").text
-    signing = clerk.get(f"{address}/sign-off/").text
-    assert "还有1处提醒" in signing
-    assert signing.count("state wrap is-done") == 1  # no blank is open
+def test_a_reminder_is_counted_and_a_hint_is_not_and_neither_blocks(clerk: Client) -> None:
+    page = paper(clerk, "按照年初制定的计划，学习《组织法》，对代表发放务工补贴。订报刊XX份。")
+    page.press("XX份", "照原样留着")
+    assert "还有1处" in page.part("side/").text
+    assert "提示1处" in page.part("outline/").text
+    signing = page.part("sign-off/").text
+    assert "还有1处，不改的随定稿存档" in signing
     assert "100%的文字与原稿相同" in signing
+    page.press(page.todos[0], "不用改")
+    assert page.todos == []
+    assert "保留原文的1处" in page.part("outline/").text
 
 
 def test_a_blank_for_a_town_of_either_kind_is_replaced_whole(clerk: Client) -> None:
-    table = Table(clerk, "某乡镇人大代表之家共有XX个。")
-    assert "\n青山镇人大代表之家" in text_of(table.report)
+    assert "\n青山镇人大代表之家" in paper(clerk, "某乡镇人大代表之家共有XX个。").text

@@ -1,6 +1,7 @@
 """写谁 and 统计期间, of a whole paper and of each paragraph, and what a term still lacks."""
 
 from datetime import date
+from typing import Any
 
 import pytest
 from django.test import Client
@@ -12,6 +13,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import (
     YEAR,
@@ -21,13 +23,18 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.web.desk.report.paper_scope import ScopeChoices, TermStartForm, scope_context
+from daibiao.web.desk.report.paper_scope import ScopeChoices, TermStartForm
 from daibiao.web.desk.report.paragraph_scopes import ParagraphScopes
-from daibiao.web.desk.report.tests.test_form_grid import clerk, post
+from daibiao.web.desk.report.tests.test_linked_blanks import clerk, post
+from tests.support.paper_page import PaperPage
 
 __all__ = ["clerk", "recorded_town", "town"]
 pytestmark = pytest.mark.django_db
 OWN_REPORT = "{}代表述职报告\n我领衔提出建议{}件。"
+
+
+def asked(clerk: Client, report: Report) -> Any:
+    return PaperPage(clerk, report).part("scope/").context
 
 
 @pytest.mark.slow
@@ -39,7 +46,7 @@ def test_another_subject_than_the_text_names_is_warned_of(clerk: Client, town: T
         "稿子里写的是周林，现在填的是郑兰的数，请核对。",
     ]
     assert text_of(report) == OWN_REPORT.format("周林", 1)
-    context = scope_context(report)
+    context = asked(clerk, report)
     assert (context["chosen_subject"], context["chosen_span"]) == (other, "h2")
 
 
@@ -50,12 +57,12 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
     Term.objects.filter(township=town).update(began_on=None)
     text = "工作报告\n本届以来，共收到代表建议{}件。"
     report = template(Scope(town, YEAR), text.format("XX"))
-    context = scope_context(report)
+    context = asked(clerk, report)
     assert (context["undated_term"].number, context["lacks_years"]) == (18, True)
 
     post(clerk, report, "scope/term", number=18, began_on="2023年1月10日")
     assert Scope.of_report(report).period == Period(date(2023, 1, 10), YEAR.last)
-    context = scope_context(report)
+    context = asked(clerk, report)
     assert (context["undated_term"], context["lacks_years"]) == (None, False)
     ((_, [(year, box)]),) = context["stated_years"].lines
     assert (year, box.label, box.value()) == (2023, "2023年收到代表建议（件）", "")
@@ -63,7 +70,7 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
 
     post(clerk, report, "scope/years", **{box.name: "10"})
     assert text_of(report) == text.format(16)
-    stated = scope_context(report)["stated_years"]
+    stated = asked(clerk, report)["stated_years"]
     assert (stated.is_complete, stated[box.name].value()) == (True, "10")
 
 
@@ -72,13 +79,15 @@ def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
     text = "总结/收到代表建议XX件。召开人代会XX次。/上半年收到代表建议XX件。/村|甲项/柳湾村|__"
     table = table_of(template(Scope(town, YEAR), tabbed(text)))
     scopes = ParagraphScopes(table)
-    shown = scopes.shown(table.lines, editing=2)
-    starts = table.reader.draft.starts
-    assert {at: (one.words, one.months, len(one.parts)) for at, one in shown.items()} == {
-        starts[1]: ("青山镇 · 全年", "", 0),
-        starts[2]: ("青山镇 · 上半年", "1-6", 7),
-    }
-    assert dict(shown[starts[2]].parts) == {
+    first, _, half, cell = map(scopes.shown, sorted(table.rows, key=lambda row: row.start))
+    assert first
+    assert half
+    assert cell is None
+    assert [(one.subject_name, one.months_name) for one in (first, half)] == [
+        ("青山镇", "全年"),
+        ("青山镇", "上半年"),
+    ]
+    assert dict(half.parts) == {
         "": "全年",
         "1-6": "上半年",
         "7-12": "下半年",
@@ -87,12 +96,21 @@ def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
         "7-9": "第三季度",
         "10-12": "第四季度",
     }
-    choices = {label: key for key, label in shown[starts[2]].subjects}
+    choices = {label: key for key, label in half.subjects}
     subject = of_deputy(town, "吴梅").subject
     assert scopes.chosen(choices["吴梅"], "7-12") == ParagraphScope(subject, "7-12")
     for sent in (("deputy.999", ""), ("", "2-5")):
         with pytest.raises(Refused, match="请重新选"):
             scopes.chosen(*sent)
+
+
+@pytest.mark.slow
+def test_a_condition_is_added_to_a_paragraph_and_taken_off(clerk: Client, town: Township) -> None:
+    page = PaperPage(clerk, template(Scope(town, YEAR), "总结\n收到代表建议XX件。"))
+    page.press("4件", "这一段照此重填", subject="", months="1-6")
+    assert page.text.endswith("建议3件。")
+    page.press("3件", "上半年 ×")
+    assert page.text.endswith("建议4件。")
 
 
 def test_her_choice_of_subject_and_span_comes_before_the_texts(town: Township) -> None:
