@@ -23,11 +23,13 @@ class MatterStep:
     """The date `field` of a step, which is done if a column of states has one of its `words`.
 
     The first word is offered to a user. A value in one of the fields `implied_by` shows it too.
+    So does one in the field `addressee`, if the row says that a later step is still awaited.
     """
 
     field: str
     words: tuple[str, ...]
     implied_by: tuple[str, ...] = ()
+    addressee: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)

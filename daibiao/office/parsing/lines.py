@@ -147,6 +147,7 @@ class WorkbookContext:
 
 POSSIBLY_UNREAD_FACT = "may_be_told"  # fields that may be in cells that were not understood
 FILLED_DOWN = "filled_down"  # code of the notice that blanks took the value above them
+PROPOSED = "proposed"  # code of the notice that a logged training's title gave its category
 NAME_COLUMNS_FACT = "among_names"  # fields whose columns hold only names
 ITEM_INDEX_FACT = "nth"  # which of its cell's items the line is
 

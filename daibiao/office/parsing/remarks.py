@@ -53,13 +53,13 @@ _SEE_SUGGESTION = re.compile(
 _MONTHS = re.compile(r"期限[^\d]{0,4}(\d{1,2})\s*个?月|(\d{1,2})个月(?:内)?(?:答复|办理)")
 _EXTENDED_DEADLINE = re.compile(rf"{_ANY_DAY}(?:以前|之前|前)(?:书面)?答复")
 _SESSIONS = re.compile(r"共\s*(\d+|[一二两三四五六七八九十]+)\s*(?:场|次|期|天|讲|课)")
-_BY_ELECTION = re.compile(rf"{_ANY_DAY}?[^，。；]{{0,6}}补选")
+_BY_ELECTION = re.compile(r"([^，。；,;]*?)(?<![待拟未])补选(?:[（(]([^）)]*))?")
 _PAIRING = (
     "(?:挂点|挂户|挂靠|包扶|包抓|联包|对口|"
     "联系|结对|帮扶|挂联|挂钩|挂包|包联|包保|包户|联户|联帮|帮联|帮包|帮带|对接|结亲|认亲)"
 )
 _ENDED = re.compile(
-    rf"{DIED}|辞职|辞去|调离|调出|调走|终止|罢免|免去|迁出|外迁|离任|资格(?:已)?终止|不再(?:担任|{_PAIRING})|停止履职|[，,]划掉了?|已离开|已退出|[月日底初]退出|退出{_PAIRING}|注销|户?已销|销户|撤职|不再(?:列为|是|作为)[^，。；]{{0,4}}(?:联系户|帮扶户|对象)|代表资格取消|搬迁外地|届满|(?:全[家户]|举家|整户|一家)[^，。；]{{0,3}}[迁搬][往去到至走外离]|(?:年初|已经?|现)[划剔移调]出"
+    rf"{DIED}|辞职|辞去|调离|调出|调走|终止|罢免|免去|迁出|外迁|离任|资格(?:已)?终止|不再(?:担任|{_PAIRING})|停止履职|[，,]划掉了?|已离开|已退出|[月日底初]退出|退出{_PAIRING}|注销|户?已销|销户|户销|撤职|不再(?:列为|是|作为)[^，。；]{{0,4}}(?:联系户|帮扶户|对象)|代表资格取消|搬迁外地|届满|(?:全[家户]|举家|整户|一家)[^，。；]{{0,3}}[迁搬][往去到至走外离]|(?:年初|已经?|现)[划剔移调]出"
     rf"|(?:解除|停止|终止|取消|结束|撤销|脱离){_PAIRING}|(?:调整|移交|改由)给?[^，。；]{{1,10}}{_PAIRING}"
     r"|不(?:是|当|做)[镇乡县市]?(?:人大)?代表了|不再(?:是|当|做)[镇乡县市]?(?:人大)?代表|不算[镇乡县市]?(?:人大)?代表|已经?不是[镇乡县市]?(?:人大)?代表|调[往任去][^，。；]{1,8}(?:任职|工作|上班)|代表(?:也|就)?辞[了掉]|辞[了掉][镇乡县市]?(?:人大)?代表|不(?:联系|结对|帮扶|包联)了"
 )
@@ -290,6 +290,12 @@ def _first_day(text: str | None) -> PartialDate | None:
     return days[0] if days else None
 
 
+def _election_day(match: re.Match[str]) -> PartialDate | None:
+    """Return the day before 补选 in its clause, or in the bracket after it."""
+    written = re.search(_ANY_DAY, match[1])
+    return _first_day(match[1]) or _first_day(written[0] if written else match[2])
+
+
 # This cancels a visit; for an opinion it only describes an attempt.
 _MET_NOBODY = re.compile(
     r"[未没](?:有|能|得|曾)?(?:[见遇碰找访寻][到着上见](?:人|本人|户主)?|遇)(?=$|[，,。；;])"
@@ -301,11 +307,12 @@ _FACTS: tuple[tuple[str, re.Pattern[str], Callable[[re.Match[str]], Any]], ...] 
     ("months", _MONTHS, lambda match: int(match[1] or match[2])),
     ("sessions", _SESSIONS, lambda match: amounts.read_text(match[1]).value),
     ("longer", _EXTENDED_DEADLINE, lambda match: _first_day(match[1])),
+    ("first_planned", _FIRST_PLANNED, lambda match: _first_day(match[1])),
     ("carried_over", _CARRIED_OVER, lambda _: True),
     ("work_ahead", _WORK_AHEAD, lambda _: True),
     ("returned", _RETURNED, lambda _: True),
     ("met_nobody", _MET_NOBODY, lambda _: True),
-    ("by_election", _BY_ELECTION, lambda match: _first_day(match[1])),
+    ("by_election", _BY_ELECTION, _election_day),
     ("taken_down", _TAKEN_DOWN, lambda match: _first_day(match.string) or True),
     ("dissolved", _DISSOLVED, lambda match: _first_day(match.string) or True),
 )

@@ -9,6 +9,7 @@ from daibiao.office.parsing.values import first_of
 from daibiao.records.catalogue import BY_CODE
 
 DENIED_STEPS = "denied_steps"  # line fact: the fields whose own cell says 否 or 未答复
+AWAITS_LATER_STEP = "awaits_later_step"  # line fact: a cell says 未答复 or 未面商
 STATES_ITS_STAGE = "states_its_stage"  # line fact: a column of states has a word for the row
 
 
@@ -57,8 +58,11 @@ def imply_earlier_steps(line: Line, year: int) -> bool:
         if step.field in line.facts.get(DENIED_STEPS, ()):
             continue
         later = [name for name in step.implied_by if name in values]
+        # A blank under the step's own heading may mean that the unit is only proposed.
+        is_with_unit = step.addressee in values and step.field not in line.columns
+        is_implied = later or (is_with_unit and AWAITS_LATER_STEP in line.facts)
         # A paper that was withdrawn or not accepted is closed without being handled.
-        if later and line.facts.get("fate", values.get("fate")) in (None, "accepted"):
+        if is_implied and line.facts.get("fate", values.get("fate")) in (None, "accepted"):
             _mark_implied(line, step.field, later, year)
     return len(values) > filled
 

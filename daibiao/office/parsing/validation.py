@@ -169,10 +169,18 @@ class LineValidator:
         moved = next((words for words in (remark, *evidence.loose) if words.held_after_all), None)
         if line.standing is Standing.POSTPONED and remark.day and _has_attendance(line):
             line.standing, moved = Standing.CONFIRMED, remark  # 改到3月26日, and three came
+        elif line.standing is Standing.POSTPONED and self._has_new_day(line, remark):
+            line.standing = Standing.CONFIRMED
         if moved and line.standing is Standing.CONFIRMED:
             self._ask_about_new_date(line, moved)
         elif line.standing is Standing.CONFIRMED:
             check_unclear_remark(line, remark, self.register)
+
+    def _has_new_day(self, line: Line, remark: Remark) -> bool:
+        """Whether people came on the row's day, which is not the one that the remark calls 原定."""
+        day, planned = line.values.get(self.kind.day), remark.facts.get("first_planned")
+        is_dated = isinstance(day, dt.date) and planned and planned.day and _has_attendance(line)
+        return bool(is_dated) and self._date_from(Remark(day=planned), None) != day
 
     def _standing(self, line: Line, standing: Standing | None) -> Standing:
         """Return the line's final standing; `standing` is the one that its remarks imply."""

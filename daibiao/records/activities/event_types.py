@@ -81,7 +81,7 @@ EVENT_TYPES = {
     "presidium": EventType(
         name="主席团会议",
         part="会议",
-        cue=r"(?:主席团|(?<!党)工委)(?:\d{4}年度?)?(?:第.{1,4}次)?(?:扩大)?(?:会议|例会)",
+        cue=r"(?:主席团|(?<!党)工委)(?:\d{4}年度?)?(?:第.{1,4}次)?(?:扩大)?(?:会议|例会|会$)",
         rank=0,
         register="presidium-meetings",
         has_subject=False,
@@ -133,8 +133,14 @@ EVENT_TYPES = {
     OTHER: _activity("其他代表活动", "履职", "活动(?![室中])", 4, "其他"),
 }
 KIND_NAMES = frozenset(kind.name for kind in EVENT_TYPES.values())
-# 学习 alone may be a training, or a part of almost any other event.
-WEAK_CUES = {"training": ("学习", 2)}
+# 学习 alone may be a training, or a part of almost any other event. A study tour is neither.
+WEAK_CUES = {"training": ("(?<!考察)(?<!参观)学习(?!考察)", 2)}
+# A news item about a dispute becomes a story, so only a row of a log can have this type.
+_MEDIATING = "调解|(?:化解|调处|排查).{0,8}(?:纠纷|矛盾)|(?:纠纷|矛盾).{0,6}(?:化解|调处|排查)"
+MEDIATION = _activity("纠纷排查", "联系群众", _MEDIATING, 1, "纠纷排查")
+_SESSION_TITLE = re.compile(
+    r"(?:召开|举行)?(?:[我本]?[镇乡])?(?:第.{1,3}次|年[初中])?(?:人代会|人民代表大会)(?:[（(].*[）)])?"
+)
 
 
 def find_cues(text: str) -> Iterator[Cue]:
@@ -154,3 +160,14 @@ def find_types(text: str) -> list[Cue]:
         return best
     # 对执法检查发现的问题开展专题视察 is the kind that follows the verb.
     return [min(best, key=lambda cue: not _CARRIED_OUT.search(text, 0, cue.match.start()))]
+
+
+def types_of_title(title: str) -> list[EventType]:
+    """Return the types that the title of a logged activity names: none, one, or several.
+
+    A title is all that its row says, so 人代会 needs no number to be the session itself.
+    """
+    if _SESSION_TITLE.fullmatch(title):
+        return [EVENT_TYPES[SESSION]]
+    types = [EVENT_TYPES[cue.key] for cue in find_types(title) if cue.key != OTHER]
+    return types or ([MEDIATION] if re.search(MEDIATION.cue, title) else [])

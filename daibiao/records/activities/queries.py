@@ -9,7 +9,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.due import MAX_ITEMS_PER_KIND, Due, shorten
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
-from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, SESSION, find_types
+from daibiao.records.activities.event_types import EVENT_TYPES, SESSION, types_of_title
 from daibiao.records.activities.models import Activity, activities, trainings
 from daibiao.records.events.queries import ReminderSpec, find_planned_reminders
 
@@ -39,9 +39,8 @@ def find_unsorted(townships: QuerySet[Township], period: Period) -> list[Unsorte
     )
     unsorted = []
     for row in rows.select_related("event"):
-        cues = find_types(row.get_kind_display() if row.kind else row.event.title)
-        if len(cues) == 1 and cues[0].key not in (OTHER, SESSION):
-            named = EVENT_TYPES[cues[0].key]
+        types = types_of_title(row.get_kind_display() if row.kind else row.event.title)
+        if len(types) == 1 and (named := types[0]) != EVENT_TYPES[SESSION]:
             unsorted.append(UnsortedActivity(row, named.activity_kind, named.event_register))
         else:
             unsorted.append(UnsortedActivity(row, "", activities.REGISTER.slug))

@@ -29,6 +29,7 @@ from daibiao.office.parsing.lookups.villages import core
 from daibiao.office.parsing.qualifiers import contradicts_field
 from daibiao.office.parsing.schemas import Field, RegisterSchema, register_schema
 from daibiao.office.parsing.spelling import plain
+from daibiao.office.parsing.subjects import registers_named_by
 from daibiao.office.parsing.values import first_of
 from daibiao.office.parsing.yes_or_no import SECRET
 from daibiao.records.catalogue import BY_CODE
@@ -88,8 +89,14 @@ def find_column_guesses(
         if _is_unfit(planned, field, lines):
             yield _unfit_column(column, address)
         # Otherwise the cells only decided between headings that both name the field.
-        elif cells and field.words.isdisjoint(heading.spellings):
+        elif cells and field.words.isdisjoint(heading.spellings) and not _is_titled(column, table):
             yield _guessed_column(column, address, source.workbook)
+
+
+def _is_titled(column: _Column, table: Shaped) -> bool:
+    """Whether the table's title completes the heading: 名称 under 民生实事 is 项目名称."""
+    is_named = registers_named_by(table.name) == {column.kind.slug}
+    return is_named and column.plan.name == "名称" and column.field.heading.endswith("名称")
 
 
 def _is_worth_asking(kind: RegisterSchema, field: Field) -> bool:

@@ -25,7 +25,7 @@ MIN_CELLS = 3
 MIN_REPEATS = 2
 MIN_QUESTION_SHARE = 0.15
 MIN_SENTENCE_SHARE = 0.6
-_ASKS_WHETHER = re.compile(r"没有?$|[吗否]$|是不是")
+_ASKS_WHETHER = re.compile(r"没有?$|[吗否]$|是不是|^是否")
 _SESSION_QUESTIONS = frozenset({"通过决议", "通过的决议", "决议", "选举结果"})
 # share of dated outcomes among cells such as 还在办
 MIN_DATED_SHARE = 0.3

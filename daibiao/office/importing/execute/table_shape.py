@@ -196,8 +196,12 @@ def _prose_columns(plan: TablePlan) -> set[str]:
 def _table_name(place: TableRegion, workbook: WorkbookContext) -> str:
     """Return the title, with the tab's and the file's name where the title names no register."""
     title = place.title
-    if not (place.above and registers_named_by(title)):  # the tab is named after the first table
+    shares_sheet = place.above or place.end < len(place.sheet.rows)
+    if not (shares_sheet and registers_named_by(title)):  # their tab may name any of the tables
         title = f"{title} {place.tab or place.sheet.name}"
+    if not registers_named_by(title) and len(place.tab) > 1:  # a tab is short: 建议, 代表之家
+        meant = [one.name for one in BY_CODE.values() if one.label.endswith(place.tab)]
+        title = f"{title} {meant[0]}" if len(meant) == 1 else title
     if roll := ROLL_WITH_EVENT.match(title):
         return roll[1]  # 签到册：农机培训 is no register of trainings
     mixed_file = (

@@ -11,7 +11,7 @@ from enum import Enum, auto
 
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.rules import LEFT_EMPTY
-from daibiao.office.importing.layouts.parsers.event_rows import PARTICIPANTS
+from daibiao.office.importing.layouts.parsers.event_rows import OTHERS, PARTICIPANTS
 from daibiao.office.parsing.lines import Line, Severity, Standing
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.unclear_remarks import ask_whether_it_counts
@@ -21,7 +21,6 @@ from daibiao.records.catalogue import BY_CODE
 NOT_DONE = "said_not_done"
 OTHERS_INCLUDED = "others_included"
 SORTED_OUT = "deputies_sorted_out"  # key of a line's facts: its count is of deputies alone
-OTHERS = "干部|群众|[村居]民|列席|工作人员|[农植殖]户|[果菜茶]农|农民|家长"
 MAX_NOTE_LENGTH = 40  # a longer text tells a story, in which such words may be about anything
 
 
@@ -62,7 +61,7 @@ def ask_about_contrary_words(line: Line) -> None:
     if line.standing is not Standing.CONFIRMED:
         return
     register = BY_CODE[line.register]
-    notes = [(where, text) for where, text in _notes(line) if len(text) <= MAX_NOTE_LENGTH]
+    notes = [(where, text) for where, text in notes_of(line) if len(text) <= MAX_NOTE_LENGTH]
     if notes:
         _ask_whether_done(line, register, notes)
     if SORTED_OUT not in line.facts:
@@ -72,7 +71,7 @@ def ask_about_contrary_words(line: Line) -> None:
         _ask_whether_held(line, [*notes, *(("名称", "".join(aside)) for aside in asides)])
 
 
-def _notes(line: Line) -> Iterator[tuple[str, str]]:
+def notes_of(line: Line) -> Iterator[tuple[str, str]]:
     """Yield the heading and the text of the remark, and of each cell that goes there."""
     if remark := line.values.get("remark") or line.values.get("event__remark"):
         yield "备注", as_text(remark)

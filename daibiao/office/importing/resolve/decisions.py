@@ -1,6 +1,7 @@
 """Parse a user's decision about a doubtful line, and apply it to the line."""
 
 import hashlib
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -42,6 +43,7 @@ KEEP_WORDS = frozenset(
 SKIP_WORDS = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
 ALWAYS = "以后都这样"  # at the end of an answer: it is what the word means in later files too
 STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
+_COUNTS = re.compile("(不)?(?:算数?|计[入数]|统计)")  # the words of 还算不算数
 # these ask whether to go on as written; there is no value to put in
 NO_VALUE = frozenset(
     [
@@ -310,6 +312,9 @@ def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
     if word in ACCEPT_WORDS or word == remove_spaces(str(problem.suggestion)).lower():
         taken = problem.suggestion is not None or problem.code in NO_VALUE
         return Decision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
+    if isinstance(offer := problem.suggestion, Standing) and (said := _COUNTS.fullmatch(word)):
+        uncounted = Standing.VOID if offer is Standing.CONFIRMED else offer
+        return Decision(DecisionKind.SET, uncounted if said[1] else Standing.CONFIRMED)
     if word in STANDINGS:
         return Decision(DecisionKind.SET, STANDINGS[word])
     value = read_value(reply, line, problem)

@@ -15,6 +15,7 @@ from daibiao.core.registers.rules import LEFT_EMPTY
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.layouts.parsers.event_rows import RESIDENTS
 from daibiao.office.importing.merge.agreement import AgreeingRecords
 from daibiao.office.importing.merge.similarity import ONE_OFF
 from daibiao.office.importing.merge.titles import NAMED_ONCE_A_YEAR
@@ -22,7 +23,6 @@ from daibiao.office.importing.plan.guesses import GuessKind
 from daibiao.office.importing.plan.weighty_fields import may_stay_unknown
 from daibiao.office.importing.resolve.builders import build
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, build_row
-from daibiao.office.importing.resolve.builders.events import RESIDENTS
 from daibiao.office.importing.resolve.contrary_words import ask_about_contrary_words
 from daibiao.office.importing.resolve.decisions import (
     Decision,
@@ -40,7 +40,7 @@ from daibiao.office.importing.resolve.listed_opinions import (
     apply_opinion_count,
     follow_stored_opinions,
 )
-from daibiao.office.importing.resolve.mixed_counts import sort_out_deputies
+from daibiao.office.importing.resolve.mixed_counts import read_reception_counts, sort_out_deputies
 from daibiao.office.importing.resolve.names import OTHER_SPELLING, resolve
 from daibiao.office.importing.resolve.people import BY_NAME
 from daibiao.office.importing.resolve.question_keys import ABOUT_TOTAL
@@ -185,6 +185,7 @@ class Examiner:
             )
         date_final_state(line, self.context.year)
         sort_out_deputies(line)
+        read_reception_counts(line)
         if LISTED_OPINIONS in line.facts:
             follow_stored_opinions(self.context, line)
         parse_problems = list(line.problems)

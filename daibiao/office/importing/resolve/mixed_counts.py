@@ -1,11 +1,10 @@
-"""Take the deputies out of an event's head count where the row itself says how many they were."""
+"""Read the counts that an event's row states in words: its deputies, or a reception's visitors."""
 
 import re
 
-from daibiao.office.importing.layouts.parsers.event_rows import PARTICIPANTS
+from daibiao.office.importing.layouts.parsers.event_rows import OTHERS, PARTICIPANTS, RESIDENTS
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES, ON_LEAVE
-from daibiao.office.importing.resolve.builders.events import RESIDENTS
-from daibiao.office.importing.resolve.contrary_words import OTHERS, SORTED_OUT
+from daibiao.office.importing.resolve.contrary_words import SORTED_OUT, notes_of
 from daibiao.office.parsing.lines import Line, Standing
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_OTHER_CELLS
 from daibiao.office.parsing.values import as_text
@@ -15,6 +14,23 @@ _CLAUSE_END = re.compile(r"[，,；;、。和及与（()）\s]+")
 _DEPUTIES = re.compile(r"(?:其中)?本?[镇乡]?(?:人大)?代表(\d+)[人名]")
 _COUNTED_OTHERS = re.compile(rf"(其中|含|包括)?[^\d不未另]{{0,3}}?(?:{OTHERS})(?:人员)?(\d+)[人名]")
 _COUNTED = re.compile(r"\d[余多]?[人名]")
+_RECEPTION_COUNTS = {
+    "visitors": re.compile(
+        r"共?(?:接待了?|来访|来了)(?:来访)?(?:群众|选民|村民)?(\d+)(?:人次|[人名位])(?:群众|选民|村民)?"
+    ),
+    "items": re.compile(r"共?(?:收集|收到|受理|提出?)了?(?:群众)?(?:意见|建议|问题)+(\d+)条"),
+}
+
+
+def read_reception_counts(line: Line) -> None:
+    """Take a count without a column from the one clause that states it: 接待群众6人."""
+    if BY_CODE[line.register].slug != "receptions":
+        return
+    clauses = [clause for _, text in notes_of(line) for clause in _CLAUSE_END.split(text)]
+    for name, pattern in _RECEPTION_COUNTS.items():
+        stated = [*filter(None, map(pattern.fullmatch, clauses))]
+        if len(stated) == 1 and name not in line.columns:
+            line.values.set_if_empty(name, int(stated[0][1]), FROM_OTHER_CELLS)
 
 
 def sort_out_deputies(line: Line) -> None:

@@ -4,6 +4,7 @@ import hashlib
 import re
 
 from daibiao.core.registers.rules import LEFT_EMPTY, HeadCountRule
+from daibiao.office.importing.layouts.parsers.event_rows import ALL_DEPUTIES
 from daibiao.office.importing.resolve.contrary_words import OTHERS_INCLUDED
 from daibiao.office.parsing.flaws import HIDDEN_ROW
 from daibiao.office.parsing.lines import Problem
@@ -33,6 +34,7 @@ def question_of(register: str, problem: Problem) -> str:
     code = problem.code
     if asks_for_deputies(problem):  # whatever the number, and whatever shows it
         code, about = OTHERS_INCLUDED, ""
-    register = "" if problem.code == HIDDEN_ROW else register  # the same in any table
+    if problem.code == HIDDEN_ROW or ALL_DEPUTIES.fullmatch(about):
+        register = ""  # the same in any table
     text = repr((register, problem.field, code, about))
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()

@@ -1,6 +1,5 @@
 """Questions that need the whole import, or evidence from another register."""
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date
@@ -22,33 +21,43 @@ from daibiao.core.registers.rules import (
 from daibiao.core.registers.spans import is_running
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_day
+from daibiao.lib.names import ABSENCE, read_names
 from daibiao.office.importing.detect.evidence import is_minor
 from daibiao.office.importing.drafts.context import ImportContext, load_sources
 from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.layouts.parsers.event_rows import ALL_DEPUTIES
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES
 from daibiao.office.importing.merge.baseline import Baseline
 from daibiao.office.importing.merge.similarity import Similarity, compare_text
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, build_row
 from daibiao.office.importing.resolve.builders.events import build_event, has_no_day
+from daibiao.office.importing.resolve.builders.households import heads_of
 from daibiao.office.importing.resolve.builders.roster import level_in_remark
 from daibiao.office.importing.resolve.contrary_words import OTHERS_INCLUDED
 from daibiao.office.importing.resolve.headcounts import PRESENT_FIELD_BY_SLUG, HeadcountIndex
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
 from daibiao.office.parsing.flaws import NUMBER_FLAWS
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
+from daibiao.office.parsing.lines import (
+    POSSIBLY_UNREAD_FACT,
+    Line,
+    Name,
+    Problem,
+    RowKind,
+    Severity,
+)
 from daibiao.office.parsing.lookups.spelling import plain
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_TITLE
 from daibiao.office.parsing.values import as_text, first_of
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 from daibiao.records.events.models import EventKind
 from daibiao.records.events.queries import CALLED
+from daibiao.records.households.models.visits import are_near_heads
 
 ROUGH_NUMBER_CODES = ("approximate_number", "not_a_number")
 NOTHING = (None, "", ())
 # a missing day has a question of its own, and an empty list says that there was nothing
 ASKED_ELSEWHERE = frozenset({Kind.DATE, Kind.ITEMS})
-_ALL_DEPUTIES = re.compile(r"(?:全体|全部|所有)[镇乡]?(?:人大)?代表")
 SESSIONS_SLUG = "sessions"
 STORED = Source("", "", 0)
 # unique key → each distinct text that uses it → the lines with that text
@@ -61,7 +70,7 @@ class Questions:
 
     heads: HeadcountIndex
     known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
-    _in_office: dict[date, int] = field(default_factory=dict)
+    _in_office: dict[tuple[date, str], int] = field(default_factory=dict)
 
     def ask(self, line: Line, resolved: ResolvedLine) -> list[Problem]:
         """Return further questions, and add other registers' evidence to the line's own."""
@@ -70,6 +79,8 @@ class Questions:
             for rule in _head_count_rules(resolved.register):
                 self._ask_about_head_count(rule, line, resolved)
                 self._ask_who_came(line, resolved)
+            if resolved.register == "visits":
+                _ask_about_near_heads(line, resolved)
         missing = _check_required(line, resolved)
         if "person__birth" in line.values and is_minor(line, resolved.context.year):
             message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
@@ -107,12 +118,19 @@ class Questions:
 
     def _ask_who_came(self, line: Line, resolved: ResolvedLine) -> None:
         """Offer a count for 全体代表, and ask before a name off the roster counts as a deputy."""
-        context, name = resolved.context, BY_SLUG[resolved.register].import_hints.attendees_field
+        context, name = resolved.context, BY_SLUG[resolved.register].head_count_field
         for problem in line.problems:
-            if problem.field == name and _ALL_DEPUTIES.fullmatch(problem.text):
-                in_office = self._count_in_office(context, resolved.day("event__held_on"))
-                problem.suggestion, problem.written = in_office or None, problem.text
-                problem.message = f"参加的是“{problem.text}”，没有写人数。按当天在任的人数登记吗？"
+            if problem.field == name and ALL_DEPUTIES.fullmatch(problem.text):
+                seated = self._count_in_office(
+                    context, resolved.day("event__held_on"), context.level
+                )
+                remark, excuses = ABSENCE.subn("、", as_text(line.values.get("event__remark")))
+                away = sum(context.people.is_known(one.text) for one in read_names(remark))
+                problem.suggestion = seated - away * bool(excuses) if seated else None
+                problem.written = problem.text
+                problem.message = (
+                    f"参加的是“{problem.text}”，没有写人数。按当天在任、没有请假的人数登记吗？"
+                )
         names = line.facts.get(ATTENDEES, ())
         others = [one for one in names if not context.people.is_known(one)]
         is_open = all(p.field != name or p.kind is Severity.REPAIRED for p in line.problems)
@@ -121,17 +139,18 @@ class Questions:
             known, text = len(names) - len(others), str(len(names))
             line.doubt(OTHERS_INCLUDED, message, field=name, suggestion=known, text=text)
 
-    def _count_in_office(self, context: ImportContext, day: date | None) -> int:
-        """Count the stored deputies, and those of the upload's rosters, which are read first."""
+    def _count_in_office(self, context: ImportContext, day: date | None, level: str = "") -> int:
+        """Count the deputies of one level or all, with the upload's rosters, which come first."""
         day = day or context.today
-        if day not in self._in_office:
+        if (day, level) not in self._in_office:
             seated = {
                 person
-                for (person, _), seats in context.mandates.items()
+                for (person, seat_level), seats in context.mandates.items()
+                if level in ("", seat_level)
                 if any(is_running(day, seat.started_on, seat.ended_on) for seat in seats)
             }
-            self._in_office[day] = len(seated) + len(context.awaited)
-        return self._in_office[day]
+            self._in_office[day, level] = len(seated) + len(context.awaited)
+        return self._in_office[day, level]
 
     def _suggest_exact_numbers(self, line: Line, resolved: ResolvedLine) -> None:
         for problem in line.problems:
@@ -221,6 +240,20 @@ class Questions:
                     facts[tuple(key)][plain(as_text(imported))] = sources
             self.known_facts[rule.code] = facts
         return self.known_facts[rule.code]
+
+
+def _ask_about_near_heads(line: Line, resolved: ResolvedLine) -> None:
+    """Ask before a visit misses a household, stored or of this upload, by one character."""
+    village, households = resolved.get("village"), resolved.context.households
+    for head in heads_of(resolved.get("head")):
+        if (head, village and village.pk) in households:
+            continue
+        known = {name for name, at in households if not village or at in (village.pk, None)}
+        near = sorted(name for name in known if are_near_heads(head, name))
+        if near and head not in known:
+            message = f"联系户里没有“{head}”，是不是“{'”或“'.join(near)}”？是另一户的，请照原样登记"
+            offer = Name(near[0]) if len(near) == 1 else None
+            line.doubt("head_unclear", message, field="head", suggestion=offer, written=head)
 
 
 def _ask_about_level(line: Line, resolved: ResolvedLine) -> Problem | None:

@@ -1,15 +1,25 @@
 """Count the imported rows that no figure includes, and say what each lacks."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from daibiao.core.registers.incomplete_rows import find_missing_headings
+from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.draft import Draft
-from daibiao.office.importing.resolve.verdicts import Uncounted
+from daibiao.office.importing.resolve.verdicts import SheetVerdict, Uncounted
 from daibiao.records.catalogue import BY_SLUG
 
 
-def describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
+def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[Draft]) -> None:
+    """Note on `verdict` if a line is written but not counted, for its standing or a blank."""
+    standings = (vars(draft.row).get("standing") for draft in drafts)
+    if standing := next((one for one in standings if one and one != Standing.CONFIRMED), None):
+        verdict.set_aside[row] = Standing(standing).label
+    if drafts and (why := _describe_lacking(slug, drafts)):
+        verdict.lacking[why] += 1
+
+
+def _describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
     """Return the missing headings that keep a line out of every figure, or ""."""
     register = BY_SLUG[slug]
     headings: tuple[str, ...] = ()

@@ -18,6 +18,7 @@ from daibiao.office.parsing.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
 from daibiao.office.parsing.formatting import format_suggestion
 from daibiao.office.parsing.lines import (
     FILLED_DOWN,
+    PROPOSED,
     Problem,
     Severity,
     SheetOverview,
@@ -140,6 +141,7 @@ class SheetVerdict:
     summary: TableSummary | None = None
     after_cutoff: int = 0  # rows of the year whose day follows the end of its period
     below_village: int = 0  # rows whose address has a 组, which no field holds
+    set_aside: dict[int, str] = field(default_factory=dict)  # by row: 取消, 计划 or the like
     published: int = 0  # rows that get a day from which everybody can read them
     effect: Effect = field(default_factory=Effect)
     added_to_stored: defaultdict[str, set[int]] = field(default_factory=lambda: defaultdict(set))
@@ -175,6 +177,13 @@ class SheetVerdict:
         notices = []
         if self.after_cutoff:
             notices.append(f"{self.after_cutoff}行的日期在统计截止日之后，不计入这一年的数字")
+        if self.set_aside:
+            rows = [f"第{row}行（{why}）" for row, why in self.set_aside.items()]
+            more = f"等{len(rows)}行" if rows[MAX_WARNINGS:] else ""
+            notices.append(f"{'、'.join(rows[:MAX_WARNINGS])}{more}照表登记，不计入数字")
+        if proposed := [one.problem.text for one in self.problems if one.problem.code == PROPOSED]:
+            listed = "；".join(proposed[:MAX_WARNINGS]) + ("等" if proposed[MAX_WARNINGS:] else "")
+            notices.append(f"培训类别是按主题推定的，不对的请在写入后修改：{listed}")
         if self.below_village:
             notices.append(f"{self.below_village}行的地址只登记到村，几组不保存")
         return notices

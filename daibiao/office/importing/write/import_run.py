@@ -47,7 +47,7 @@ from daibiao.office.importing.resolve.questions import Questions
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
 from daibiao.office.importing.resolve.shared_records import SharedRecords
 from daibiao.office.importing.resolve.sheet_checks import check_page
-from daibiao.office.importing.resolve.uncounted_rows import describe_lacking, summarize_uncounted
+from daibiao.office.importing.resolve.uncounted_rows import note_uncounted, summarize_uncounted
 from daibiao.office.importing.resolve.unused_replies import describe_unused_replies
 from daibiao.office.importing.resolve.verdicts import (
     FileVerdict,
@@ -344,8 +344,7 @@ class Run:
                     piece.verdict.effect.add_record(examined.drafts)
                 if state is not RowState.NEW or len(examined.drafts) > 1:
                     piece.verdict.effect.add(examined.drafts)
-                if examined.drafts and (why := describe_lacking(slug, examined.drafts)):
-                    piece.verdict.lacking[why] += 1
+                note_uncounted(piece.verdict, slug, examined.line.row, examined.drafts)
             if examined.problems or examined.lost or slug in MAY_WAIT:
                 self.waiting.note(slug, examined, state, piece.workbook_id)
             if examined.line.kind is not RowKind.SECTION or examined.problems:

@@ -109,6 +109,12 @@ def _keeps_hardship_private(visit: Visit) -> bool:
     return not any(is_private_matter(text or "") for text in (visit.matter, visit.next_step))
 
 
+def are_near_heads(head: str, other: str) -> bool:
+    """Whether two given names of one surname differ in one character."""
+    is_comparable = len(head) >= MIN_NEAR_NAME_LENGTH and head[0] == other[:1]
+    return is_comparable and Hamming.distance(head, other) == 1
+
+
 def near_households(visit: Visit) -> list[str]:
     """Return the heads who differ in one character from a visit's, if that has no household."""
     head = visit.head or ""
@@ -120,7 +126,7 @@ def near_households(visit: Visit) -> list[str]:
     if visit.village_id:
         households = households.filter(village=visit.village_id)
     heads = households.values_list("head", flat=True).distinct()
-    return [other for other in heads if Hamming.distance(head, other) == 1]
+    return [other for other in heads if are_near_heads(head, other)]
 
 
 UNKNOWN_HEAD = Check(
@@ -128,7 +134,7 @@ UNKNOWN_HEAD = Check(
     code="unknown_head",
     fields=("head",),
     holds=lambda visit: not near_households(visit),
-    in_imports=False,
+    in_imports=False,  # an import asks by itself, since its own households are not stored yet
     message="联系户里没有这位户主，请核对姓名和村",
 )
 REGISTER = Register(

@@ -538,6 +538,7 @@ REGISTER = Register(
                     "已转办",
                 ),
                 implied_by=("consulted_on", "replied_on"),
+                addressee="lead_unit",
             ),
             MatterStep("consulted_on", ("已面商",)),
             MatterStep(

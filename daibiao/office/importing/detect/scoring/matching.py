@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, dates
-from daibiao.lib.rows import word_at
+from daibiao.lib.rows import cell_at, word_at
 from daibiao.office.importing.detect.scoring.arithmetic import (
     assign_by_arithmetic,
     fix_rate_and_total,
@@ -48,7 +48,7 @@ from daibiao.office.parsing.schemas import (
 )
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.subjects import count_subjects, registers_named_by
-from daibiao.records.activities.event_types import EVENT_TYPES, find_types
+from daibiao.records.activities.event_types import types_of_title
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 
 _NUMBERED_MEETING = re.compile(r"第?([\d一二三四五六七八九十百]{1,4})次(?:会议?|例会)?")
@@ -66,6 +66,7 @@ MIN_CONTRADICTION_CELLS = 8
 
 SHORTLIST_SIZE = 5
 MAX_TITLES = 200
+_AGENDA = re.compile("议[题程定]|会议|会次|计划|时限|拟")
 ACTIVITIES_CODE = "G15"
 PRESIDIUM = "主席团"
 BILL = "议案"
@@ -203,22 +204,32 @@ def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: st
         fallback = _match_headcount_table(title, headings, rows)
     if fallback is not None:
         return Choice(fallback, best.nearest)
-    if best.match and not registers_named_by(title) and _is_mixed_log(best.match, rows):
-        log = match_as(schemas_by_code()[ACTIVITIES_CODE], headings, rows)
-        return Choice(log if not count_missing_fields(log) else best.match, best.nearest)
-    return best
+    log = None if registers_named_by(title) else _match_mixed_log(best.match, headings, rows)
+    return Choice(log, best.nearest) if log else best
 
 
-def _is_mixed_log(matched: Match, rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether a third of the supposed trainings or inspections are titled as other events."""
-    register = BY_CODE[matched.kind.code]
-    if not register.general_register or register.title not in matched.columns:
-        return False
-    titles = (word_at(row, matched.columns[register.title]) for row in rows[:MAX_TITLES])
-    named = [{EVENT_TYPES[cue.key].register for cue in find_types(title)} for title in titles]
-    others = [slugs for slugs in named if slugs and register.slug not in slugs]
+def _match_mixed_log(
+    best: Match | None, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
+) -> Match | None:
+    """Return the match of activities if a third of the rows name other events than `best` has."""
+    register = BY_CODE[best.kind.code] if best else None
+    is_plan = bool(register and register.slug == "plan-items")
+    if register and (register.code == ACTIVITIES_CODE or not (register.event_kind or is_plan)):
+        return None
+    if any(_AGENDA.search(heading.text) for heading in headings):
+        return None  # the topics of a meeting and the items of a plan name events too
+    log = match_as(schemas_by_code()[ACTIVITIES_CODE], headings, rows)
+    if count_missing_fields(log) or log.matrix:
+        return None
+    days = (dates.read(cell_at(row, log.columns[log.kind.day])).days for row in rows[:MAX_TITLES])
+    if is_plan and sum(bool(found and found[0].day) for found in days) * 2 < len(rows[:MAX_TITLES]):
+        return None  # a plan has months, and a log has days
+    titles = [word_at(row, log.columns["event__title"]) for row in rows[:MAX_TITLES]]
+    named = [{kind.register for kind in types_of_title(title)} for title in titles]
+    others = [slugs for slugs in named if slugs and not (register and register.slug in slugs)]
     # The subject of a training may be any activity, so that one register is no sign.
-    return len(set().union(*others)) > 1 and len(others) * 3 >= len(named)
+    is_mixed = len(set().union(*others)) > 1 and len(others) * 3 >= len(named)
+    return log if is_mixed else None
 
 
 def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Samples]) -> str:

@@ -8,6 +8,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts
 from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
+from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.layouts.columns.match import Match, is_signature_heading
 from daibiao.office.importing.layouts.parsers.summed_columns import SummedParts
 from daibiao.office.importing.layouts.parsers.table_body import Body
@@ -37,6 +38,12 @@ _CONCURRENT_POST = re.compile(r"兼|还是|还当|另外|同时|也是")
 # Deputies marked among other names: 调解人员（人大代表加*）, or 代表汤国富、调解员.
 
 
+def _names_a_deputy(text: str) -> bool:
+    """Whether the title stands beside a name, unlike in 代表接待日."""
+    names = (name for found in _TITLED_NAME.findall(text) for name in read_names(found))
+    return any(may_be_a_name(name.text) for name in names)
+
+
 class MarkedNamesRule:
     """Fills the field of deputies that has no column of its own from the marked names."""
 
@@ -59,8 +66,7 @@ class MarkedNamesRule:
         titled = [
             column
             for column in likely
-            if sum(bool(_TITLED_NAME.search(str(raw))) for _, raw in body.cells(column))
-            >= MIN_CELLS
+            if sum(_names_a_deputy(str(raw)) for _, raw in body.cells(column)) >= MIN_CELLS
         ]
         self.field = free_fields[0] if len(free_fields) == 1 and len(marks or titled) == 1 else ""
         if self.field and marks:

@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.lib.names import read_names
+from daibiao.lib import amounts
+from daibiao.lib.names import read_names, split_names
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.surnames import may_be_names
 from daibiao.office.importing.layouts.columns.match import Match
@@ -15,19 +16,23 @@ from daibiao.office.parsing.headings import Heading
 from daibiao.office.parsing.lines import Line
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_OTHER_CELLS
 from daibiao.office.parsing.validation import Flaw
-from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, EventType, find_types
+from daibiao.records.activities.event_types import EVENT_TYPES, MEDIATION, EventType, types_of_title
 from daibiao.records.activities.models.activities import REGISTER as ACTIVITIES
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 
 EVENT_TYPE = "event_type"  # key of a line's facts: its `EventType`, or None if a cell has its kind
 PARTICIPANTS = "participants"  # key of a line's facts: the words under 参加人员
+RESIDENTS = "residents"  # key of a line's facts: those of a logged training who are no deputies
+OTHERS = "干部|群众|[村居]民|列席|工作人员|[农植殖]户|[果菜茶]农|农民|家长"
+ALL_DEPUTIES = re.compile(r"(?:全体|全部|所有)[镇乡]?(?:人大)?代表")
 NO_KIND = "未分类"
-TYPES_BY_NAME = {kind.name: kind for kind in EVENT_TYPES.values()}
+TYPES_BY_NAME = {kind.name: kind for kind in (*EVENT_TYPES.values(), MEDIATION)}
 KIND_NAMES = (*TYPES_BY_NAME, NO_KIND)
 _KIND = "kind"
 _OWN_REGISTERS = frozenset({"sessions", "presidium-meetings", "receptions"})
-_COUNTED = re.compile(r"\d\s*[余多]?[名人位]")  # 代表2名、村民55名 names nobody
+_COUNTED = re.compile(r"[^等]*\d\s*[余多]?[名人位]")  # 代表2名 names nobody, unlike 王一等2人
+_NO_DEPUTIES = re.compile(rf"[^（(等]*(?:{OTHERS})")  # 王一（村干部） may well be a deputy
 _PARTICIPANTS = re.compile(
     r"(?:参[加会与训]|出席|到[会场])的?(?:人大)?(?:代表|人员?)(?:名单|姓名)?"
 )
@@ -47,7 +52,7 @@ class EventKindRule:
         codes = match_choice_codes("ActivityKind", word)
         # 会议 and 接待 are no kinds of activity: the title may name their own register.
         if codes == (ActivityKind.OTHER,) and word != ActivityKind.OTHER.label:
-            named = {EVENT_TYPES[cue.key].register for cue in find_types(title)}
+            named = {kind.register for kind in types_of_title(title)}
             codes = () if named and named <= _OWN_REGISTERS else codes
         return "" if _KIND in self._match.constants or codes else title
 
@@ -61,8 +66,7 @@ class EventKindRule:
             return [TYPES_BY_NAME[chosen]] if chosen in TYPES_BY_NAME else []
         word = self._word(row)
         is_vague = not word or match_choice_codes("ActivityKind", word)
-        cues = find_types(title if is_vague else word) if title else []
-        return [EVENT_TYPES[cue.key] for cue in cues if cue.key != OTHER]
+        return types_of_title(title if is_vague else word) if title else []
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         types, is_chosen = self.types_of(row), self.title_of(row) in self._match.event_kinds
@@ -99,14 +103,28 @@ class ParticipantsRule:
         self._count = BY_CODE[match.kind.code].import_hints.attendees_field
         self.heading = participants_heading(match) if self._count and not match.matrix else None
         self.applies = self.heading is not None
+        self._is_count = self.heading == match.headings.get(self._count)
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         text = as_text(cell_at(row, self.heading.column)) if self.heading else ""
         line.facts[PARTICIPANTS] = text
-        came = [name.text for name in read_names(text) if not name.stayed_away]
-        if not came or _COUNTED.search(text.partition("等")[0]):
+        entries = split_names(text)
+        others = [*filter(_NO_DEPUTIES.match, entries)]
+        counted = [entry for entry in entries if entry not in others and _COUNTED.match(entry)]
+        listed = "、".join(entry for entry in entries if entry not in (*others, *counted))
+        came = [name.text for name in read_names(listed) if not name.stayed_away]
+        if not came:
             return
         line.facts[ATTENDEES] = tuple(came)
-        is_whole = "等" not in text and may_be_names(came)
-        if is_whole and all(flaw.field != self._count for flaw in flaws):
+        if "等" in listed or not may_be_names(came):
+            return
+        if self._is_count and (others or counted):  # its number is not that of the deputies
+            flaws[:] = [flaw for flaw in flaws if flaw.field != self._count]
+            line.values.remove(self._count)
+            if counted:
+                flaws.append(Flaw(self._count, "not_a_number", text, len(came)))
+        if not counted and all(flaw.field != self._count for flaw in flaws):
             line.values.set_if_empty(self._count, len(came), FROM_OTHER_CELLS)
+        if others and line.values.get(self._count) == len(came):
+            numbers = [number for entry in others for _, number in amounts.labelled(entry)]
+            line.facts |= {PARTICIPANTS: listed, RESIDENTS: sum(numbers) or None}

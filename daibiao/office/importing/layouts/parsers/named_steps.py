@@ -11,7 +11,12 @@ from daibiao.office.parsing.date_cells import TICKED
 from daibiao.office.parsing.headings import Heading
 from daibiao.office.parsing.lines import Line
 from daibiao.office.parsing.origins import part_of
-from daibiao.office.parsing.undated_steps import DENIED_STEPS, STATES_ITS_STAGE, step_named
+from daibiao.office.parsing.undated_steps import (
+    AWAITS_LATER_STEP,
+    DENIED_STEPS,
+    STATES_ITS_STAGE,
+    step_named,
+)
 from daibiao.office.parsing.validation import Flaw
 from daibiao.records.catalogue import BY_CODE
 
@@ -20,7 +25,7 @@ _CLASS = "result_class"
 _CLASS_LETTER = re.compile("[A-D]")
 _SOLVED = "已解决"
 _DONE = ("已办结", "办结", "已完成", "完成", "已办好")  # beside classes, these name none
-_DENIALS = ("否", "未", "没", "待", "尚未", "还没", "暂未", "×")
+_DENIAL = re.compile("^(?:[尚暂还]?[未没]有?|[否待×])")
 
 
 class NamedSteps:
@@ -51,8 +56,11 @@ class NamedSteps:
             if step := step_named(line.register, word.strip()):
                 flaws[:] = [f for f in flaws if f.field != field or f.code not in _SETTLED_BY_STEP]
                 self._tick(line, step, field, flaws)
-            elif word.startswith(_DENIALS):
+            elif _DENIAL.match(word):
                 line.facts[DENIED_STEPS] = (*line.facts.get(DENIED_STEPS, ()), field)
+                denied = step_named(line.register, _DENIAL.sub("已", word.strip())) or field
+                if denied in self.steps[0].implied_by:
+                    line.facts[AWAITS_LATER_STEP] = True
             if column == self._informal_column and word in _DONE and _CLASS not in line.values:
                 flaws[:] = [flaw for flaw in flaws if flaw.field != _CLASS]
                 line.values.set(_CLASS, "A", part_of(word, f"这一列不分类，另有写“{_SOLVED}”的"))

@@ -28,7 +28,11 @@ from daibiao.office.importing.layouts.parsers.derived_fields import (
     UnitRoleRule,
 )
 from daibiao.office.importing.layouts.parsers.ending_columns import has_dated_outcomes
-from daibiao.office.importing.layouts.parsers.event_rows import EventKindRule, ParticipantsRule
+from daibiao.office.importing.layouts.parsers.event_rows import (
+    ALL_DEPUTIES,
+    EventKindRule,
+    ParticipantsRule,
+)
 from daibiao.office.importing.layouts.parsers.free_text_values import NarrativeRule
 from daibiao.office.importing.layouts.parsers.implied_choices import ImpliedChoiceRule
 from daibiao.office.importing.layouts.parsers.ledger import is_opening
@@ -295,6 +299,7 @@ class RowRules:
         nobody = self.headcount_fields and not any(
             name in line.values for name in self.headcount_fields
         )
+        nobody = nobody and not any(ALL_DEPUTIES.fullmatch(str(cell)) for cell in row)
         return infer_cancellation(line, self.day) if nobody else []
 
     def _find_headcount_fields(self, body: Body) -> list[str]:

@@ -10,7 +10,7 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_ranges import YearOnly
 from daibiao.office.importing.drafts.draft import Draft
 from daibiao.office.importing.execute.choices import parse_value
-from daibiao.office.importing.layouts.parsers.event_rows import EVENT_TYPE
+from daibiao.office.importing.layouts.parsers.event_rows import EVENT_TYPE, RESIDENTS
 from daibiao.office.importing.layouts.parsers.written_texts import (
     ATTENDEES,
     COUNTED_ITEMS,
@@ -33,7 +33,8 @@ from daibiao.office.importing.resolve.builders.roll_calls import (
     is_unrecorded,
 )
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.formatting import format_suggestion
+from daibiao.office.parsing.lines import PROPOSED, Problem, Severity
 from daibiao.office.parsing.lookups.events import (
     EventLookup,
     are_similar_titles,
@@ -61,7 +62,6 @@ SUMMED_FIELDS = (
     "visitors",
 )
 MEETING_COUNT_FIELDS = {*SUMMED_FIELDS, "voters"}
-RESIDENTS = "residents"  # key of a line's facts: those of a logged training who are no deputies
 _OWN_REGISTERS = {
     register.general_register.kind: register
     for register in EVENT_REGISTERS.values()
@@ -175,6 +175,12 @@ def _build_in_both(resolved: ResolvedLine, register: Register) -> list[Draft]:
         replace(resolved, register=register.slug, values=values)
     )
     own.inferred += tuple(proposed)
+    if category := proposed.get("category"):
+        label = format_suggestion(register.code, "category", category)
+        words = f"{resolved.text('event__title')} → {label}"
+        own.problems += (
+            Problem(Severity.REPAIRED, PROPOSED, f"按主题推定类别：{words}", text=words),
+        )
     resolved.context.event_lookup.already_recorded.add((id(draft.target), "activity"))
     activity = Activity(event=own.row.event, **field_values(resolved, Activity))  # type: ignore[attr-defined]
     return [draft, resolved.draft(activity), own, *attendees]
