@@ -182,8 +182,7 @@ def _notices(sheet: SheetVerdict) -> Iterator[str]:
     yield from (asked.problem.message for asked in sheet.filled_down)
     if sheet.not_stored:
         yield f"没有读入的列：{_format_columns(sheet.not_stored)}"
-    in_remark = [one for one in sheet.unread if one not in sheet.not_stored]
-    if in_remark := [one for one in in_remark if one[0] not in sheet.consulted]:
+    if in_remark := [column for column in sheet.unconsulted if column not in sheet.not_stored]:
         yield f"不认识、记入备注的列：{_format_columns(in_remark)}"
     if sheet.incomplete:
         yield f"{len(sheet.incomplete)}行照常登记，存疑的格先空着，答复后补上"

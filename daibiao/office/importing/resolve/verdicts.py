@@ -229,6 +229,11 @@ class SheetVerdict:
         return [pair for pair in self.in_remark if not "".join(pair[0].split()).endswith(ends)]
 
     @property
+    def unconsulted(self) -> list[tuple[str, int]]:
+        """The `unread` columns that change no record either."""
+        return [pair for pair in self.unread if pair[0] not in self.consulted]
+
+    @property
     def not_stored(self) -> list[tuple[str, int]]:
         """The `unread` columns of which nothing is written."""
         return columns_not_stored(self.unread, self.remark_cells)

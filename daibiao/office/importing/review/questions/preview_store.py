@@ -110,6 +110,7 @@ class Recorder:
                 sheet = self._get_or_create_sheet(file.path, sheet_verdict, {})
                 sheet.place, sheet.counts = place, sheet_verdict.counts
                 sheet.in_remark = sheet_verdict.only_in_remark
+                sheet.unread = sheet_verdict.unconsulted
                 sheet.uncounted = (
                     sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
                 )
