@@ -66,7 +66,7 @@ MIN_CONTRADICTION_CELLS = 8
 
 SHORTLIST_SIZE = 5
 MAX_TITLES = 200
-_AGENDA = re.compile("议[题程定]|会议|会次|计划|时限|拟")
+_AGENDA = re.compile("议[题程定]|(?<![参与])会|计划|打算|时限|拟")
 ACTIVITIES_CODE = "G15"
 PRESIDIUM = "主席团"
 BILL = "议案"
