@@ -133,11 +133,12 @@ EVENT_TYPES = {
     OTHER: _activity("其他代表活动", "履职", "活动(?![室中])", 4, "其他"),
 }
 KIND_NAMES = frozenset(kind.name for kind in EVENT_TYPES.values())
-# 学习 alone may be a training, or a part of almost any other event. A study tour is neither.
-WEAK_CUES = {"training": ("(?<!考察)(?<!参观)学习(?!考察)", 2)}
+# 学习 alone may be a training, or a part of almost any other event.
+WEAK_CUES = {"training": ("学习", 2)}
 # A news item about a dispute becomes a story, so only a row of a log can have this type.
 _MEDIATING = "调解|(?:化解|调处|排查).{0,8}(?:纠纷|矛盾)|(?:纠纷|矛盾).{0,6}(?:化解|调处|排查)"
 MEDIATION = _activity("纠纷排查", "联系群众", _MEDIATING, 1, "纠纷排查")
+_STUDY_TOUR = re.compile("(?:考察|参观)学习|学习考察")  # whether it is a training is left to a user
 _SESSION_TITLE = re.compile(
     r"(?:召开|举行)?(?:[我本]?[镇乡])?(?:第.{1,3}次|年[初中])?(?:人代会|人民代表大会)(?:[（(].*[）)])?"
 )
@@ -169,5 +170,6 @@ def types_of_title(title: str) -> list[EventType]:
     """
     if _SESSION_TITLE.fullmatch(title):
         return [EVENT_TYPES[SESSION]]
-    types = [EVENT_TYPES[cue.key] for cue in find_types(title) if cue.key != OTHER]
+    cues = find_types(_STUDY_TOUR.sub("", title))
+    types = [EVENT_TYPES[cue.key] for cue in cues if cue.key != OTHER]
     return types or ([MEDIATION] if re.search(MEDIATION.cue, title) else [])
