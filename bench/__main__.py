@@ -20,6 +20,7 @@ BENCHMARKS = {
     "signing": ("the signed Word file", ""),
     "checking": ("drafting the speech", ""),
     "filling": ("the editor, and one paper", ""),
+    "forms": ("docxtpl", ""),
     "masking": ("the clerk's pages", ""),
     "drafting": ("a list page", ""),
     "first_request": ("the last release without the name tagger", ""),

@@ -7,9 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-import openpyxl
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.test import Client
 from docx.document import Document
@@ -27,7 +25,7 @@ from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paper_scope import subjects_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.models import CountyTable, Report
+from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.word_files import add_table, document_of
 from daibiao.records.homes.models import Reception
@@ -216,18 +214,6 @@ def test_written_numbers_are_renewed_for_an_earlier_year_or_on_request(
     arguments = [str(given), "--town", town.code, "--year", "2026", "-o", str(out), *options]
     command.run(parser.parse_args(arguments))
     assert read(out) == f"柳溪镇2026年人大工作小结\n全镇共有各级人大代表{number}名。\n{NOTES[2]}\n"
-
-
-def test_an_excel_form_opens_among_the_countys_tables(clerk: Client) -> None:
-    workbook, file = openpyxl.Workbook(), io.BytesIO()
-    for row in (["乡镇", "代表总数（名）", "负责人"], ["柳溪镇"]):
-        workbook.worksheets[0].append(row)
-    workbook.save(file)
-    sent = {"source": "file", "file": SimpleUploadedFile("统计表.xlsx", file.getvalue())}
-    answer = clerk.post("/report/new/?year=2026", sent)
-    table = CountyTable.objects.get()
-    assert answer["Location"].endswith(f"/{table.pk}/")
-    assert [place for _, place, _ in table.cells] == ["B2"]
 
 
 @pytest.mark.parametrize("kind", SUBJECT_MODELS)

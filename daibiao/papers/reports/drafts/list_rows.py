@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from rapidfuzz import fuzz
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, Piece, merge_text
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
@@ -12,6 +13,7 @@ from daibiao.text.documents.blanks import is_example_row
 # A chip of a list holds a cell of one record, or a column's sum. `lists/following.py` renews them.
 LIST_PREFIX = "list."
 LIST_TOTAL = f"{LIST_PREFIX}total"
+_TO_CHECK = lazy_re(r"[\d_＿xX×。【]")
 MIN_SAME_HEADER_RATIO = 80
 CellPieces = tuple[Piece, ...]
 
@@ -38,6 +40,12 @@ def code_of_row(row: Paragraph) -> str:
     """Return the code of the record that a row lists; "" for a row that somebody added."""
     codes = (piece.code for piece in row.pieces if isinstance(piece, Chip))
     return next((code for code in codes if is_list_code(code) and code != LIST_TOTAL), "")
+
+
+def is_as_listed(row: Paragraph) -> bool:
+    """Whether it is a record's row without a blank or a typed number, which needs no check."""
+    typed = (piece for piece in row.pieces if isinstance(piece, str))
+    return bool(code_of_row(row)) and not any(map(_TO_CHECK.search, typed))
 
 
 def split_cells(row: Paragraph) -> list[CellPieces]:

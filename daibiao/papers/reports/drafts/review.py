@@ -1,6 +1,7 @@
 """Check a draft against the registers: blanks, unbound numbers, stale chips and findings."""
 
 import re
+from bisect import bisect_right
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
@@ -355,7 +356,9 @@ def _is_backed(draft: Draft, finding: Finding) -> bool:
 
 def _is_written(draft: Draft, start: int, end: int) -> bool:
     """Whether the stretch lies in sentences that were written from the records and not changed."""
-    return any(first <= start and end <= last for first, last in written_spans(draft))
+    spans = written_spans(draft)
+    index = bisect_right(spans, start, key=lambda span: span[0])
+    return any(end <= last for _, last in spans[max(0, index - 2) : index])
 
 
 def _with_objection(

@@ -9,6 +9,7 @@ from hashlib import sha256
 
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, merge_text, piece_text
+from daibiao.papers.reports.drafts.list_rows import is_as_listed
 
 Pieces = tuple[Piece, ...]
 FINGERPRINT_LENGTH = 10
@@ -57,6 +58,8 @@ def written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
     for paragraph, start in zip(draft.paragraphs, draft.starts, strict=True):
         marks = {mark for _, mark in paragraph.recipe.written} if paragraph.recipe else set()
         end = start
+        if is_as_listed(paragraph):
+            spans.append((start, start + len(paragraph.text)))
         if not marks:
             continue
         for sentence in split_sentences(paragraph.pieces):

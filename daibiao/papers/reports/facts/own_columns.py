@@ -64,6 +64,9 @@ def own_columns(kind: SubjectKind) -> Mapping[str, OwnColumn]:
         labels = tuple(label for label in village.labels if label != "选区")
         name = replace(columns[NAME], labels=(*columns[NAME].labels, "述职人", "述职代表"))
         columns |= {NAME: name, "village": OwnColumn(labels, village.write), **_OF_A_DEPUTY}
+    if kind is SubjectKind.HOME:
+        labels = (*columns[NAME].labels, "联络站名称", "代表联络站名称", "站点名称")
+        columns[NAME] = replace(columns[NAME], labels=labels)
     return columns
 
 

@@ -8,6 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.prose.cells import Cell, is_number, words_in
 from daibiao.text.prose.lexicon.vocabulary import Names
 
+MAX_HEADING_ROWS = 8  # the rows of a list of names would all pass for headings
 NIL_MARKS = frozenset("无—/／-－")  # 0 where the cell has a figure
 _NO_QUANTITY = lazy_re(
     r"序号|编号|^届[次别]?$|年份|^年度?$|年月|电话|号码|日期|时间|排名|年龄|代码|页码|^页$"
@@ -40,7 +41,7 @@ def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple
         words = _labels(row)
         is_head = len(words) > 1 or (words and row is rows[0] and _is_of_headings(rows[1:2]))
         if is_head and not is_of_pairs and not any(map(_COUNTED.fullmatch, words)):
-            heads.append(row)
+            heads += [row] if len(heads) < MAX_HEADING_ROWS else []
 
 
 def _labels(cells: Iterable[Cell]) -> list[str]:
