@@ -176,14 +176,6 @@ class Draft:
 
     paragraphs: tuple[Paragraph, ...]
 
-    def __hash__(self) -> int:
-        return self._hash
-
-    @cached_property
-    def _hash(self) -> int:
-        """Caches are asked with a draft once for each chip, and a list has thousands."""
-        return hash(self.paragraphs)
-
     @cached_property
     def text(self) -> str:
         return "\n".join(paragraph.text for paragraph in self.paragraphs)

@@ -51,9 +51,17 @@ def fingerprint(sentence: Pieces) -> str:
     return sha256("\x1f".join(parts).encode()).hexdigest()[:FINGERPRINT_LENGTH]
 
 
-@lru_cache(maxsize=8)
 def written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
     """Return the offsets of the sentences that stand as they were written from the records."""
+    # This is asked once for each chip, and a list has thousands: too often to compare drafts.
+    if "written_spans" not in vars(draft):
+        vars(draft)["written_spans"] = _find_written_spans(draft)
+    spans: tuple[tuple[int, int], ...] = vars(draft)["written_spans"]
+    return spans
+
+
+@lru_cache(maxsize=8)
+def _find_written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
     spans = []
     for paragraph, start in zip(draft.paragraphs, draft.starts, strict=True):
         marks = {mark for _, mark in paragraph.recipe.written} if paragraph.recipe else set()

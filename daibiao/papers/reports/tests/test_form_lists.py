@@ -204,7 +204,8 @@ def test_choices_change_the_rows_and_the_next_paper_has_them(town: Township, end
 def test_a_form_is_filled_again_for_the_next_quarter(town: Township, ending: str) -> None:
     sketch = "2025年第一季度统计表\n项目|本季度|本年累计\n甲项||"
     report = start_form(town, build_form(sketch, ending), 2025)
-    chosen = {row.span: f"{OPERAND}suggestions.received" for row in table_of(report).rows}
+    blanks = (row for row in table_of(report).rows if row.words == "__")
+    chosen = {row.span: f"{OPERAND}suggestions.received" for row in blanks}
     take_answers(report=report, answers=TableAnswers(version=1, chosen=chosen), by=OPERATOR)
     span = next(one for one in spans(town, 2025, YEAR) if one.key == "q3")
     again = Start(township=town, year=2025, period=span.period, span=span, earlier=report)
