@@ -11,7 +11,7 @@ from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import UnreadableFile
 from daibiao.lib.sheets.cell_writer import Number, Percentage, set_cells
 from daibiao.lib.sheets.row_insertion import Insertion, insert_rows
-from daibiao.lib.sheets.sheet_xml import EditedWorkbook, edit_workbook, sheet_data
+from daibiao.lib.sheets.sheet_xml import STYLES, EditedWorkbook, edit_workbook, sheet_data
 from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.blanks import BLANK, is_spare_row
 from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
@@ -121,7 +121,7 @@ def _listed_cells(
 
 def _write(workbook: EditedWorkbook, cells: Sequence[_NewCell]) -> None:
     """A cell that has a formula keeps it."""
-    percent_styles = {*map(str, workbook.package.display_styles.percentages)}
+    percent_styles = _styles_with_percent_sign(workbook)
     for sheet in workbook.sheet_parts:
         data = sheet_data(workbook.sheet(sheet))
         formulas = {next(one.iterancestors()).get("r") for one in data.iter("{*}f")}
@@ -136,6 +136,18 @@ def _write(workbook: EditedWorkbook, cells: Sequence[_NewCell]) -> None:
     for name in (one for one in _PROPERTIES if one in workbook.package.names):
         for person in workbook.part(name).iter(*_PEOPLE):
             person.text = None
+
+
+def _styles_with_percent_sign(workbook: EditedWorkbook) -> set[str]:
+    """Return the styles that show a %, be it of a fraction or only appended."""
+    found = {*map(str, workbook.package.display_styles.percentages)}
+    if STYLES not in workbook.package.names:
+        return found
+    styles = workbook.part(STYLES)
+    formats = styles.iterfind("{*}numFmts/{*}numFmt")
+    signed = {one.get("numFmtId") for one in formats if "%" in one.get("formatCode", "")}
+    used = enumerate(styles.iterfind("{*}cellXfs/{*}xf"))
+    return found | {str(number) for number, one in used if one.get("numFmtId") in signed}
 
 
 def _value_of(words: str, *, is_percent: bool) -> Number | str | None:

@@ -109,7 +109,10 @@ def _last_row_of_table(sheet: ShownSheet, first: int, worded: Sequence[int]) -> 
         columns = range(left, sheet.last_column(first) + 1)
         while last + 1 in sheet.hidden_rows or _continues_box(sheet, last + 1, columns):
             last += 1
-        if last > first or first + 1 in sheet.words:
+        has_gap = any(
+            at not in sheet.words[first] and (first, at) not in sheet.joins for at in columns
+        )
+        if last > first or has_gap or first + 1 in sheet.words:
             return last
     for row in (one for one in worded if one > first):
         words = [*sheet.words[row].values()]

@@ -178,7 +178,8 @@ def _joins_in(row: Row, joins: Mapping[int, str]) -> dict[int, str]:
 
 def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator[Paragraph]:
     tidy = tidy_text(text)
-    for row in filter(None, (*(shape.rows if shape.is_typed else ()), shape.total)):
+    numbered = (row for row in shape.spare_below if any(cell.text.strip("_") for cell in row))
+    for row in filter(None, (*(shape.rows if shape.is_typed else ()), *numbered, shape.total)):
         merged = _joins_in(row, joins)
         spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
         yield join_cells(

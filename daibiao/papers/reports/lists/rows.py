@@ -164,9 +164,10 @@ class _ListWriter:
                     row[at] = _MERGED
                 elif record is None:
                     has_blank = any(is_blank_cell(_text_of(cell)) for cell in row[:at])
-                    is_named = self.settings.name_column is not None and not is_spare
-                    if is_named and has_blank and is_blank_cell(_text_of(row[at])):
-                        row[at] = ()  # a name that is not found is one open place
+                    # A name that is not found is one open place, and a spare row is none.
+                    is_typed = self.settings.name_column is not None
+                    if is_typed and (has_blank or is_spare) and is_blank_cell(_text_of(row[at])):
+                        row[at] = ()
                 elif not _is_written(old[at]):
                     is_serial = link == SERIAL
                     serial = (chip(row_code(record.key), str(number)),)
@@ -190,6 +191,7 @@ class _ListWriter:
         for paragraph in below:
             if "\t" in paragraph.text and any(map(names_total, paragraph.text.split("\t"))):
                 cells = self._cells_of(paragraph)
+                rows = [row for row in rows if not is_spare_row([*map(_text_of, row)])]
                 for at in range(len(self.settings.links)):
                     is_merged = any(isinstance(piece, Inset) for piece in cells[at])
                     if not (is_merged or _is_written(cells[at])):

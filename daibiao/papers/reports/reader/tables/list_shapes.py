@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 
 from daibiao.papers.reports.reader.tables.form_cells import (
     CellKind,
@@ -25,8 +26,9 @@ class ListShape:
 
     `headings` are those over each column, from the top; a column that its neighbour covers has
     none. `header` is the text of the last row of headings, and `above` has the lines over the
-    table, the nearest first. `total` is the 合计 row under the others, if any. All these rows, and
-    any that is only an example, are `start:end` of the text.
+    table, the nearest first. Typed rows may have further ones `spare_below`, and `total` is the
+    合计 row under all, if any. These rows, and any that is only an example, are
+    `start:end` of the text.
     """
 
     headings: tuple[tuple[str, ...], ...]
@@ -34,6 +36,7 @@ class ListShape:
     rows: tuple[Row, ...]
     above: tuple[str, ...]
     is_typed: bool
+    spare_below: tuple[Row, ...]
     total: Row
     start: int
     end: int
@@ -55,15 +58,17 @@ def find_list_shapes(text: str) -> Iterator[ListShape]:
         first = _first_heading_row(rows, last, done)
         width = max(len(row) for row in (*rows[first : last + 1], rows[body[0]]))
         above = (line.strip() for line in reversed(lines[:first]) if line.strip())
-        below = rows[body.stop] if body.stop < len(rows) else []
+        spare = [*takewhile(lambda row: row and is_spare_row(_texts(row)), rows[body.stop :])]
+        below = next(iter(rows[body.stop + len(spare) :]), ())
         total = below if any(map(names_total, _texts(below))) else []
-        end = body[-1] + bool(total)
+        end = body[-1] + len(spare) + bool(total)
         yield ListShape(
             headings=_column_headings(rows[first : last + 1], width),
             header=lines[last],
             rows=tuple(rows[body.start : body.stop]),
             above=tuple(above)[:MAX_TITLE_LINES],
             is_typed=not is_spare_row(_texts(rows[body[0]])),
+            spare_below=tuple(spare),
             total=total,
             start=starts[last + 1],
             end=starts[end] + len(lines[end]),
