@@ -1,4 +1,4 @@
-"""Time the table of values against the editor, a press in it, and 50 papers against one.
+"""Time a paper's page, a press on it, and 50 papers against one.
 
     python bench/filling.py [--times 5]
 
@@ -18,18 +18,17 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.test import Client
+from django.test.utils import setup_test_environment
 
 from tests.support.standalone import FOLDER
 from daibiao.core.people.models import Role
 from daibiao.ops.commands import report as command
 from daibiao.ops.schema_setup import make_tables
-from daibiao.papers.reports.filling.value_answers import rows_of
-from daibiao.papers.reports.filling.value_table import ValueState
-from daibiao.papers.reports.models import Report
 from daibiao.text.documents import docx
 from daibiao.text.documents.text_to_paper import paper_from_text
 from tests.support.builders import an_account
 from tests.support.example_town import EXAMPLE, load_example_town
+from tests.support.paper_page import PaperPage
 
 PROJECT = Path(__file__).resolve().parent.parent
 COPIES = (1, 10)
@@ -45,24 +44,27 @@ def median(work: Callable[[], object], times: int) -> float:
     return statistics.median(seconds() for _ in range(times))
 
 
-def time_table(client: Client, copies: int, times: int) -> None:
+def time_page(client: Client, copies: int, times: int) -> None:
+    """A press is all that the page sends for it: the edit, the pane, and the next place's card."""
     title, _, body = (EXAMPLE / "briefing-template.txt").read_text("utf-8").partition("\n")
     text = f"{title}\n{OPEN_BLANKS}{body.partition('五、')[0] * copies}"
-    sent = {"source": "file", "text": text, "span": "office"}
-    url = client.post("/report/new/?year=2026", sent)["Location"]
+    begun = time.process_time()
+    page = PaperPage.start(client, text, year=2026, span="office")
+    client.get(page.url)
+    blank = page.todos[0]
+    page.card(blank)
+    first = time.process_time() - begun
 
     def press() -> None:
-        report = Report.objects.latest("pk")
-        row = next(row for row in rows_of(report) if row.state is ValueState.OPEN)
-        client.post(url, {"version": report.version, f"typed.{row.span}": "60"}, follow=True)
+        nonlocal blank
+        page.edit("type", span=blank.row.span, words="60")
+        blank = next(line.item for line in page.part("side/").context["lines"] if line.item.row)
+        page.card(blank)
 
-    first = median(partial(client.get, url), 1)
-    again = median(partial(client.get, url), times)
-    editor = median(partial(client.get, url.removesuffix("values/")), times)
+    again = median(lambda: (client.get(page.url), page.part("side/?follow")), times)
     print(
-        f"{text.count('XX')} blanks: first opening {first:.2f} s, unchanged {again:.3f} s "
-        f"({again / editor:.1f} times the editor's {editor:.3f} s), "
-        f"a press {median(press, times):.2f} s"
+        f"{len(page.rows)} values: from the text to its first card {first:.2f} s, "
+        f"opened again {again:.3f} s, a press {median(press, times):.2f} s"
     )
 
 
@@ -89,11 +91,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--times", type=int, default=5)
     times = min(parser.parse_args().times, OPEN_BLANKS.count("XX"))
+    setup_test_environment()  # so that a response has its context
     make_tables()
-    client = Client(SERVER_NAME="localhost")
+    client = Client()
     client.force_login(an_account(Role.CLERK, load_example_town(with_more_registers=True)))
     for copies in COPIES:
-        time_table(client, copies, times)
+        time_page(client, copies, times)
     time_papers(times)
 
 

@@ -15,7 +15,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
 from django.test import Client
-from django.test.utils import CaptureQueriesContext
+from django.test.utils import CaptureQueriesContext, setup_test_environment
 from lxml import html
 
 from tests.support.standalone import FOLDER
@@ -24,22 +24,26 @@ from daibiao.ops.schema_setup import make_tables
 from daibiao.papers.reports.models import Report
 from tests.support.builders import an_account
 from tests.support.example_town import EXAMPLE, load_example_town
+from tests.support.paper_page import PaperPage
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--times", type=int, default=9)
     times = parser.parse_args().times
+    setup_test_environment()  # so that a response has its context
     make_tables()
-    clerk = Client(headers={"host": "localhost"})
+    clerk = Client()
     clerk.force_login(an_account(Role.CLERK, load_example_town(), "ganshi"))
     clerk.post("/report/new/?year=2026", {"source": "presidium", "span": "office", "by_model": ""})
     base = f"/report/{Report.objects.get().pk}"
     answer = (EXAMPLE / "model-answer.txt").read_text("utf-8")
     clerk.post(f"{base}/sheet/", {"do": "answer", "answer": answer})
     draft = measure(clerk, f"{base}/export/docx/?anyway=1", times)
-    ticks = html.fromstring(clerk.get(f"{base}/sign-off/").text).findall(".//*[@name='accepted']")
-    fields = {"version": Report.objects.get().version, "source": "记录本"}
+    page = PaperPage(clerk, Report.objects.get())
+    page.settle_all()
+    ticks = html.fromstring(page.part("sign-off/").text).findall(".//*[@name='accepted']")
+    fields = {"version": page.report.version, "source": "记录本"}
     with CaptureQueriesContext(connection) as statements:
         clerk.post(f"{base}/sign-off/", fields | {"accepted": [one.get("value") for one in ticks]})
     print(f"signing            {len(statements)} statements")

@@ -25,19 +25,17 @@ from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
 from daibiao.papers.reports.models import CountyTable, Edition, Report
-from daibiao.papers.reports.queries import review_of
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import an_account
 from tests.support.chat_server import ChatServer
 from tests.support.example_town import load_example_town
-from tests.support.forms import open_form
 from tests.support.link_answers import answer_to
+from tests.support.paper_page import PaperPage
 from tests.support.shared_samples import SAMPLES
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
 HERE = ("--town", "liuxi", "--year", "2026")
-VERIFY = "/report/verify/?town=liuxi&year=2026"
 TITLE = "柳溪镇2026年人大工作总结\n"
 PAPER = TITLE + "上门找代表的乡亲有86人次。全镇新修公路5公里。\n"
 LINKS = ("<代表接待群众66>|66人次", "无")
@@ -266,28 +264,20 @@ def test_report_fills_from_an_answer(run: Run, template: str) -> None:
 def test_a_paper_is_linked_through_the_service_corrected_and_signed(
     clerk: Client, chat_server: ChatServer
 ) -> None:
-    asked = clerk.post(VERIFY, {"text": PAPER, "do": "ask"}).context
+    page = PaperPage.start(clerk, PAPER, year=2026)
+    address = f"{page.url}second-reading/"
+    asked = clerk.get(address).context
+    assert "没有发送" in clerk.post(address, {"send": "", "shown": "other"}).text
     assert chat_server.prompts == []
-    assert "没有发送" in clerk.post(VERIFY, {"text": PAPER, "send": "", "shown": "other"}).text
     chat_server.queue(answer_to(asked["outgoing"], *LINKS))
-    page = clerk.post(VERIFY, {"text": PAPER, "send": "", "shown": asked["shown"]})
-    assert (page.context["counts"].differing, chat_server.prompts) == (1, [asked["outgoing"]])
-    clerk.post(VERIFY, {"text": PAPER, "sent": page.context["model_request"].pk, "do": "edit"})
-    report = Report.objects.get()
-    wrong = next(one for one in review_of(report).checked if one.level is Level.ERROR)
-    fields = {"identity": wrong.identity, "correct": wrong.values[0].correction_key}
-    clerk.post(f"/report/{report.pk}/sources/", {"version": report.version, **fields})
-    form = open_form(clerk, f"/report/{report.pk}/sign-off/", "version")
-    ticks = [control.get("value") for control in form.controls if control.get("name") == "accepted"]
-    assert len(ticks) <= 3
-    assert form.send(clerk, accepted=ticks[1:]).status_code != 302
-    open_form(clerk, f"/report/{report.pk}/sign-off/", "version").send(clerk, accepted=ticks)
+    clerk.post(address, {"send": "", "shown": asked["shown"]})
+    assert chat_server.prompts == [asked["outgoing"]]
+    page.press("86人次", "改为66人次")
+    page.settle_all()
+    unticked = {"version": page.report.version}
+    assert clerk.post(f"{page.url}sign-off/", unticked).status_code == 422
+    page.sign()
     assert any("“5公里”没能核对" in one["message"] for one in Edition.objects.get().findings)
-
-
-def test_the_county_gets_no_request(town: Township, client: Client) -> None:
-    client.force_login(an_account(Role.COUNTY, town))
-    assert "【依据】" not in client.post(VERIFY, {"text": PAPER, "do": "ask"}).text
 
 
 def test_the_empty_cells_of_a_countys_form_are_filled_from_an_answer(clerk: Client) -> None:

@@ -13,12 +13,11 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueState
-from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.households.models import Visit
 from daibiao.records.matters.models import Dispute
 from tests.support.builders import an_account
 from tests.support.example_town import load_example_town
+from tests.support.paper_page import PaperPage
 from tests.support.shared_samples import SAMPLES
 from tests.test_checking_written_papers import Run, run  # noqa: F401 - a fixture
 from tests.test_paper_scope import pasted
@@ -52,12 +51,6 @@ def clerk(town: Township, client: Client) -> Client:
     return client
 
 
-def press(clerk: Client, report: Report, **fields: str) -> None:
-    answer = clerk.post(f"/report/{report.pk}/values/", {"version": report.version, **fields})
-    assert answer.status_code == 302
-    report.refresh_from_db()
-
-
 def report_on(run: Run, text: str) -> tuple[int, Any]:  # noqa: F811
     Path("in.txt").write_text(text, encoding="utf-8")
     return run("report", "in.txt", "-o", "out.txt")
@@ -66,10 +59,10 @@ def report_on(run: Run, text: str) -> tuple[int, Any]:  # noqa: F811
 @pytest.mark.parametrize("template", TEMPLATES, ids=lambda path: path.stem)
 def test_no_page_questions_a_filled_or_typed_number(clerk: Client, template: Path) -> None:
     report = pasted(clerk, template.read_text(encoding="utf-8"))
-    blanks = [row for row in table_of(report).rows if row.state is ValueState.OPEN]
-    if blanks:
-        press(clerk, report, **{f"typed.{row.span}": "7" for row in blanks})
-    table = table_of(report)
+    page = PaperPage(clerk, report)
+    while blank := next((row for row in page.rows if row.state is ValueState.OPEN), None):
+        assert page.edit("type", span=blank.span, words="7").status_code == 200
+    table = table_of(page.report)
     numbers = [row for row in table.rows if row.place and row.place.mention.amount]
     assert sum(row.state is ValueState.FILLED for row in numbers) >= TEMPLATES[template]
     assert [(row.before, row.words) for row in numbers if row.state.needs_clerk] == []
@@ -82,7 +75,7 @@ def test_no_page_questions_a_filled_or_typed_number(clerk: Client, template: Pat
         if any(one.start < row.end and row.start < one.end for row in filled)
     ] == []
     assert (table.review.errors, table.counts.differing) == ([], 0)
-    assert "0处不符" in clerk.get(f"/report/{report.pk}/sign-off/").text
+    assert "0处不符" in page.part("side/").text
 
 
 @pytest.mark.parametrize("template", TEMPLATES, ids=lambda path: path.stem)
@@ -111,9 +104,10 @@ def test_another_reading_is_an_offer_of_the_filled_number(clerk: Client, town: T
     (row,) = (row for row in table_of(report).rows if row.words == "52名")
     (offer,) = row.offers
     assert (row.state, offer.link.operands[0].key) == (ValueState.FILLED, "visits.deputies")
-    press(clerk, report, choose=f"{row.span} {offer.key}")
-    assert "全镇51名人大代表" in draft_of_report(report).text
-    assert not table_of(report).waiting
+    page = PaperPage(clerk, report)
+    page.press("52名", "51名")
+    assert "全镇51名人大代表" in page.text
+    assert page.todos == []
 
 
 @WITH_ALL_REGISTERS

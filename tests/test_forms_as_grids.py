@@ -1,11 +1,11 @@
 """A Word form goes through its grid to a signed file, and to one paper for each deputy."""
 
 import argparse
-import html
 import io
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import openpyxl
 import pytest
@@ -13,6 +13,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.test import Client
 from docx.document import Document
+from lxml import html
 
 from daibiao.core.people.models import Mandate, Person, Role
 from daibiao.core.people.queries import author_of
@@ -35,6 +36,7 @@ from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
+from tests.support.paper_page import PaperPage
 from tests.support.word_templates import parts_of
 from tests.test_word_templates import client_of, leave_all, press, sign, start
 
@@ -44,6 +46,7 @@ NOTES = (
     "此表一式2份，电子版在 http://rd.example.cn/tb 上传。联系电话：13900001234",
     "来源：县人大常委会办公室",
 )
+SCORES = [f"{name}代表之家 · 自评分" for name in ("柳溪镇", "茶山村", "东岭村")]
 
 
 @pytest.fixture(scope="module")
@@ -86,12 +89,22 @@ def deputy_card() -> bytes:
     return saved(document)
 
 
-def field(clerk: Client, report: Report, label: str) -> str:
-    """Return the name of the grid's box or select with this label."""
-    page = clerk.get(f"/report/{report.pk}/values/").text
-    tag = re.search(rf'<[^<]*aria-label="{re.escape(label)}"[^>]*>', page)
-    assert tag, label
-    return html.unescape(re.findall('name="([^"]*)"', tag[0])[0])
+def cell(clerk: Client, report: Report, heading: str) -> str:
+    """Return the span of the blank, or of the typed words, under this heading."""
+    return next(row.span for row in PaperPage(clerk, report).rows if row.heading == heading)
+
+
+def type_into(clerk: Client, report: Report, words_by_heading: dict[str, str]) -> None:
+    for heading, words in words_by_heading.items():
+        press(clerk, report, "type", span=cell(clerk, report, heading), words=words)
+
+
+def link(clerk: Client, report: Report, heading: str, to: str) -> Any:
+    """Send the pane's form for the blank under this heading, which may link its whole column."""
+    page = PaperPage(clerk, report)
+    card = page.part("place/", at=f"value-{cell(clerk, report, heading)}")
+    (span,) = html.fromstring(card.text).xpath("//form[.//select[@name='link']]/*[@name='span']")
+    return press(clerk, report, "link", span=span.value, link=to)
 
 
 def rows_in(report: Report) -> list[str]:
@@ -101,11 +114,9 @@ def rows_in(report: Report) -> list[str]:
 def test_a_list_is_signed_with_its_totals_and_every_other_word_as_it_was(clerk: Client) -> None:
     report = start(clerk, homes_form())
     assert rows_in(report)[5:8] == ["3|东岭村代表之家|2|27|__", "4|__|__|__|__", "合计||6|66|__"]
-    homes = ("柳溪镇", "茶山村", "东岭村")
-    boxes = [field(clerk, report, f"填写：{name}代表之家 · 自评分") for name in homes]
-    press(clerk, report, **dict(zip(boxes, ("90", "80", "70"), strict=True)))
+    type_into(clerk, report, dict(zip(SCORES, ("90", "80", "70"), strict=True)))
     assert rows_in(report)[7] == "合计||6|66|240"
-    press(clerk, report, **{field(clerk, report, "填写：东岭村代表之家 · 自评分"): "75"})
+    type_into(clerk, report, {SCORES[2]: "75"})
     assert rows_in(report)[7] == "合计||6|66|245"
 
     text = read(clerk.get(f"{sign(clerk, report)}export/docx/").content)
@@ -120,27 +131,23 @@ def test_a_total_follows_the_records_and_a_written_one_that_differs_is_an_error(
     reception = Reception.objects.filter(event__township=town).earliest("pk")
     reception.visitors = (reception.visitors or 0) + 4
     save(row=reception, township=town.pk, by=OPERATOR)
-    clerk.get(f"/report/{report.pk}/values/")
+    clerk.get(f"/report/{report.pk}/")
     report.refresh_from_db()
     assert rows_in(report)[7] == "合计||6|70|__"
 
-    press(clerk, report, **{field(clerk, report, "填写：合计 · 自评分"): "12"})
-    homes = ("柳溪镇", "茶山村", "东岭村")
-    press(
-        clerk, report, **{field(clerk, report, f"填写：{n}代表之家 · 自评分"): "3" for n in homes}
-    )
+    type_into(clerk, report, {"合计 · 自评分": "12"} | dict.fromkeys(SCORES, "3"))
     assert table_of(report).counts.differing == 1
-    assert "这一列加起来是9" in clerk.get(f"/report/{report.pk}/values/").text
+    assert "这一列加起来是9" in clerk.get(f"/report/{report.pk}/side/").text
 
 
 def test_a_column_is_linked_once(clerk: Client) -> None:
     report = start(clerk, homes_form())
-    press(clerk, report, **{field(clerk, report, "自评分整列填什么"): "figure:opinions.received"})
+    link(clerk, report, SCORES[0], "figure:opinions.received")
     assert [row.rpartition("|")[2] for row in rows_in(report)[3:8]] == ["4", "4", "4", "__", "12"]
-    press(clerk, report, **{field(clerk, report, "自评分整列填什么"): "column:village"})
+    link(clerk, report, SCORES[0], "column:village")
     assert rows_in(report)[4].endswith("|茶山村")
     assert rows_in(report)[7].endswith("|__")
-    answer = press(clerk, report, **{field(clerk, report, "自评分整列填什么"): "column:birth"})
+    answer = link(clerk, report, SCORES[0], "column:birth")
     assert answer.status_code == 422
 
 
@@ -148,11 +155,11 @@ def test_only_what_is_linked_or_said_to_hold_for_all_reaches_the_others(clerk: C
     first = Person.objects.get(name="周明远")
     report = start(clerk, deputy_card(), each="deputy", subject=f"deputies:{first.pk}")
     assert rows_in(report)[1:3] == ["姓名|周明远|性别|男", "出生年月|1974年3月|家住|__"]
-    answers = {"家住填什么": "column:village", "填写：特长": "1982年2月学会木工"}
-    answers |= {"填写：填表日期": "2026年12月20日", "填表日期填什么": "all"}
-    press(clerk, report, **{field(clerk, report, label): words for label, words in answers.items()})
+    link(clerk, report, "家住", "column:village")
+    type_into(clerk, report, {"特长": "1982年2月学会木工", "填表日期": "2026年12月20日"})
+    link(clerk, report, "填表日期", "all")
 
-    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/each/files/")))
+    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/export/zip/")))
     assert len(files) == 52
     other = next(read(file) for name, file in files.items() if "吴雪琴（空1处）" in name)
     assert other.replace("\t", "|").split("\n")[1:6] == [

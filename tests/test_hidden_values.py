@@ -23,6 +23,7 @@ from tests.support.hidden_values import (
     change_what_the_office_sees,
     guessing_paths,
 )
+from tests.support.paper_page import PaperPage
 from tests.support.permission_walk import cached_users, client_of, without_template_contexts
 from tests.support.planted_data import PlantedTown
 
@@ -84,7 +85,7 @@ def test_no_request_has_other_facts_when_a_personal_text_changes(planted: Plante
 
     def requests() -> list[str]:
         """Her own paper goes without the records' words, so only the facts beside it must agree."""
-        links = planted.clerk.post("/report/verify/", {"text": paper, "do": "ask"})
+        links = PaperPage.start(planted.clerk, paper).part("second-reading/")
         sheet = Sheet.of_report(planted.office.report)
         facts = links.context["outgoing"].partition(f"\n{FACTS_HEADING}\n")[2].partition("\n【")[0]
         return [facts, sheet.request(make_sheet(sheet=sheet, by=OPERATOR))]

@@ -22,14 +22,16 @@ from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR
+from tests.support.paper_page import PaperPage
 from tests.support.word_templates import package, parts_of
 from tests.test_checking_written_papers import Run, checked_text, run  # noqa: F401 - a fixture
 from tests.test_paper_scope import (  # noqa: F401 - fixtures
     body_of,
+    cards_of,
     clerk,
     pasted,
+    scope_dialog,
     town,
-    values_page,
 )
 
 # ruff: noqa: F811 - the imported fixtures are the tests' arguments
@@ -49,11 +51,8 @@ def rows_of(report: Report, *states: ValueState) -> list[ValueRow]:
     return [row for row in rows if row.state in (states or [ValueState.OPEN])]
 
 
-def press(clerk: Client, report: Report, **fields: Any) -> Any:
-    report.refresh_from_db()
-    response = clerk.post(values_page(report), {"version": report.version, **fields})
-    assert response.status_code == 302
-    return response
+def press(clerk: Client, report: Report, verb: str, **fields: Any) -> None:
+    assert PaperPage(clerk, report).edit(verb, **fields).status_code == 200
 
 
 def first_offers(report: Report) -> list[str]:
@@ -75,16 +74,14 @@ def first_session(town: Township) -> Event:
     return held_sessions(town).filter(held_on__year=2026).earliest("held_on")
 
 
-def test_picks_are_her_choices_and_nothing_is_ticked(
-    clerk: Client, own_deputies: list[int]
-) -> None:
+def test_offers_that_she_takes_are_her_choices(clerk: Client, own_deputies: list[int]) -> None:
     report = pasted(clerk, ROSTER)
     total, women, others = own_deputies
     assert first_offers(report) == [f"{total}名", f"{women}名", f"{others}名", ""]
-    assert not any(row.is_ticked for row in rows_of(report))
-    press(clerk, report, pick=[f"{row.span} {row.first_key}" for row in rows_of(report)[:2]])
+    page = PaperPage(clerk, report)
+    page.edit("choose", choice=[f"{row.span} {row.first_key}" for row in rows_of(report)[:2]])
     assert body_of(report).startswith(f"在{total}名代表中，妇女代表{women}名，非党员代表XX名")
-    assert clerk.get(values_page(report)).text.count("人工选定") == 2
+    assert cards_of(clerk, report).count("（人工选定）") == 2
 
 
 def test_a_session_in_the_title_is_the_subject(clerk: Client, town: Township) -> None:
@@ -103,30 +100,22 @@ def test_a_paragraph_is_counted_again_for_other_rows(clerk: Client, town: Townsh
     days = days.filter(event__held_on__year=2026)
     half = days.filter(event__held_on__month__lte=6).count()
     report = pasted(clerk, f"{TITLE}开展接待日XX次。\n一年来开展接待日XX次。")
-    assert "这一段数的是：柳溪镇 · 全年" in clerk.get(values_page(report)).text
-    assert "paragraph_months" in clerk.get(press(clerk, report, paragraph=1)["Location"]).text
-    press(clerk, report, rescope=1, paragraph_subject="", paragraph_months="1-6")
+    assert "上半年 ×" not in cards_of(clerk, report)
+    press(clerk, report, "rescope", index=1, subject="", months="1-6")
     assert body_of(report) == f"开展接待日{half}次。\n一年来开展接待日{days.count()}次。"
-    assert "这一段数的是：柳溪镇 · 上半年" in clerk.get(values_page(report)).text
+    assert "上半年 ×" in cards_of(clerk, report)
     assert rows_of(report, ValueState.ERROR, ValueState.QUESTION) == []
 
     session = f"session.{first_session(town).pk - town.pk}"
-    press(clerk, report, rescope=1, paragraph_subject=session, paragraph_months="")
+    press(clerk, report, "rescope", index=1, subject=session, months="")
     assert body_of(report).startswith("开展接待日XX次。")
-    press(clerk, report, rescope=1, paragraph_subject="", paragraph_months="")
+    press(clerk, report, "rescope", index=1, subject="", months="")
     assert first_offers(report) == [f"{days.count()}次"]
 
 
-def test_the_chooser_opens_again_for_the_next_blank_and_counts_any_days(clerk: Client) -> None:
+def test_the_chooser_counts_any_days(clerk: Client) -> None:
     report = pasted(clerk, f"{TITLE}甲类的有XX件，乙类的有XX件。")
-    first, second = rows_of(report)
-    shown = "query.suggestions@result_class=class_a"
-    chosen = {"choose": f"{first.span} ={shown}", f"shown.{first.span}": shown}
-    page = clerk.get(press(clerk, report, **chosen)["Location"]).text
-    assert second.place
-    assert f'data-next="{second.place.key}" data-shown="{shown}"' in page
-
-    place = rows_of(report)[0].place
+    place = rows_of(report)[1].place
     assert place
     asked = {"identity": place.sentence.identity, "value": place.mention.start}
     asked |= {"count": "suggestions", "q-first": "2026-01-01", "q-last": "2026-11-15"}
@@ -145,7 +134,7 @@ def test_a_typed_number_is_offered_and_compared_and_follows_its_paper(
         return value.verdict, value.is_question
 
     first = pasted(clerk, f"{TITLE}全年硬化道路XX公里。")
-    press(clerk, first, **{f"typed.{rows_of(first)[0].span}": "8.5"})
+    press(clerk, first, "type", span=rows_of(first)[0].span, words="8.5")
     assert [row.words for row in rows_of(first, ValueState.NOT_COMPARED)] == ["8.5公里"]
     assert verdict("全年硬化道路8.5公里。") == (Verdict.AGREES, False)
     assert verdict("全年硬化道路85公里。") == (Verdict.DIFFERS, True)
@@ -155,7 +144,7 @@ def test_a_typed_number_is_offered_and_compared_and_follows_its_paper(
     assert first_offers(pasted(clerk, "汇报\n全年硬化道路XX公里。", span="h1")) == [""]
 
     first.refresh_from_db()
-    clerk.post(f"/report/{first.pk}/undo/?table", {"version": first.version})
+    clerk.post(f"/report/{first.pk}/undo/", {"version": first.version})
     assert not StatedFact.objects.filter(code__startswith="typed.").exists()
     assert first_offers(second) == [""]
 
@@ -176,7 +165,7 @@ def test_one_press_says_that_a_terms_first_days_had_nothing_else(
         state_total(town=town.pk, code=code, days=Period.year(2025), value=Decimal(4), by=OPERATOR)
     report = pasted(clerk, "主席团工作报告\n本届以来，共召开主席团会议XX次，收到代表建议XX件。")
     assert (
-        "2024年12月20日至2024年12月31日，台账以外没有别的事" in clerk.get(values_page(report)).text
+        "2024年12月20日至2024年12月31日，台账以外没有别的事" in clerk.get(scope_dialog(report)).text
     )
     for blanks in (0, 2):  # the second press takes it back
         report.refresh_from_db()

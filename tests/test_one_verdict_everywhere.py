@@ -17,16 +17,17 @@ from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.papers.reports.check_results import CheckedSentence, Level, Verdict
+from daibiao.papers.reports.check_results import CheckedSentence, Level
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import review_of
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import EXAMPLE, load_example_town
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
 ANSWER = (EXAMPLE / "model-answer.txt").read_text("utf-8")
@@ -171,31 +172,18 @@ def test_every_invented_claim_is_shown_and_the_thanks_are_not(
     assert not any("感谢" in text or "离不开" in text for text in shown)
 
 
-def post_paper(client: Client, text: str, **fields: str) -> Any:
-    file = SimpleUploadedFile("报告.txt", text.encode())
-    return client.post("/report/verify/?town=liuxi&year=2026", {"file": file, **fields})
-
-
 def test_a_paper_is_checked_taken_in_and_corrected_by_one_press_each(
     town: Township, client: Client
 ) -> None:
     client.force_login(an_account(Role.CLERK, town))
     text = MARK.sub("", BORROWED).strip().replace("66人次", "66人次，发出联系卡90张")
-    counts = post_paper(client, text).context["counts"]
-    assert (counts.differing, counts.questions) == (2, 2)
-    assert set(WRONG) <= {*commented_words(post_paper(client, text, do="word").content).values()}
-    assert not Report.objects.exists()
-
-    post_paper(client, text, do="edit")
-    assert draft_of_report(Report.objects.get()).text == text
-    assert review_of(Report.objects.get()).counts == counts
+    page = PaperPage.start(client, year=2026, file=SimpleUploadedFile("报告.txt", text.encode()))
+    counts = review_of(page.report).counts
+    assert (counts.differing, counts.questions, page.text) == (2, 2, text)
+    commented = client.get(f"{page.url}export/docx/?copy=commented").getvalue()
+    assert set(WRONG) <= {*commented_words(commented).values()}
     for words in ERRORS:
-        report = Report.objects.get()
-        sentence = next(one for one in review_of(report).checked if one.level is Level.ERROR)
-        (value,) = (one for one in sentence.values if one.verdict is Verdict.DIFFERS)
-        assert f"把“{words}”改为" in client.get(f"/report/{report.pk}/side/").text
-        fields = {"identity": sentence.identity, "correct": value.correction_key}
-        client.post(f"/report/{report.pk}/sources/", {"version": report.version, **fields})
+        page.press(words, "改为")
     review = review_of(Report.objects.get())
     assert review.errors == []
     assert "已完工【3#livelihood.completed】项" in "".join(
@@ -208,6 +196,8 @@ def test_the_county_checks_a_paper_without_unconfirmed_words(
 ) -> None:
     client.force_login(an_account(Role.COUNTY, town))
     text = "民生实事已完工4项。4月，茶山村群众向吴雪琴代表反映电力问题。"
-    page = post_paper(client, text).text
-    assert ("1处不符" in page, "电力通信" in page, "杀青机" in page) == (True, True, False)
-    assert post_paper(client, text, do="edit").status_code == 403
+    sent = {"source": "file", "text": text}
+    file = client.post("/report/new/?town=liuxi&year=2026", sent).getvalue()
+    comments = "".join(commented_words(file))
+    assert ("不符" in comments, "杀青机" in comments) == (True, False)
+    assert not Report.objects.exists()

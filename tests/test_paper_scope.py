@@ -6,6 +6,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from django.contrib.messages import get_messages
 from django.test import Client
 
 from daibiao.core.people.models import Person, Role, Term
@@ -18,6 +19,7 @@ from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.todo_list import value_key
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.text.documents.reader import read
@@ -25,6 +27,7 @@ from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
 from tests.support.forms import open_form
 from tests.support.link_answers import answer_to
+from tests.support.paper_page import PaperPage
 from tests.test_checking_written_papers import Run, run, verdicts  # noqa: F401 - a fixture
 
 pytestmark = [
@@ -53,9 +56,7 @@ def clerk(town: Township, client: Client) -> Client:
 
 
 def pasted(clerk: Client, text: str, **choices: str) -> Report:
-    form = open_form(clerk, "/report/new/?year=2026&template", "text")
-    assert form.send(clerk, text=text, **choices).status_code == 302
-    return Report.objects.latest("pk")
+    return PaperPage.start(clerk, text, year=2026, **choices).report
 
 
 def body_of(report: Report) -> str:
@@ -67,8 +68,13 @@ def numbers_of(report: Report) -> list[str]:
     return re.findall(r"(XX|\d+)(?=[件条起次户人])", body_of(report))
 
 
-def values_page(report: Report) -> str:
-    return f"/report/{report.pk}/values/"
+def scope_dialog(report: Report) -> str:
+    return f"/report/{report.pk}/scope/"
+
+
+def cards_of(clerk: Client, report: Report) -> str:
+    page = PaperPage(clerk, report)
+    return "".join(page.part("place/", at=value_key(row)).text for row in page.rows)
 
 
 def alarms_of(report: Report) -> list[str]:
@@ -82,7 +88,7 @@ def test_a_paper_gets_its_subjects_numbers_and_they_stand(
 ) -> None:
     report = pasted(clerk, text)
     assert (numbers_of(report), alarms_of(report)) == (numbers.split(), [])
-    assert "改为“" not in clerk.get(values_page(report)).text
+    assert "改为" not in cards_of(clerk, report)
     clerk.post(f"/report/{report.pk}/refresh/", {"version": report.version})
     assert numbers_of(report) == numbers.split()
     for page in ("", "read/", "side/", "sheet/", "sources/", "sign-off/", "export/docx/"):
@@ -96,12 +102,12 @@ def test_another_subject_refills_the_paper_as_if_it_had_been_chosen_at_first(
     text = "述职报告\n一年来，我领衔提出建议XX件。全年入户走访XX户次。"
     report = pasted(clerk, f"{text}\n马成栋")
     for subject in (f"deputies:{lead.pk}", "town", f"deputies:{report.row}"):
-        open_form(clerk, values_page(report), "subject").send(clerk, subject=subject)
+        open_form(clerk, scope_dialog(report), "subject").send(clerk, subject=subject)
         direct = pasted(clerk, text, subject=subject)
         assert numbers_of(report) == numbers_of(direct)
     assert numbers_of(report) == ["1", "2"]
-    open_form(clerk, values_page(report), "subject").send(clerk, subject="town")
-    assert "稿子里写的是马成栋" in clerk.get(values_page(report)).text
+    answer = open_form(clerk, scope_dialog(report), "subject").send(clerk, subject="town")
+    assert "稿子里写的是马成栋" in "".join(map(str, get_messages(answer.wsgi_request)))
 
 
 @pytest.mark.parametrize("opening", ["五年来", "本届以来", "2022年以来"])
@@ -110,22 +116,24 @@ def test_one_years_count_is_neither_filled_nor_offered_for_several_years(
 ) -> None:
     report = pasted(clerk, OF_TERM.format(opening))
     assert body_of(report) == OF_TERM.format(opening).partition("\n")[2]
-    assert not re.search("填上“?[48]", clerk.get(values_page(report)).text)
+    assert not re.search("<b>[48]", cards_of(clerk, report))
 
 
 def test_a_term_asks_for_its_first_day_and_then_for_the_years_that_it_lacks(clerk: Client) -> None:
     report = pasted(clerk, OF_TERM.format("本届以来"))
-    page = values_page(report)
+    page = scope_dialog(report)
     open_form(clerk, page, "began_on").send(clerk, number="19", began_on="2024年1月10日")
     assert numbers_of(report) == ["XX", "XX"]
-    assert "2024年、2025年没有台账" in clerk.get(page).text
+    assert "2024年、2025年没有台账" in cards_of(clerk, report)
 
     meetings = {"2024 presidium.meetings": "5", "2025 presidium.meetings": "6"}
     open_form(clerk, page, "2024 presidium.meetings").send(
         clerk, **meetings, **{"2025 suggestions.received": "20"}
     )
     assert (numbers_of(report), alarms_of(report)) == (["15", "XX"], [])
-    assert "人工填报" in clerk.get(f"/report/{report.pk}/sign-off/").text
+    paper = PaperPage(clerk, report)
+    paper.press("XX件", "照原样留着")
+    assert "人工填报" in paper.part("sign-off/").text
     # It is typed once: that year's papers and the next paper have it too.
     of_year = Facts(Scope(report.place, Period.year(2025))).assessed("suggestions.received")
     assert of_year.value == 20
@@ -209,7 +217,7 @@ def test_a_paper_on_a_term_gets_its_last_years_numbers_where_it_names_that_year(
     text = f"五年来工作报告\n{opening}召开主席团会议XX次，收到代表建议XX件。"
     report = pasted(clerk, text)
     assert (numbers_of(report), alarms_of(report)) == (numbers.split(), [])
-    assert ("4次（2026年）" in clerk.get(values_page(report)).text) is ("4" in numbers)
+    assert ("4次（2026年）" in cards_of(clerk, report)) is ("4" in numbers)
 
 
 def test_the_last_year_of_a_term_is_counted_as_that_year_is(town: Township) -> None:
@@ -238,21 +246,20 @@ def test_a_whole_year_after_an_earlier_one_is_not_this_years(clerk: Client) -> N
 
 
 @pytest.mark.parametrize("title", ["五年来工作报告", "2026年工作总结"])
-def test_no_total_is_ticked_for_a_sentence_on_an_earlier_year(
+def test_no_total_is_highlighted_for_a_sentence_on_an_earlier_year(
     clerk: Client, town: Township, title: str
 ) -> None:
     Term.objects.filter(township=town).update(began_on=date(2025, 1, 10))
     days = Period.year(2025)
     state_total(town=town.pk, code="training.sessions", days=days, value=Decimal(4), by=OPERATOR)
     report = pasted(clerk, f"{title}\n2025年，举办代表培训XX期。")
-    rows = [row for row, _, _ in clerk.get(values_page(report)).context["rows"]]
-    assert [row.is_ticked for row in rows if row.words == "XX期"] == [False]
+    assert PaperPage(clerk, report).row("XX期").likely_offer is None
 
 
 def test_a_deputys_own_total_is_not_taken_for_the_towns(clerk: Client, run: Run) -> None:  # noqa: F811
     text = "述职报告\n闭会期间，我参加视察。今年全镇代表共提出建议XX件。\n马成栋"
-    rows = clerk.get(values_page(pasted(clerk, text))).context["rows"]
-    assert [row.likely_offer.words for row, _, _ in rows if row.likely_offer] == ["8件"]
+    rows = table_of(pasted(clerk, text)).rows
+    assert [row.likely_offer.words for row in rows if row.likely_offer] == ["8件"]
     Path("his.txt").write_text(text, "utf-8")
     run("report", "his.txt", "--sheet", "request.txt")
     request = Path("request.txt").read_text("utf-8")
@@ -269,18 +276,16 @@ def test_a_blank_that_is_opened_again_keeps_its_word_for_more(clerk: Client) -> 
     text = "述职报告\n一年来，我入户走访XX多户次，提出建议XX余件。\n马成栋"
     report = pasted(clerk, text)
     assert "走访2户次，提出建议1件" in body_of(report)
-    rows = clerk.get(values_page(report)).context["rows"]
-    span = next(row.span for row, _, _ in rows if row.words == "2户次")
-    clerk.post(values_page(report), {"version": report.version, "choose": f"{span} none"})
+    page = PaperPage(clerk, report)
+    page.edit("choose", choice=f"{page.row('2户次').span} none")
     assert "走访XX多户次，提出建议1件" in body_of(report)
-    open_form(clerk, values_page(report), "subject").send(clerk, subject="town")
+    open_form(clerk, scope_dialog(report), "subject").send(clerk, subject="town")
     assert "走访XX多户次，提出建议XX余件" in body_of(report)
 
 
 def register_opened(clerk: Client, report: Report, words: str) -> str:
     """Return the register that 另选 shows first for the value with these words."""
-    rows = clerk.get(values_page(report)).context["rows"]
-    place = next(row.place for row, _, _ in rows if row.words == words)
+    place = PaperPage(clerk, report).row(words).place
     query = {"identity": place.sentence.identity, "value": place.mention.start, "row": "1"}
     choices = clerk.get(f"/report/{report.pk}/sources/", query).context["choices"]
     return str(next(tab.shown for tab in choices.registers if tab.is_current))
@@ -292,7 +297,6 @@ def test_the_chooser_opens_on_the_register_that_is_meant(clerk: Client, town: To
     assert register_opened(clerk, report, "XX件") == "opinions"
     assert register_opened(clerk, report, "XX个") == "appraisals"
     report = pasted(clerk, "2026年工作总结\n代表们提出的好点子有XX条。")
-    span = next(row.span for row, _, _ in clerk.get(values_page(report)).context["rows"])
-    chosen = {"version": report.version, "choose": f"{span} =inspections.opinions"}
-    clerk.post(values_page(report), chosen)
+    page = PaperPage(clerk, report)
+    page.edit("choose", choice=f"{page.row('XX条').span} =inspections.opinions")
     assert register_opened(clerk, report, f"{numbers_of(report)[0]}条") == "inspections"

@@ -24,6 +24,7 @@ from tests.support.builders import OPERATOR
 from tests.support.every_column import fill_empty_tables, mark_every_text
 from tests.support.file_texts import text_of
 from tests.support.leak_walk import ROLES, LeakWalk
+from tests.support.paper_page import PaperPage
 from tests.support.permission_walk import cached_users, without_template_contexts
 from tests.support.planted_data import PlantedTown
 from tests.support.travelling_words import LABELS, TravellingWords
@@ -194,7 +195,7 @@ def test_no_personal_text_leaves_in_a_request_once_it_is_copied(planted: Planted
     planted.clerk.post(f"/report/{report.pk}/text/", {"version": report.version, "text": paper})
     report.refresh_from_db()
     links = request_for_links(report)
-    checked = planted.clerk.post("/report/verify/", {"text": paper, "do": "ask"})
+    checked = PaperPage.start(planted.clerk, paper).part("second-reading/")
     described = described_form("总结", "", paper)
     sheet = Sheet.of_paper(described, Scope.of_report(report))
     requests = {

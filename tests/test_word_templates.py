@@ -30,6 +30,7 @@ from daibiao.text.documents.reader import parse_document, read
 from daibiao.text.documents.word_cleaning import without_hidden_content
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
+from tests.support.paper_page import PaperPage
 from tests.support.word_templates import canonical, package, parts_of, run, schema_faults
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -63,39 +64,41 @@ def client_of(role: Role, town: Township) -> Client:
     return client
 
 
-def start(clerk: Client, content: bytes, **fields: str) -> Report:
+def start(clerk: Client, content: bytes, each: str = "", **fields: str) -> Report:
     sent = {"source": "file", "file": SimpleUploadedFile("模板.docx", content), "span": "office"}
     assert clerk.post("/report/new/?year=2026", sent | fields).status_code == 302
+    if each:
+        clerk.post(f"/report/{Report.objects.latest('pk').pk}/each/", {"kind": each})
     return Report.objects.latest("pk")
 
 
-def press(clerk: Client, report: Report, **fields: Any) -> Any:
-    answer = clerk.post(f"/report/{report.pk}/values/", {"version": report.version, **fields})
+def press(clerk: Client, report: Report, verb: str, **fields: Any) -> Any:
+    answer = PaperPage(clerk, report).edit(verb, **fields)
     report.refresh_from_db()
     return answer
 
 
 def leave_all(clerk: Client, report: Report) -> None:
-    press(
-        clerk, report, leave=[row.span for row in rows_of(report) if row.state is ValueState.OPEN]
-    )
+    spans = (row.span for row in rows_of(report) if row.state is ValueState.OPEN)
+    press(clerk, report, "leave", span=" ".join(spans))
 
 
 def sign(clerk: Client, report: Report) -> str:
     """Return the address of the edition."""
-    url = press(clerk, report, accept="")["Location"]
-    page = clerk.get(url).context
-    ticked = [one.identity for one in (*page["caveats"], *page["reviewed"].reworded)]
-    answer = clerk.post(url, {"version": report.version, "accepted": ticked, "source": "财政所"})
-    assert answer.status_code == 302, answer.context["trouble"]
+    page = PaperPage(clerk, report)
+    page.settle_all()
+    answer = page.sign(source="财政所")
+    assert answer.status_code == 302, answer.context["why"]
+    report.refresh_from_db()
     return str(answer["Location"])
 
 
 def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
     given = (TEMPLATES / "county-form.docx").read_bytes()
     report = start(clerk, given)
-    assert "没有空着的地方" not in clerk.get(f"/report/{report.pk}/sign-off/").text
+    assert not PaperPage(clerk, report).can_be_signed
     leave_all(clerk, report)
+    PaperPage(clerk, report).settle_all()
     assert "照原样留空" in clerk.get(f"/report/{report.pk}/sign-off/").text
     edition = sign(clerk, report)
     signed = clerk.get(f"{edition}export/docx/").content
@@ -120,9 +123,8 @@ def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
 def test_a_headers_blanks_are_rows_and_are_filled_in_the_header(clerk: Client) -> None:
     report = start(clerk, (TEMPLATES / "summary.docx").read_bytes())
     term, session = [row for row in rows_of(report) if row.state is ValueState.OPEN][-2:]
-    assert not term.is_ticked
-    ticked = {"tick": f"{term.span} {term.first_key}", "take": ""}
-    press(clerk, report, **ticked, **{f"typed.{session.span}": "九"})
+    press(clerk, report, "type", span=session.span, words="九")
+    press(clerk, report, "choose", choice=f"{term.span} {term.first_key}")
     filled = clerk.get(f"/report/{report.pk}/export/docx/?anyway=1").content
     assert parse_document(filled).lost[0].words == "柳溪镇第十九届人大第九次会议材料之五"
     standard = clerk.get(f"/report/{report.pk}/export/docx/?anyway=1&layout=standard").content
@@ -142,9 +144,15 @@ def test_any_kind_of_blank_is_filled_like_xx(clerk: Client, mark: str | None) ->
 def test_a_blank_stays_left_through_edits_and_can_be_opened_again(clerk: Client) -> None:
     report = start(clerk, "汇报\n订报刊XX份，装路灯XX盏。\n签字：________".encode())
     papers, lamps, signature = rows_of(report)
-    press(clerk, report, leave=[lamps.span, signature.span], **{f"typed.{papers.span}": "1200"})
+    press(clerk, report, "leave", span=f"{lamps.span} {signature.span}")
+    press(clerk, report, "type", span=papers.span, words="1200")
     assert [place.text for place in review_of(report).left] == ["XX盏", "________"]
-    press(clerk, report, reopen=next(row.span for row in rows_of(report) if row.words == "XX盏"))
+    press(
+        clerk,
+        report,
+        "reopen",
+        span=next(row.span for row in rows_of(report) if row.words == "XX盏"),
+    )
     assert [place.text for place in review_of(report).open] == ["XX盏"]
 
 
@@ -171,10 +179,10 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
     clerk: Client, town: Township
 ) -> None:
     report = start(clerk, a_word_template(), each="deputy")
-    rows = rows_of(report)
-    typed = {f"typed.{row.span}": "7" for row in rows if row.words == "XX份"}
-    ticks = [f"{row.span} {row.first_key}" for row in rows if row.is_ticked or "领衔" in row.before]
-    press(clerk, report, tick=ticks, take="", **typed)
+    PaperPage(clerk, report).type("XX份", "7")
+    report.refresh_from_db()
+    rows = [row for row in rows_of(report) if row.suggestion or "领衔" in row.before]
+    press(clerk, report, "choose", choice=[f"{row.span} {row.first_key}" for row in rows])
     first, *others = (one for one, _ in clerk.get(f"/report/{report.pk}/each/").context["papers"])
     left_open = [
         "我出席镇人代会XX次",
@@ -186,7 +194,7 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
     assert (len(others), first.open_words()) == (51, left_open)
     assert all(one.open_words() == [*left_open, "我还为村里订了报刊XX份"] for one in others)
 
-    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/each/files/")))
+    files = parts_of(b"".join(clerk.get(f"/report/{report.pk}/export/zip/")))
     period = period_of(town, 2026)
     template = without_hidden_content(a_word_template()).package
     for paper, file in zip((first, *others), files.values(), strict=True):
@@ -225,8 +233,8 @@ def test_the_command_gives_each_what_it_gives_one(
 
 def test_a_name_that_was_filled_in_does_not_stay_beside_anothers_numbers(clerk: Client) -> None:
     report = start(clerk, a_word_template(), each="deputy")
-    ticks = [f"{row.span} {row.first_key}" for row in rows_of(report) if row.is_ticked]
-    press(clerk, report, tick=ticks, take="")
+    names = [f"{row.span} {row.first_key}" for row in rows_of(report) if row.suggestion]
+    press(clerk, report, "choose", choice=names)
     other = Person.objects.get(name="马成栋")
     sent = {"version": report.version, "subject": f"deputies:{other.pk}", "span": "office"}
     clerk.post(f"/report/{report.pk}/scope/", sent)

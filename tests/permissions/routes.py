@@ -95,7 +95,7 @@ EVENT_EXAMPLES: dict[str, Example] = {
 WRITTEN = Who(reads=WRITERS, writes=WRITERS)
 WRITTEN_BY_POST = replace(WRITTEN, answer=405)
 WITH_COUNTY = Who(writes=("county", *WRITERS))  # what counts in a county
-OWN_REQUEST = Who(reads=("clerk",), examples={"<int:pk>": a_model_request, "<int:index>": "0"})
+OWN_REQUEST = Who(reads=("clerk",), examples={"<int:pk>": a_model_request})
 A_TOKEN: dict[str, Example] = {"<int:pk>": of_town(a_token)}
 A_HOME = Who(examples={"<int:home>": of_town(home_of)})
 OF_A_HOME = replace(WRITTEN, examples=A_HOME.examples)
@@ -213,20 +213,15 @@ WHO: dict[str, Who] = {
     ),
     "report/<int:report>/name/": replace(WRITTEN, posts={"name": "半年小结"}),
     "report/<int:report>/delete/": Who(writes=WRITERS, answer=405, posts={"restore": ""}),
-    "report/verify/": Who(writes=READERS, posts={"text": "全年召开主席团会议3次。"}),
     "report/new/": Who(writes=WRITERS, posts={"source": "summary", "span": "office"}),
     "report/<int:report>/text/": Who(writes=WRITERS, posts={"version": "1", "text": "字"}),
-    **{
-        f"report/<int:report>/{press}/": PRESSED
-        for press in ("mend", "bind", "unbind", "refresh", "undo", "keep", "heed", "hold")
-    },
-    **{
-        f"report/<int:report>/{press}/": PRESSED
-        for press in ("steer", "rewrite", "revise", "settle")
-    },
-    "report/<int:report>/polish/<int:pk>/<int:index>/": OWN_REQUEST,
+    "report/<int:report>/hold/": PRESSED,
+    "report/<int:report>/<slug:verb>/": replace(PRESSED, examples={"<slug:verb>": "settle"}),
+    "report/<int:report>/place/": Who(reads=WRITERS),
+    "report/<int:report>/caveats/": Who(reads=WRITERS),
+    "report/<int:report>/polish/<int:pk>/": OWN_REQUEST,
     "report/<int:report>/polish/": WRITTEN,
-    "report/<int:report>/read/": Who(writes=WRITERS, posts={"version": "1", "do": "ask"}),
+    "report/<int:report>/read/": replace(WRITTEN, posts={"version": "1", "step": "asked"}),
     "model/<int:pk>/": OWN_REQUEST,
     "model/<int:pk>/cancel/": replace(OWN_REQUEST, writes=("clerk",), answer=405),
     "report/<int:report>/word/": WRITTEN,
@@ -234,9 +229,7 @@ WHO: dict[str, Who] = {
     "report/<int:report>/sheet/": replace(WRITTEN, posts={"do": "make"}),
     "report/<int:report>/sheet/<int:pk>/": OWN_REQUEST,
     "report/<int:report>/sources/": replace(WRITTEN, posts={"version": "1", "identity": "nix"}),
-    "report/<int:report>/values/": Who(reads=WRITERS, writes=WRITERS, posts={"version": "1"}),
-    "report/<int:report>/each/": Who(reads=WRITERS, answer=302),
-    "report/<int:report>/each/files/": Who(reads=WRITERS, answer=302),
+    "report/<int:report>/each/": WRITTEN,
     "report/<int:report>/second-reading/": replace(WRITTEN, posts={"answer": "复核完毕"}),
     "figures/<str:code>/zero/": WRITTEN_BY_POST,
     "report/material/": WRITTEN,
@@ -244,7 +237,7 @@ WHO: dict[str, Who] = {
     "report/<int:report>/pictures/<slug:key>/": Who(answer=404, examples={"<slug:key>": "0"}),
     "report/<int:report>/chart/": Who(writes=WRITERS, posts={"version": "1", "chart": "opinions"}),
     "report/<int:report>/dress/": Who(writes=WRITERS, posts={"mark": "青山镇人民代表大会文件"}),
-    "report/<int:report>/scope/": Who(writes=WRITERS, answer=405),
+    "report/<int:report>/scope/": WRITTEN,
     "report/<int:report>/scope/term/": Who(writes=WRITERS, answer=405),
     "report/<int:report>/scope/years/": Who(writes=WRITERS, answer=405, posts={"version": "1"}),
     "report/<int:report>/sign-off/": Who(reads=WRITERS, writes=WRITERS, posts={"version": "1"}),

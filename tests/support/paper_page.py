@@ -7,7 +7,7 @@ from django.test import Client
 from lxml import html
 
 from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.todo_list import TodoItem, value_key
+from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, value_key
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
@@ -84,6 +84,17 @@ class PaperPage:
         """Send an edit for the text as it is now."""
         sent = {"version": self.report.version, **fields}
         return self.client.post(f"{self.url}{verb}/", sent, headers=JSON)
+
+    def settle_all(self) -> None:
+        """Confirm every sentence and case, and keep every error for a reason."""
+        for item in self.todos:
+            if item.case:
+                self.edit("settle", identity=item.case.identity)
+            elif item.kind is TodoKind.BORROWED:
+                self.edit("ours", identity=[one.identity for one in item.remarks])
+            elif item.kind.blocks_signing and item.remarks:
+                verb = "keep" if item.kind is TodoKind.ERROR else "settle"
+                self.edit(verb, identity=item.remarks[0].identity, reason="已核对")
 
     @property
     def can_be_signed(self) -> bool:

@@ -22,8 +22,9 @@ from daibiao.records.matters.models.opinion_choices import Result
 from tests.support.builders import OPERATOR
 from tests.support.every_column import fill_empty_tables, write_everywhere
 from tests.support.file_texts import text_of
-from tests.support.forms import form_having, open_form
+from tests.support.forms import form_having
 from tests.support.news_items import with_offered_kind, word_file
+from tests.support.paper_page import PaperPage
 from tests.support.permission_walk import client_of
 from tests.support.planted_data import SEARCH_WORD, PlantedTown
 
@@ -166,11 +167,10 @@ class TravellingWords:
 
 
 def sign_everything(client: Any, report: Report) -> None:
-    """Tick every box of the sign-off, and give every reason that it asks for."""
-    form = open_form(client, f"/report/{report.pk}/sign-off/", "version")
-    ticks = [box.get("value") for box in form.controls if box.get("name") == "accepted"]
-    reasons = {name: "已核对" for name in form.values if name.startswith(("reason.", "source"))}
-    assert form.send(client, accepted=ticks, **reasons).status_code == 302
+    """Confirm every sentence and case, give every reason that is asked for, and sign."""
+    page = PaperPage(client, report)
+    page.settle_all()
+    assert page.sign().status_code == 302
 
 
 def record_next_news_item(client: Any, year: int) -> None:

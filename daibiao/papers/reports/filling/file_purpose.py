@@ -4,6 +4,7 @@ from enum import Enum, auto
 
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
 from daibiao.papers.reports.renewing.compose import is_of_earlier_year, is_template
+from daibiao.papers.reports.renewing.source_town import source_town_of
 from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.cells import is_blank_cell, tables_in
 from daibiao.text.prose.document import parse
@@ -16,10 +17,11 @@ class Purpose(Enum):
     CHECK = auto()
 
 
-def purpose_of(text: str, year: int) -> Purpose:
-    """Return what to do with a text for a paper of this year.
+def purpose_of(text: str, year: int, town: str) -> Purpose:
+    """Return what to do with a text for a paper of this year and this town.
 
-    One that names no year and has no blank is only checked, since that changes none of its words.
+    One that names neither an earlier year nor another town, and has no blank, is only checked,
+    since that changes none of its words.
     """
     document = parse(text)
     cells = (cell for table in tables_in(text) for row in table for cell in row)
@@ -31,7 +33,9 @@ def purpose_of(text: str, year: int) -> Purpose:
     is_past = is_of_earlier_year(text, year)
     if has_blanks:
         return Purpose.RENEW if is_past and not is_template(text) else Purpose.FILL
-    return Purpose.RENEW if is_past or (document.reported_year() or year) < year else Purpose.CHECK
+    is_past = is_past or (document.reported_year() or year) < year
+    is_borrowed = source_town_of(text, town) not in {None, town}
+    return Purpose.RENEW if is_past or is_borrowed else Purpose.CHECK
 
 
 def unnamed_subject_kind(text: str) -> SubjectKind | None:

@@ -10,9 +10,10 @@ from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import VersionedSpan, bind_place, refresh
 from daibiao.papers.reports.check_results import CheckedValue, Verdict
 from daibiao.papers.reports.creation import Start, start_report
-from daibiao.papers.reports.editing.sentence_facts import choose_link, correct_value, find_place
+from daibiao.papers.reports.editing.sentence_facts import choose_link, find_place
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
 from daibiao.papers.reports.linking import request as requests
@@ -328,13 +329,9 @@ def test_written_numbers_are_never_rewritten_and_a_link_outlasts_their_correctio
     assert [placed.chip.code for placed in draft_of_report(report).chips] == []
     sentence = checked(report, "看水")[0]
     assert "6月12日" in sentence.problems[0].message
-    wanted = sentence.values[0].correction_key
-    correct_value(
-        report=report,
-        version=report.version,
-        by=OPERATOR,
-        identity=sentence.identity,
-        wanted=wanted,
+    span = next(row.span for row in rows_of(report) if row.words == "18条")
+    take_answers(
+        report=report, answers=TableAnswers(version=report.version, corrected=span), by=OPERATOR
     )
     (value,) = checked(report, "看水")[0].values
     assert (value.words, value.verdict, value.linker) == ("4条", AGREES, MODEL)

@@ -102,7 +102,7 @@ def test_the_likely_offers_of_a_paragraph(town: Township, words: str, written: s
 def test_her_earlier_choice_comes_first_and_a_row_knows_its_place(town: Township) -> None:
     meant = {"坐在一起的有□名": {"deputies.persons": ChoiceSource.OWN}}
     [(row, span)] = blanks_of(town, "坐在一起的有XX名。", meant).rows
-    assert (row.offers[0].words, row.is_ticked) == ("5名", True)
+    assert (row.offers[0].words, row.offers[0].is_likely) == ("5名", True)
     assert span == (len(TITLE) + 6, len(TITLE) + 9)
 
 

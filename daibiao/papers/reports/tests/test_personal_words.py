@@ -21,6 +21,7 @@ from daibiao.records.activities.models.activities import Activity, ActivityKind
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_township, an_account
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-12-20")]
 
@@ -83,17 +84,18 @@ def test_a_result_in_her_paper_is_sent_and_a_residents_words_are_not(town: Towns
     assert [word for word in ("水沟堵了", "倒垃圾", "退回款项") if word in sent] == []
 
 
-def test_the_check_page_has_a_tick_for_each_record_and_one_press_for_the_proposed(
+def test_the_request_for_links_has_a_tick_for_each_record_and_one_press_for_the_proposed(
     town: Township, client: Client
 ) -> None:
     client.force_login(an_account(Role.CLERK, town))
-    address, paper = "/report/verify/?year=2025", "总结\n供水的主管道换了5.2公里。看望了3名学生。"
-    page = client.post(address, {"text": paper, "do": "ask"})
+    paper = PaperPage.start(client, "总结\n供水的主管道换了5.2公里。看望了3名学生。")
+    address = f"{paper.url}second-reading/"
+    page = client.get(address)
     assert PIPES not in page.context["outgoing"]
     shown = {name: page.context[name] for name in ("keys", "listed", "proposed")}
     kept = [one.key for one in page.context["records"] if "走访慰问" not in one.text]
 
-    page = client.post(address, {"text": paper, "choose": "all", "fact": kept, **shown})
+    page = client.post(address, {"choose": "all", "fact": kept, **shown})
 
     assert PIPES in page.context["outgoing"]
     assert "开展走访慰问活动" not in page.context["outgoing"]

@@ -60,7 +60,7 @@ def test_another_period_fills_the_blanks_anew_and_leaves_what_was_written(town: 
 def test_another_deputy_gets_her_numbers_and_is_offered_her_name(town: Township) -> None:
     report = template(of_deputy(town, "周林"), OWN_REPORT.format("XXX", "XX", "XX"))
     row = table_of(report).rows[0]
-    assert (row.suggestion, row.is_ticked) == ("周林", True)
+    assert row.suggestion == "周林"
     answers = TableAnswers(version=report.version, chosen={row.span: row.first_key})
     take_answers(report=report, answers=answers, by=OPERATOR)
     assert text_of(report) == OWN_REPORT.format("周林", 2, 3)

@@ -168,7 +168,7 @@ def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township)
         assert text_of(report) == tabbed(
             f"代表登记卡/姓名|{name}|性别|女/特长|木工【待核】|届别|十八届/本人提出建议1件。"
         )
-    assert table_of(report).waiting == 1
+    assert len(table_of(report).todos) == 1
 
 
 def test_an_excel_form_is_filled_by_village_and_its_remark_is_not(town: Township) -> None:

@@ -1,4 +1,4 @@
-"""Each button of the table of values, and what it does to a stored paper."""
+"""Each answer on a blank or a value, and what it does to a stored paper."""
 
 from typing import Any
 
@@ -9,12 +9,12 @@ from daibiao.papers.reports.editing.storage import Conflict
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
 from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_answers import TableAnswers, accept_table, take_answers
+from daibiao.papers.reports.filling.todo_list import TodoKind
+from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.queries import review_of
-from daibiao.papers.reports.tests.drafting import retype, text_of
+from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
 from tests.support.builders import OPERATOR
 
@@ -52,18 +52,9 @@ def test_the_rows_that_need_her_come_first_and_a_wrong_number_is_corrected(town:
     ]
     table, (wrong, blank, *_) = table_of(report), rows(report)
     assert (blank.before, blank.after) == ("新修水渠", "，栽树80棵")
-    assert table.waiting == 1  # a wrong number may get its reason at the sign-off
+    assert [one.kind for one in table.todos] == [TodoKind.ERROR, TodoKind.BLANK]
     counts = table.counts
     assert (counts.differing, counts.not_compared, counts.filled) == (1, 1, 1)
-    assert [line.needs_clerk for line in table.lines] == [False, False, True, True]
-    stretches = table.lines[-1].stretches(text_of(report))
-    assert [(one.text, one.kind, one.number) for one in stretches] == [
-        ("新修水渠", "", 0),
-        ("XX公里", "open", 1),
-        ("，栽树", "", 0),
-        ("80棵", "not_compared", 2),
-        ("。", "", 0),
-    ]
     assert press(report, corrected=wrong.span, typed={blank.span: " 2.5 "}) == 2
     assert text_of(report) == TITLE + (
         "有镇人大代表3名。召开人代会2次。收到代表建议4件。新修水渠2.5公里，栽树80棵。"
@@ -101,16 +92,11 @@ def test_a_day_is_taken_from_the_record_that_she_presses(town: Township) -> None
     assert text_of(report) == f"{TITLE}9月9日，大家聚在一起。"
 
 
-def test_a_cell_is_named_by_its_heading_and_a_doubt_has_its_line(town: Township) -> None:
+def test_a_cell_is_named_by_its_heading_and_a_doubt_has_its_words(town: Township) -> None:
     report = paper(town, "开展“夜访”活动。\n村\t甲项\t乙项\n柳湾村\t__\t__")
     assert [row.heading for row in rows(report) if row.words == "__"] == ["甲项", "乙项"]
-    doubted = table_of(report).lines[0]
-    assert [(one.text, one.kind) for one in doubted.stretches(text_of(report))] == [
-        ("开展“", ""),
-        ("夜访", "doubt"),
-        ("”活动。", ""),
-    ]
-    assert (doubted.needs_clerk, doubted.other_doubts) == (True, [])
+    doubted = table_of(report).todos[0]
+    assert (doubted.kind, text_of(report)[slice(*doubted.spans[0])]) == (TodoKind.BORROWED, "夜访")
 
 
 def test_no_such_record_empties_a_filled_blank(town: Township) -> None:
@@ -124,7 +110,7 @@ def test_a_blank_is_left_as_it_is_and_opened_again(town: Township) -> None:
     report = paper(town, "新修水渠XX公里。")
     span = rows(report)[0].span
     press(report, left=[span])
-    assert (states(report), table_of(report).waiting) == ([("XX公里", "留空")], 0)
+    assert (states(report), [*table_of(report).todos]) == ([("XX公里", "留空")], [])
     assert not rows(report)[0].can_be_linked
     press(report, reopened=span)
     assert states(report) == [("XX公里", "待填")]
@@ -159,18 +145,6 @@ def test_an_answer_that_does_not_fit_its_row_changes_nothing(town: Township) -> 
     with pytest.raises(Conflict):
         take_answers(report=report, answers=stale, by=OPERATOR)
     assert text_of(report) == f"{TITLE}新修水渠XX公里。有镇人大代表3名。"
-
-
-def test_having_seen_the_table_confirms_only_sentences_without_a_problem(town: Township) -> None:
-    def unsettled() -> list[str]:
-        report.refresh_from_db()
-        return [one.text for one, _ in review_of(report).unsettled if one.text not in TITLE]
-
-    report, typed = paper(town, "召开人代会XX次。依法履职。"), ["共栽树80棵。", "收到代表建议9件。"]
-    retype(report, "依法履职。", "".join(typed))
-    assert unsettled() == typed
-    accept_table(report=report, by=OPERATOR)
-    assert unsettled() == typed[1:]
 
 
 def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> None:

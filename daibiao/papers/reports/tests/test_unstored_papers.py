@@ -7,6 +7,7 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.check_results import Verdict
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.facts.scope import Scope
@@ -54,7 +55,7 @@ def test_a_papers_own_body_passes_the_gate(
 
 
 def states(paper: VerifiedPaper) -> list[tuple[str, str]]:
-    return [(row.words, row.state.label) for row in paper.rows if not row.is_routine]
+    return [(value.words, value.verdict) for *_, value in paper.placed_values()]
 
 
 @pytest.mark.parametrize(
@@ -98,7 +99,7 @@ def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: Facts) 
     paper = verify_text(text, facts)
     (wrong,) = paper.mismatches()
     assert (text[wrong.start : wrong.end], wrong.correction) == ("9件", "4件")
-    assert (wrong.is_question, paper.has_other_problems) == (False, False)
+    assert not wrong.is_question
     comments = parts_of(paper.word_file())["word/comments.xml"].decode()
     assert set(re.findall(">([^<>]+。)<", comments)) == {
         "全文有2处没能同台账核对，请自行查实：80棵、2公里。",
@@ -108,18 +109,9 @@ def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: Facts) 
 
 def test_a_models_link_makes_a_number_comparable(facts: Facts) -> None:
     paper = verify_text("总结\n好点子有9件。", facts)
-    assert states(paper) == [("9件", "没能核对")]
+    assert states(paper) == [("9件", Verdict.NOT_COMPARED)]
     answer = answer_to(paper.linking.request().text, "<收到代表建议4件>|4")
-    assert states(paper.with_answer(answer)) == [("9件", "不符")]
-
-
-def test_a_question_becomes_an_error_or_lapses_by_her_answer(facts: Facts) -> None:
-    paper = verify_text("总结\n10月29日，成功召开了十八届人大七次会议。", facts)
-    row = paper.rows[0]
-    assert states(paper) == [("10月29日", "待确认")]
-    assert states(paper.with_choice(row.place.key, row.first_key)) == [("10月29日", "不符")]
-    assert states(paper.with_choice(row.place.key, "none")) == [("10月29日", "没能核对")]
-    assert paper.with_choice(row.place.key, "an offer that has gone") is paper
+    assert states(paper.with_answer(answer)) == [("9件", Verdict.DIFFERS)]
 
 
 def test_a_model_fills_one_blank_and_takes_another_back(facts: Facts) -> None:

@@ -40,6 +40,7 @@ from daibiao.web.county.tests.test_one_period import (
 )
 from tests.support.builders import OPERATOR, a_county, a_deputy, an_account
 from tests.support.forms import form_having, open_form
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 RECEIVED, CONCLUDED = "opinions.received", "opinions.concluded"
@@ -309,10 +310,9 @@ def test_the_countys_template_is_filled_from_the_cells(officer: Client, county: 
         return re.findall(r"(XX|\d+)[个条]", draft_of_report(report).text)
 
     assert numbers() == ["4", "XX", "8", "34"]
-    page = f"/report/{report.pk}/values/"
-    assert "城关街道未报或没有报全" in officer.get(page).text
-    offered = re.findall(r'name="choose" value="([^"]+)"', officer.get(page).text)
-    open_form(officer, page, "has_ticks").send(officer, choose=offered[0])
+    page = PaperPage(officer, report)
+    assert "城关街道未报或没有报全" in page.card("XX条").text
+    page.take("XX条")
     assert numbers() == ["4", "47", "8", "34"]
     assert "城关街道" in officer.get(f"/report/{report.pk}/sign-off/").text
 

@@ -283,7 +283,7 @@ class NewReportForm(forms.Form):
             return start
         if self.earlier and cleaned["source"].startswith(REPORT):
             return replace(start, earlier=self.earlier, word_file=word_file_of(self.earlier))
-        purpose = purpose_of(self._text_of(cleaned["source"]), start.year)
+        purpose = purpose_of(self._text_of(cleaned["source"]), start.year, town.name)
         if purpose is Purpose.CHECK and cleaned["source"] == FILE and not cleaned["by_model"]:
             return self._to_check(start)
         template = self._get_or_save_template(by)

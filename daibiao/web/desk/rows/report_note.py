@@ -243,9 +243,8 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     except Refused as error:
         form.add_error(None, str(error))
     context = {"desk": desk, "register": entry.register, "row": entry.row, "report_note": form}
-    context |= {"title": "事例", "part": "desk/report/material_card.html"}
     return render(
-        request, "desk/report/drawer_page.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+        request, "desk/rows/refused_case.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
     )
 
 

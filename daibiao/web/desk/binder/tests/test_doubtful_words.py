@@ -196,7 +196,7 @@ def test_without_the_tagger_only_what_leaves_is_stopped(
     clear_caches()
     address = [note.book, note.row]
     pages = [reverse(route, args=address) for route in ("row", "row-platform")]
-    pages += (editor + part for part in ("", "side/", "values/", "sign-off/", "export/docx/"))
+    pages += (editor + part for part in ("", "side/", "outline/", "sign-off/", "export/docx/"))
     assert [page for page in pages if clerk.get(page).status_code != 200] == []
     assert "丢失或损坏" not in clerk.get(f"{editor}side/").text
     for leaving in (reverse("row-sheet", args=[*address, "docx"]), step(note, "docx")):

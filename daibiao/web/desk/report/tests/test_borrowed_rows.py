@@ -71,6 +71,8 @@ def test_signing_tells_what_came_with_the_template(clerk: Client) -> None:
     document.add_paragraph("代表们为修桥捐款10万元。")
     document.save(file)
     report = start(clerk, file=SimpleUploadedFile("借.docx", file.getvalue()))
+    PaperPage(clerk, report).settle_all()
+    report.refresh_from_db()
     url = f"/report/{report.pk}/sign-off/"
     page = clerk.get(url)
     assert (page.context["typed_count"], page.context["lent_count"]) == (0, 1)

@@ -14,6 +14,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.ops.worker import WAITING_TASKS
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import FactSheet, Report
 from daibiao.papers.reports.tasks import answer_reading
 from daibiao.papers.reports.tests.cited_town import a_cited_report, checked, with_numbers
@@ -21,6 +22,7 @@ from daibiao.papers.reports.tests.drafting import index_of, retype, text_of
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR
 from tests.support.chat_server import MODEL, ChatServer, Reply, error_reply
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -78,7 +80,7 @@ def test_she_leaves_a_fact_out_and_a_stale_sheet_is_not_shown(
     opinion = Opinion.objects.get()
     opinion.secret = True
     save(row=opinion, township=opinion.township_id, by=OPERATOR)
-    page = clerk.get(f"/report/{report.pk}/sheet/")
+    page = PaperPage(clerk, report).part("sheet/")
     assert ("更新清单" in page.text, "蓄水池" in page.text) == (True, False)
     outgoing = post(clerk, report, "sheet", do="make").context["outgoing"]
     assert not any(words in outgoing for words in ("照料中心", "蓄水池"))
@@ -116,21 +118,17 @@ def test_an_error_takes_a_reason_a_look_a_tick_and_the_rest_one_tick(
     paste(
         clerk, report, ANSWER + "\n全年收到代表建议50件。［无］兄弟乡镇的同志观摩了代表之家。［无］"
     )
-    page = sign_off_page(clerk, report)
-    sentences = page.context["sentences"]
-    ((error, _),), (look,) = sentences.errors, sentences.unsourced
-    assert (
-        page.text.index("与依据不符")
-        < page.text.index("找不到依据的句子")
-        < page.text.index("其余的句子")
-    )
-    (stump,) = page.context["caveats"]
+    paper = PaperPage(clerk, report)
+    error, look = (one for one in paper.todos if one.kind.blocks_signing)
+    assert (error.kind, look.kind) == (TodoKind.ERROR, TodoKind.SENTENCE)
+    assert paper.edit("settle", identity=error.remarks[0].identity).status_code == 422
+    paper.press(error, "保留原文", reason="各村走访记录本")
+    assert not paper.can_be_signed
+    paper.press(look, "已核对")
+    (stump,) = sign_off_page(clerk, report).context["caveats"]
     assert "“存在的问题”“下一步工作”" in stump.message
-    ticks = [error.identity, look.identity, sentences.rest_identities, stump.identity]
-    assert "保留的理由" in post(clerk, report, "sign-off", accepted=ticks, source="估计").text
-    reason = {f"reason.{error.identity}": "各村走访记录本"}
-    assert "还没有核对" in post(clerk, report, "sign-off", accepted=ticks[2:], **reason).text
-    page = post(clerk, report, "sign-off", accepted=ticks, **reason)
+    assert "还没有核对" in post(clerk, report, "sign-off", accepted=stump.identity).text
+    page = clerk.get(paper.sign(source="").url)
     edition = report.editions.get()
     assert "［" not in from_stored(edition.paragraphs).text
     assert [typed["source"] for typed in edition.typed] == ["各村走访记录本"]
@@ -152,10 +150,11 @@ def test_the_second_reader_by_paste_adds_a_look_and_clears_no_error(
     retype(report, "全年接待", "过去一年来，我们尽了力。全年接待")
     remarks = "第5句：是水利站修的\n第7句：没有问题\n复核完毕"
     page = post(clerk, report, "second-reading", keys=asked["keys"], answer=remarks)
-    (look,) = (one for one in page.context["sentences"].looks if one.sentence.text == CASE)
-    assert look.sentence.problems[0].message == "复核意见：是水利站修的"
-    assert len(page.context["sentences"].errors) == 2
-    assert "5句经大模型复核，另有1句没有" in page.text
+    todos = PaperPage(clerk, report).todos
+    (look,) = (one for one in todos if one.sentence and one.sentence.text == CASE)
+    assert look.message == "复核意见：是水利站修的"
+    assert sum(one.kind is TodoKind.ERROR for one in todos) == 2
+    assert "复核" in page.text
 
 
 def test_the_service_drafts_and_then_reads_again_by_itself(
@@ -201,9 +200,9 @@ def test_a_second_reading_whose_worker_died_can_be_sent_again(
 ) -> None:
     settings.TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend"}}
     paste(clerk, report)
-    assert "查看进度或取消" in post(clerk, report, "second-reading", send="").text
+    assert post(clerk, report, "second-reading", send="").context["model_request"].is_open
     ModelRequest.objects.update(state=State.RUNNING, seen_at=timezone.now() - timedelta(minutes=2))
-    assert "后台程序中途停了" in sign_off_page(clerk, report).text
+    assert "后台程序中途停了" in PaperPage(clerk, report).part("second-reading/").text
     chat_server.queue("第3句：是水利站修的")
     post(clerk, report, "second-reading", send="")
     assert answer_reading.module_path in WAITING_TASKS

@@ -121,7 +121,7 @@ def test_a_paper_is_filled_again_for_another_period_in_her_own_file(clerk: Clien
     sent = {"source": f"report-{first.key}", "span": "h2"}
     clerk.post("/report/new/?year=2025", sent)
     again = PaperPage(clerk, Report.objects.latest("pk"))
-    assert "下半年" in again.text
+    assert again.row("上半年").is_marked
     assert "建议1件" in again.text
     assert again.row("12棵").is_marked
     assert word_file_of(again.report) is not None

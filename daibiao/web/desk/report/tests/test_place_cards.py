@@ -14,7 +14,7 @@ from daibiao.papers.reports.links import IN_BULK, Linker
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.tests.cited_town import a_cited_report, link_request_of
 from daibiao.web.desk.report.edit_routes import EDITS
-from tests.support.builders import a_township, a_training, an_account
+from tests.support.builders import a_county, a_township, a_training, an_account
 from tests.support.forms import open_form
 from tests.support.link_answers import answer_to
 from tests.support.paper_page import PaperPage
@@ -280,6 +280,8 @@ def test_a_typed_number_that_agrees_needs_no_source(clerk: Client) -> None:
 
 def test_no_edit_is_open_to_a_reader(clerk: Client, recorded_town: Township) -> None:
     page, reader = paper(clerk, "订报刊XX份。"), Client()
+    recorded_town.county = a_county()
+    recorded_town.save()
     reader.force_login(an_account(Role.COUNTY, recorded_town))
     assert {reader.post(f"{page.url}{verb}/").status_code for verb in EDITS} == {403}
     assert clerk.post(f"{page.url}no-such-verb/").status_code == 404

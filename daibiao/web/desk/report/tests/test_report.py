@@ -16,6 +16,7 @@ from daibiao.text.proofreading.run import proofread
 from daibiao.web.tests.reporting import PAST, TIMES
 from tests.support.builders import a_report, a_township, a_training, an_account, some_opinions
 from tests.support.html import unindented
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -50,15 +51,13 @@ def text(report: Report) -> str:
 
 def test_report_list_without_reports_shows_a_first_step(clerk: Client) -> None:
     page = shown(clerk, "/report/")
-    assert "还没有报告" in page
+    assert "还没有文稿" in page
     assert 'name="source" value="presidium"' in page
 
 
-def test_reports_of_other_years_stand_below(clerk: Client, report: Report) -> None:
+def test_reports_of_other_years_stand_in_the_same_list(clerk: Client, report: Report) -> None:
     Report.objects.filter(pk=report.pk).update(year=2024)
     page = shown(clerk, "/report/")
-    assert "还没有报告" in page
-    assert "其他年度" in page
     assert report.name in page
 
 
@@ -100,10 +99,10 @@ def test_the_text_is_shown_before_it_is_proofread(clerk: Client, report: Report)
 
 
 def test_findings_jump_to_their_place(clerk: Client, report: Report) -> None:
-    page = shown(clerk, at(report, "side/"))
-    assert '<mark class="is-warn" id="f' in page
-    assert "改成“部署”" in page
-    assert "编发简报" in page
+    page = PaperPage(clerk, report)
+    *_, blank, typo, _ = page.todos
+    assert [page.text[slice(*item.spans[0])] for item in (blank, typo)] == ["XX期", "布署"]
+    assert page.labels(typo)[0] == "改成“部署”"
 
 
 def test_sidebar_lists_are_returned_alone_for_script_requests(
@@ -167,9 +166,9 @@ def test_finding_can_be_dismissed_and_reopened(clerk: Client, report: Report) ->
     blank = clerk.post(at(report, "keep/"), {"identity": remark.identity, "reason": " "})
     assert (blank.status_code, list(blank.context["form"].errors)) == (422, ["reason"])
     press(clerk, report, "keep", identity=remark.identity, reason="引文原样")
-    assert "引文原样" in shown(clerk, at(report, "side/"))
+    assert "引文原样" in shown(clerk, at(report, "outline/"))
     press(clerk, report, "heed", identity=remark.identity)
-    assert "引文原样" not in shown(clerk, at(report, "side/"))
+    assert "引文原样" not in shown(clerk, at(report, "outline/"))
 
 
 def test_numbers_are_counted_again_and_shown_old_and_new(
@@ -178,7 +177,7 @@ def test_numbers_are_counted_again_and_shown_old_and_new(
     assert "没有可以更新的" in press(clerk, report, "refresh")
     a_training(town, date(2025, 6, 1), "另一场")
     of_open_editor = clerk.get(at(report, "side/"), headers={"HX-Request": "true"})
-    assert "与台账不符 1" in unindented(of_open_editor.text)
+    assert "写的是“1场次”，台账里现在是“2场次”" in of_open_editor.text
     assert "已按台账更新1处" in press(clerk, report, "refresh")
     page = unindented(shown(clerk, at(report, "side/")))
     assert '<td class="n was">1场次</td><td class="n now">2场次</td>' in page
@@ -249,9 +248,10 @@ def test_figure_chosen_by_another_town_is_offered_and_labelled(
     start = text(theirs).index("XX期")
     press(other, theirs, "bind", start=start, end=start + 3, code="training.sessions")
     assert "编发简报XX期" in text(report)
-    (offer, *_) = clerk.get(at(report, "values/")).context["rows"][0][0].offers
+    paper = PaperPage(clerk, report)
+    offer = paper.row("XX期").offers[0]
     assert (offer.fact.key, offer.words) == ("training.sessions", "1期")
-    assert "本县其他乡镇选过" in shown(clerk, at(report, "values/"))
+    assert "本县其他乡镇选过" in paper.card("XX期").text
     start = text(report).index("XX期")
     press(clerk, report, "bind", start=start, end=start + 3, code="training.sessions")
     press(clerk, report, "bind", start=start, end=start + 1, code="activities.held")

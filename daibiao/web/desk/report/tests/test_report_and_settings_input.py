@@ -20,7 +20,7 @@ SPAN = {"start": 0, "end": 2}
     ("path", "sent", "field", "kept"),
     [
         ("keep/", {"identity": "x", "reason": "长" * 201}, "reason", "长" * 201),
-        ("rewrite/", {"index": 0, "text": "长" * 60_001}, "text", "长" * 60_001),
+        ("word/", {"index": 0, "text": "长" * 60_001}, "text", "长" * 60_001),
         ("chart/", {"words": "代表接待选民", "after": "末尾"}, "after", "代表接待选民"),
         ("chart/", {"words": "长" * 61}, "words", "长" * 61),
     ],

@@ -13,10 +13,11 @@ from daibiao.core.registers.row_creation import record
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
-from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, retype, steer, text_of
+from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, retype, text_of
 from daibiao.records.matters.anonymization import anonymize_speaker
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_village
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -119,8 +120,11 @@ def test_she_can_come_back_and_choose_otherwise(
     clerk: Client, town: Township, opinions: dict[str, Opinion]
 ) -> None:
     report = drafted(town)
-    (slot,) = (one.slot for one in clerk.get(f"/report/{report.pk}/side/").context["unseen_cases"])
-    assert "灯头" not in steer(report, "remove_case", "灯头", slot)
+    page = PaperPage(clerk, report)
+    (case,) = (one for one in page.todos if one.case)
+    page.press(case, "删除")
+    report.refresh_from_db()
+    assert "灯头" not in page.text
     choose(clerk, report, {opinions["letter"]: BRIDGE})
     again = form_for(page_of(clerk, report), opinions["letter"])
     assert (again["keep"].value(), again.typed) == (True, BRIDGE)

@@ -38,7 +38,7 @@ def text(report: Report) -> str:
 
 def test_export_warns_about_open_blanks(clerk: Client, report: Report) -> None:
     page = shown(clerk, at(report, "export/docx/"))
-    assert "还有 1 处没有数，仍要导出吗" in page
+    assert "空着的1处在Word 文档里仍然空着" in page
     assert "XX期" in page
     assert not Entry.objects.filter(verb="export").exists()
     assert clerk.get(at(report, "export/exe/")).status_code == 404

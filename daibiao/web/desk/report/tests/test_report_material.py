@@ -26,6 +26,7 @@ from daibiao.text.documents import docx
 from daibiao.text.documents.text_to_paper import paper_from_text
 from tests.support.builders import some_opinions
 from tests.support.forms import PageForm, form_having, open_form
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BULLETIN = """\
@@ -229,7 +230,8 @@ def test_an_uploaded_report_proposes_its_goal_and_asks_about_its_practice(
 ) -> None:
     words = "青山镇2024年总结\n紧扣“果畜强镇”目标履职。创新开展“板凳议事会”，5月12日召开3场。"
     report = drafted(town, "", words=words)
-    assert "“板凳议事会”今年还在做吗" in clerk.get(f"/report/{report.pk}/side/").text
+    paper = PaperPage(clerk, report)
+    assert any("“板凳议事会”今年还在做吗" in paper.card(item).text for item in paper.todos)
     page = clerk.get(f"/report/material/?report={report.pk}").text
     assert all(f'value="{name}"' in page for name in ("果畜强镇", "板凳议事会"))
 

@@ -45,7 +45,7 @@ def test_an_officer_writes_opens_and_signs_it(town: Township) -> None:
     page = officer.post("/county/report/", sent, follow=True).content.decode()
     report = Report.objects.get()
     assert "收集群众意见建议5条" in draft_of_report(report).text
-    assert "年度报告" in page  # the county's own menu stands around it
+    assert 'href="/county/report/"' in page  # the county's own menu stands around it
     evidence = officer.get(f"/evidence/opinions.received/?report={report.pk}").content.decode()
     assert "各乡镇" in evidence
     assert "town=shuiyuan" in evidence

@@ -15,13 +15,14 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.ops.archive import iter_documents
+from daibiao.papers.reports.filling.todo_list import TodoItem
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.text.documents.reader import parse_document
 from daibiao.web.tests.past_reports import a_photo, last_years_report
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import a_township, an_account
-from tests.support.html import unindented
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 IMAGE = re.compile(r'<img data-inset="([^"]+)"[^>]* src="([^"]+)"')
@@ -90,19 +91,19 @@ def test_pictures_are_served_only_to_report_readers(
 
 
 def test_each_picture_can_be_kept_or_removed(clerk: Client, report: Report) -> None:
-    def press(**more: str) -> None:
-        page = unindented(clerk.get(f"/report/{report.pk}/side/").content.decode())
-        identity = re.findall(r">图片</a>.*?name=\"identity\" value=\"(\w+)\"", page, re.DOTALL)[0]
-        report.refresh_from_db()
-        sent = {"version": report.version, "identity": identity, **more}
-        assert clerk.post(f"/report/{report.pk}/mend/", sent).status_code == 302
+    page = PaperPage(clerk, report)
 
-    press()
+    def pictures() -> list[TodoItem]:
+        paragraphs = draft_of_report(page.report).paragraphs
+        return [one for one in page.todos if paragraphs[one.paragraph].is_pictured]
+
+    page.press(pictures()[0], "删除")
+    report.refresh_from_db()
     assert len(pictures_in(clerk, report)) == 2
     assert "图1" not in "".join(text for _, text in kinds(report))
-    press(stays="kept")
+    page.press(pictures()[0], "保留")
     assert len(pictures_in(clerk, report)) == 2
-    assert ">图片</a>" not in unindented(clerk.get(f"/report/{report.pk}/side/").content.decode())
+    assert pictures() == []
 
 
 def test_a_picture_of_another_report_is_not_taken_in(clerk: Client, report: Report) -> None:
@@ -124,7 +125,8 @@ def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, repo
 
     picture = a_photo("white").picture
     assert picture is not None
-    page = clerk.get(f"/report/{report.pk}/side/").content.decode()
+    paper = PaperPage(clerk, report)
+    page = "".join(paper.card(item).text for item in paper.todos)
     old = re.findall(r"\?instead=(\w+)\"", page)
     assert len(old) == 1  # of two side by side nobody can tell which is meant
     assert "换一张" in page

@@ -8,6 +8,7 @@ from daibiao.core.people.models import Identity, Role
 from daibiao.core.registers.row_creation import record
 from daibiao.papers.reports.signing.approval import add_remark
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted
+from daibiao.papers.reports.uploads.reader import read_uploaded_report
 from daibiao.records.households.models import Household
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import FollowUp
@@ -48,18 +49,17 @@ def test_a_unit_reads_the_household_of_its_item_and_never_a_confidential_speaker
 def test_the_county_reads_no_remarks_and_gets_its_own_text_back(roles: Roles) -> None:
     report, county = drafted(roles.town), roles.county
     add_remark(report=report, paragraph=1, words="这一段太空", by=OPERATOR)
-    for page in (f"/report/{report.pk}/read/", f"/report/{report.pk}/side/"):
-        assert "这一段太空" in read(roles.clerk, page)
-        assert "这一段太空" not in read(county, page)
-    sentence = f"全年接待{SPEAKER}（{PHONE}）等群众3人次。"
-    page = county.post("/report/verify/", {"text": sentence}).text
-    assert "蒲**" not in page
-    assert "****" not in page
+    assert "这一段太空" in read(roles.clerk, f"/report/{report.pk}/side/")
+    assert "这一段太空" not in read(county, f"/report/{report.pk}/side/")
+    assert county.get(f"/report/{report.pk}/read/").status_code == 403
+    sent = {"source": "file", "text": f"全年接待{SPEAKER}（{PHONE}）等群众3人次。"}
+    file = county.post("/report/new/", sent).getvalue()
+    assert f"全年接待{SPEAKER}（" in read_uploaded_report(file).text
 
 
 def test_sending_for_approval_names_the_reader_and_only_that_draft_waits(roles: Roles) -> None:
     sent, _ = drafted(roles.town), drafted(roles.town, "summary")
-    ask = {"do": "ask", "version": sent.version}
+    ask = {"step": "asked", "version": sent.version}
     chair = Identity.objects.get(role=Role.PRESIDIUM)
     page = roles.clerk.post(f"/report/{sent.pk}/read/", ask, follow=True).text
     assert f"{chair.user}登录后" in page

@@ -21,6 +21,7 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.masking import mask_draft
 from daibiao.papers.reports.queries import draft_of_report, earlier_of, review_of
@@ -41,6 +42,7 @@ from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Letter, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_session, a_township, some_opinions
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -110,9 +112,9 @@ def test_a_reversed_meaning_does_not_agree_until_it_is_confirmed(
     preview = upload(clerk, report, file)
     assert "“全部”没能核对" in preview.text
     accept(clerk, report, preview)
-    page = sign_off_page(clerk, report)
-    assert "2处照台账填上，0处数字、日期和名称与台账一致" in page.text
-    assert "其余2条也已全部办结" in page.text
+    page = PaperPage(clerk, report)
+    assert "2处照台账填上，0处数字、日期和名称与台账一致" in page.part("side/").text
+    assert "其余2条也已全部办结" in page.part("sign-off/").text
     assert "还不能定稿" in post(clerk, report, "sign-off").text
 
 
@@ -134,7 +136,9 @@ def test_an_error_is_signed_with_a_reason_and_can_be_heeded_again(
     retype(report, "人次。", "户。")
     (remark,) = review_of(report).errors
     assert "还不能定稿" in post(clerk, report, "sign-off").text
-    post(clerk, report, "sign-off", **{f"reason.{remark.identity}": "按户统计的"})
+    page = PaperPage(clerk, report)
+    page.press(page.todos[0], "保留原文", reason="按户统计的")
+    page.sign()
     assert remark.finding.quote in [found["quote"] for found in report.editions.get().findings]
     heed_finding(report=report, identity=remark.identity, by=OPERATOR)
     assert [one.finding.quote for one in review_of(report).errors] == [remark.finding.quote]
@@ -183,10 +187,14 @@ def test_each_planted_distortion_is_shown_and_none_is_signed_unticked(
     preview = rewritten(clerk, speech, edits, "这一稿的语气比原稿朴实，供参考。")
     assert "没有勾选" in preview.text
     assert "供参考" not in text_of(speech)
-    sentences = sign_off_page(clerk, speech).context["sentences"]
-    errors = "".join(shown.sentence.text for shown, _ in sentences.errors)
+    told = [
+        (one.kind, one.sentence.text if one.sentence else one.row.place.sentence.text)
+        for one in PaperPage(clerk, speech).todos
+        if one.sentence or one.row
+    ]
+    errors = "".join(text for kind, text in told if kind is TodoKind.ERROR)
     assert all(words in errors for words in ("旧灌渠", "马家河村河堤"))
-    looks = "".join(shown.sentence.text for shown in (*sentences.looks, *sentences.unsourced))
+    looks = "".join(text for kind, text in told if kind is not TodoKind.ERROR)
     assert all(words in looks for words in (invented, "虽已全部完工"))
     assert post(clerk, speech, "sign-off").status_code == 422
 
@@ -204,13 +212,10 @@ def test_a_faithful_rewrite_is_settled_by_one_tick_and_a_refresh_leaves_its_word
     text = text_of(speech)
     refresh(report=speech, version=speech.version, by=OPERATOR)
     assert text_of(speech) == text
-    context = sign_off_page(clerk, speech).context
-    assert not context["lacking"]
-    sentences = context["sentences"]
-    assert sentences.errors == sentences.looks == []
-    (case,) = (fact for passage in sentences.rest for fact in passage.facts if "轮灌" in fact.text)
+    sentences = sign_off_page(clerk, speech).context["sentences"]
+    (case,) = (fact for one in sentences.passages for fact in one.facts if "轮灌" in fact.text)
     assert case.url.startswith("/registers/suggestions/")
-    post(clerk, speech, "sign-off", accepted=sentences.rest_identities)
+    post(clerk, speech, "sign-off", accepted=sentences.identities_to_read)
     assert from_stored(speech.editions.get().paragraphs).text == text
 
 
@@ -255,7 +260,8 @@ def test_comments_stay_beside_their_paragraph_until_dealt_with(
     assert "加上防汛工作（周主席）" in upload(clerk, report, saved.getvalue()).text
     draft = draft_of_report(report).spliced(1, 1, [Paragraph("body", ("各位代表：",))])
     save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
-    assert 'data-card="4"' in clerk.get(f"/report/{report.pk}/side/").text
+    todos = PaperPage(clerk, report).todos
+    assert [one.paragraph for one in todos if one.kind is TodoKind.COMMENT] == [4]
     refused = post(clerk, report, "sign-off", accepted=ticks(report))
     assert re.search("还不能定稿：第5段“群众意见.*加上防汛工作", refused.text)
     post(clerk, report, "settle", identity=review_of(report).comments[0].identity)
@@ -297,7 +303,9 @@ def test_overlap_is_shown_as_a_share_only(clerk: Client, town: Township) -> None
     other = a_township(county=town.county, name="石门镇", code="shimen")
     a_paper(other, "深入开展代表活动。", "石门的秘密。")
     a_paper(town, "深入开展代表活动。修好了下湾村水管。", year=2024)
-    page = sign_off_page(clerk, a_paper(town, "深入开展代表活动。修好了下湾村水管。"))
+    report = a_paper(town, "深入开展代表活动。修好了下湾村水管。")
+    PaperPage(clerk, report).settle_all()
+    page = sign_off_page(clerk, report)
     assert [one.percent for one in page.context["repetitions"]] == [100, 50]
     assert "秘密" not in page.text
 
@@ -315,8 +323,7 @@ def test_a_whole_paper_is_pasted_back_and_checked(clerk: Client, report: Report)
     accept(clerk, report, preview)
     assert text_of(report).startswith("人大工作报告\n")
     assert [placed.chip.text for placed in draft_of_report(report).chips] == ["3", "近300", "2"]
-    mismatch = sign_off_page(clerk, report).text
-    assert "写的是“3”，台账里是“1”" in mismatch
+    assert "写的是“3次”，台账里现在是“1次”" in sign_off_page(clerk, report).text
 
 
 def test_the_placeholders_of_an_earlier_releases_copy_are_restored(
@@ -336,7 +343,7 @@ def test_a_refresh_never_rewrites_a_name_in_her_sentence(clerk: Client, town: To
     report = a_paper(town, "工作报告", f"代表在{home}等处接待群众【298#reception.visitors】人次。")
     shortened = "代表在柳湾村等代表之家接待群众298人次。"
     accept(clerk, report, post(clerk, report, "word", text=f"工作报告\n{shortened}"))
-    assert not sign_off_page(clerk, report).context["lacking"]
+    assert PaperPage(clerk, report).can_be_signed
     refresh(report=report, version=report.version, by=OPERATOR)
     assert shortened in text_of(report)
     typed = a_paper(town, f"代表在{home}接待群众。")
@@ -361,7 +368,7 @@ def test_the_side_lists_notice_a_record_written_between_two_requests(
 
     def changed() -> int:
         side = clerk.get(f"/report/{report.pk}/side/", headers={"hx-request": "1"})
-        return len(side.context["reviewed"].changed)
+        return sum(line.item.chip is not None for line in side.context["lines"])
 
     assert changed() == 0
     an_inspection(town, "视察养老院", date(2025, 6, 12))

@@ -71,7 +71,7 @@ def test_a_report_speaks_of_a_year_or_a_quarter(
     report = Report.objects.get()
     assert (report.first.isoformat(), report.last.isoformat()) == (first, last)
     assert report.name == name
-    assert "这类报告要有的部分" in shown(clerk, f"/report/{report.pk}/side/")
+    assert "这类报告要有的部分" in shown(clerk, f"/report/{report.pk}/outline/")
 
 
 def test_days_are_typed_as_people_type_them(clerk: Client) -> None:
@@ -112,7 +112,7 @@ def test_headings_and_tables_of_a_word_file_stay(clerk: Client) -> None:
 @pytest.mark.parametrize(
     ("sent", "why"),
     [
-        ({"source": "file"}, "请选择以前的报告"),
+        ({"source": "file"}, "请选择文件"),
         ({"source": "file", "file": ("a.pdf", b"%PDF-1.4 x")}, "PDF"),
         ({"source": "summary", "last": "2024-01-01"}, "截止日早于期初"),
         ({"source": "summary", "first": ""}, "两天都填上"),
@@ -155,15 +155,14 @@ def of_last_year(town: Township, period: Period) -> Report:
     return start_report(start=start, by=OPERATOR)
 
 
-def test_last_years_report_of_this_office_is_the_first_choice(
+def test_last_years_report_of_this_office_is_filled_again_from_the_list(
     clerk: Client, town: Township
 ) -> None:
     half = of_last_year(town, Period(date(2024, 1, 1), date(2024, 6, 30)))
     whole = of_last_year(town, Period.year(2024))
-    assert f'value="report-{whole.pk}" checked' in unindented(shown(clerk, "/report/new/"))
     assert f"/report/new/?source=report-{half.pk}" in unindented(shown(clerk, "/report/"))
     asked = f"report-{half.pk}"
-    assert f'value="{asked}" checked' in unindented(shown(clerk, "/report/new/", source=asked))
+    assert f'value="{asked}"' in unindented(shown(clerk, "/report/new/", source=asked))
     for source, is_warned in ((whole, False), (half, True)):
         answer = clerk.post("/report/new/", {"source": f"report-{source.pk}", **TIMES}, follow=True)
         assert ("时间长短不同" in unindented(answer.content.decode())) == is_warned

@@ -57,7 +57,7 @@ def save(clerk: Client, page: str, *, every_item: bool = False, **fields: Any) -
     if every_item:
         fields["item"] = form.element.xpath(".//input[@name='item']/@value")
     answer = form.send(clerk, do="save", **fields)
-    assert answer.status_code == 302, answer.context["trouble"]
+    assert answer.status_code == 302, answer.context["why"]
     return str(clerk.get(page).context["outgoing"])
 
 
@@ -209,6 +209,6 @@ def test_a_stored_paper_with_a_personal_filter_still_opens(clerk: Client) -> Non
     pieces = ("联系户中缺劳力的", chip("households.linked@difficulty=缺劳力", "22"), "户。")
     stored = as_stored(Draft((Paragraph("title", ("总结",)), Paragraph(BODY, pieces))))
     Report.objects.update(paragraphs=stored)
-    for page in ("", "side/", "values/", "sign-off/", "polish/"):
+    for page in ("", "side/", "sign-off/", "polish/"):
         assert clerk.get(f"/report/{report.pk}/{page}").status_code == 200, page
     assert "缺劳力的22户" in text_of(clerk.get(f"/report/{report.pk}/export/txt/").getvalue())
