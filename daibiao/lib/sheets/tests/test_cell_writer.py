@@ -60,7 +60,7 @@ def test_the_numbers_stand_in_their_cells_and_the_look_stays(county_workbook: by
 def test_totals_are_recalculated_when_the_workbook_is_opened(county_workbook: bytes) -> None:
     made = fill_cells(county_workbook, {"附表1": {"B3": 14}})
     assert page_of(made)["B5"].value == "=SUM(B3:B4)"
-    assert openpyxl.load_workbook(BytesIO(made), data_only=True)["附表1"]["B5"].value is None
+    assert openpyxl.load_workbook(BytesIO(made), data_only=True)["附表1"]["B5"].value == 14
     assert b'fullCalcOnLoad="1"' in ZipFile(BytesIO(made)).read("xl/workbook.xml")
 
 

@@ -22,6 +22,7 @@ from daibiao.papers.reports.lists.records import ListedRecord, follows_subject, 
 from daibiao.papers.reports.lists.registers import DEPUTIES, ListedRegister, listed_registers
 from daibiao.papers.reports.lists.rows import WrittenList, write_lists
 from daibiao.papers.reports.lists.settings import (
+    BY_HAND,
     COLUMN,
     FIGURE,
     NOTHING,
@@ -182,7 +183,7 @@ def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
     listed, columns = reader.listed, reader.columns
     owner = sample_owner(listed.subject_kind)
     groups = {
-        "其他": [NOTHING, SERIAL, TOWN],
+        "其他": [NOTHING, BY_HAND, SERIAL, TOWN],
         listed.name: [COLUMN + name for name in columns],
         "每一行各自的数": [
             FIGURE + one.code for one in (figures_countable_for(owner) if listed.has_counts else ())

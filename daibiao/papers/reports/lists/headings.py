@@ -10,7 +10,16 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for, sample_owner
 from daibiao.papers.reports.lists.columns import ListColumn
 from daibiao.papers.reports.lists.registers import ListedRegister, figures_worded
-from daibiao.papers.reports.lists.settings import COLUMN, FIGURE, NOTHING, OPEN, SERIAL, TICK, TOWN
+from daibiao.papers.reports.lists.settings import (
+    BY_HAND,
+    COLUMN,
+    FIGURE,
+    NOTHING,
+    OPEN,
+    SERIAL,
+    TICK,
+    TOWN,
+)
 from daibiao.papers.reports.lists.titles import measure_in_title
 from daibiao.papers.reports.reader.label_counts import BlankContext, likely_labels, links_of_label
 from daibiao.papers.reports.reader.selection import OF_A_DEPUTY
@@ -165,4 +174,4 @@ def link_name(link: str, columns: Mapping[str, ListColumn]) -> str:
         return f"{figure.name}（{figure.unit}）"
     if link.startswith((COLUMN, TICK)) and name in columns:
         return columns[name].labels[0] + (f"为{choice}的打√" if choice else "")
-    return {SERIAL: "序号", TOWN: "乡镇名称", NOTHING: "不填"}.get(link, "")
+    return {SERIAL: "序号", TOWN: "乡镇名称", NOTHING: "不填", BY_HAND: "各行自己填"}.get(link, "")

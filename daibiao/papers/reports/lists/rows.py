@@ -23,6 +23,7 @@ from daibiao.papers.reports.lists.cells import ListCells
 from daibiao.papers.reports.lists.reading import FoundList
 from daibiao.papers.reports.lists.records import ListedRecord, bare_name
 from daibiao.papers.reports.lists.settings import (
+    BY_HAND,
     COLUMN,
     FIGURE,
     NOTHING,
@@ -31,8 +32,8 @@ from daibiao.papers.reports.lists.settings import (
     TICK,
     ListSettings,
 )
-from daibiao.papers.reports.reader.tables.column_sums import adds_up
-from daibiao.papers.reports.reader.tables.form_cells import names_total
+from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, adds_up
+from daibiao.papers.reports.reader.tables.form_cells import CellKind, kind_of, names_total
 from daibiao.papers.reports.values import format_number
 from daibiao.text.documents.blanks import BLANK, is_spare_row
 from daibiao.text.prose.cells import is_blank_cell
@@ -108,15 +109,16 @@ class _ListWriter:
         digest = sha256(
             repr((settings.links, settings.is_settled, paper, fresh)).encode()
         ).hexdigest()
+        rows = [*map(self._cells_of, old)]
         if digest != settings.digest:
             rows = self._with_open_places([*self._merged(pairs, fresh)], pairs)
-            total = [*self._total_row(draft.paragraphs[span.stop : span.stop + 1], rows)]
-            draft = draft.spliced(
-                span.start, span.stop + len(total), [*map(join_cells, rows), *total]
-            )
+            draft = draft.spliced(span.start, span.stop, map(join_cells, rows))
             span = range(span.start, span.start + len(rows))
             codes = tuple(row_code(one.key) for one in listed) if self._selects_rows else ()
             settings = settings.changed(digest=digest, listed=codes)
+        for total in self._total_row(draft.paragraphs[span.stop : span.stop + 1], rows):
+            if total.text.rstrip("\t") != draft.paragraphs[span.stop].text.rstrip("\t"):
+                draft = draft.spliced(span.stop, span.stop + 1, [total])
         return draft, WrittenList(settings, self.cells, span, records, not_found)
 
     @property
@@ -168,6 +170,9 @@ class _ListWriter:
                     is_typed = self.settings.name_column is not None
                     if is_typed and (has_blank or is_spare) and is_blank_cell(_text_of(row[at])):
                         row[at] = ()
+                elif link == BY_HAND:
+                    is_listed = bool(code_of_row(join_cells([old[at]])))
+                    row[at] = (BLANK,) if is_listed or not old[at] else old[at]
                 elif not _is_written(old[at]):
                     is_serial = link == SERIAL
                     serial = (chip(row_code(record.key), str(number)),)
@@ -196,8 +201,16 @@ class _ListWriter:
                     is_merged = any(isinstance(piece, Inset) for piece in cells[at])
                     if not (is_merged or _is_written(cells[at])):
                         total = self._sum(at, [_text_of(row[at]) for row in rows])
-                        cells[at] = (chip(LIST_TOTAL, total),) if total else ()
+                        # Typing into a blank renews the ordinary sum of its column at once.
+                        is_typed = self.settings.links[at] == BY_HAND
+                        code = COLUMN_SUM if is_typed else LIST_TOTAL
+                        cells[at] = (chip(code, total),) if total else self._unknown_total(at)
                 yield join_cells(cells)
+
+    def _unknown_total(self, at: int) -> CellPieces:
+        headings = self.settings.headings[at]
+        is_count = bool(headings) and kind_of(headings[-1]) is CellKind.NUMBER and adds_up(headings)
+        return (BLANK,) if is_count and self.settings.links[at] == BY_HAND else ()
 
     def _sum(self, at: int, texts: Sequence[str]) -> str:
         """Return "" unless the column has a sum, and each row its number."""
@@ -205,7 +218,9 @@ class _ListWriter:
         if link.startswith(TICK):
             return str(sum(map(bool, texts)))
         is_number = column in self.cells.columns and self.cells.columns[column].is_number
-        has_sum = (is_number or link.startswith(FIGURE) or link == OPEN) and column != "number"
+        has_sum = (
+            is_number or link.startswith(FIGURE) or link in {OPEN, BY_HAND}
+        ) and column != "number"
         if has_sum and texts and adds_up(self.settings.headings[at]):
             return (
                 format_number(sum(map(Decimal, texts)))

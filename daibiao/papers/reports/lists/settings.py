@@ -6,7 +6,7 @@ from typing import Any, Self
 from pydantic import BaseModel, ConfigDict
 
 # A column's link is one of these, or one of the prefixes with a column's name or a figure's code.
-OPEN, SERIAL, TOWN, NOTHING = "", "serial", "town", "nothing"
+OPEN, SERIAL, TOWN, NOTHING, BY_HAND = "", "serial", "town", "nothing", "hand"
 COLUMN, TICK, FIGURE = "column:", "tick:", "figure:"
 
 

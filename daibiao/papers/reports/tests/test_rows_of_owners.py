@@ -16,6 +16,8 @@ from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.links import load_links
+from daibiao.papers.reports.lists.choices import change_list, link_column
+from daibiao.papers.reports.lists.settings import BY_HAND, load_lists
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
@@ -53,6 +55,14 @@ def recorded_town(module_transaction: None) -> Township:
 
 def started(scope: Scope, text: str) -> Report:
     return template(scope, tabbed(text))
+
+
+def by_hand(report: Report) -> Report:
+    """Give each row of the list a blank of its own in every column that has no link."""
+    for column in load_lists(report.lists)[0].open_columns:
+        change = link_column(column, BY_HAND)
+        change_list(report=report, version=report.version, index=0, change=change, by=OPERATOR)
+    return report
 
 
 def answer(report: Report, typed: dict[int, str], linked: dict[int, str]) -> None:
@@ -101,14 +111,14 @@ def test_a_code_is_narrowed_to_a_village_and_back(code: str, of_village: str) ->
 
 def test_a_groups_row_is_offered_its_own_numbers_alone(town: Township) -> None:
     form = "统计表/小组|代表人数||/|小计|男|女/第一代表小组|__|__|__/第二代表小组|__|__|__"
-    rows = table_of(started(Scope(town, YEAR), form)).rows
+    rows = table_of(by_hand(started(Scope(town, YEAR), form))).rows
     firsts = ["".join(offer.words for offer in row.offers[:1]) for row in rows]
     assert firsts[:4] == ["2", "1", "1", "1"]
     assert all("@of=group." in one.link.operands[0].key for row in rows for one in row.offers)
 
 
 def test_a_column_is_linked_for_each_row_and_summed(town: Township) -> None:
-    report = started(Scope(town, YEAR), "统计表/村|甲项/柳湾村|__/上堡村|__/合计|__")
+    report = by_hand(started(Scope(town, YEAR), "统计表/村|甲项/柳湾村|__/上堡村|__/合计|__"))
     answer(report, {}, dict.fromkeys((0, 1), "figure:opinions.received"))
     assert text_of(report).endswith(tabbed("柳湾村|3/上堡村|1/合计|4"))
     for link in ("figure:sessions.held", "column:sex"):
@@ -145,7 +155,7 @@ def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township)
         assert text_of(report) == tabbed(
             f"代表登记卡/姓名|{name}|性别|女/特长|木工【待核】|届别|十八届/本人提出建议1件。"
         )
-    assert table_of(report).waiting == 1
+    assert len(table_of(report).todos) == 1
 
 
 def test_a_blank_behind_the_towns_label_gets_its_name(town: Township) -> None:

@@ -27,7 +27,7 @@ from daibiao.papers.reports.forms.outline import outdated_paragraphs
 from daibiao.papers.reports.forms.sections import is_prose
 from daibiao.papers.reports.links import Linker
 from daibiao.papers.reports.lists.choices import open_place_at
-from daibiao.papers.reports.lists.settings import NOTHING
+from daibiao.papers.reports.lists.settings import BY_HAND, NOTHING
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
@@ -128,8 +128,9 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> Card | None:
         for one in column.offers
     ]
     leave = Action("这一列不填", "list", {**fields, "value": NOTHING})
+    by_hand = Action("各行自己填", "list", {**fields, "value": BY_HAND})
     name = f"“{column.heading}”一列"
-    return Card(name, [f"{name}填什么？选一次，整列都填上。"], offers, [leave])
+    return Card(name, [f"{name}填什么？选一次，整列都填上。"], offers, [by_hand, leave])
 
 
 class CardBuilder:

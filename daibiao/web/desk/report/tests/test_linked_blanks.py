@@ -58,6 +58,9 @@ def test_a_column_is_linked_at_once_and_the_other_cells_are_left(
 ) -> None:
     form = "统计表/小组|甲项|乙项|丙项/第一代表小组|{}|{}|__/第二代表小组|{}|__|__"
     page = PaperPage(clerk, template(Scope(town, YEAR), tabbed(form.format("__", "__", "__"))))
+    assert len(page.todos) == 3
+    for index in (1, 2, 3):
+        page.edit("list", index=0, change="link", column=index, value="hand")
     (column,) = page.card("__").context["link_selects"]
     assert (column.label, column.choices[-1][1]) == ("整列改用", "清空，自己填")
     page.press("__", "确定", link="figure:suggestions.received")
