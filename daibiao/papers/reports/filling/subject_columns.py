@@ -19,17 +19,13 @@ from daibiao.papers.reports.reader.tables.form_cells import (
     bare_label,
     form_cells,
     names_town,
+    unfilled_offices,
 )
 from daibiao.papers.reports.renewing.edits import Edit
 from daibiao.papers.reports.renewing.names import TOWN_FIGURE
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})(?:[（(]盖?章[）)])?[：:]\s*$")
-# Nothing follows it but spaces, and then the line's end, a seal's place or the next label.
-_UNFILLED_OFFICE = lazy_re(
-    r"(?m)(?<![\u4e00-\u9fff])(?:填[报表]单位|单位名称|乡镇(?:[（(]街道[）)])?)(?:[（(][盖公]?章[）)])?[：:]"
-    r"(?=[ \u3000\xa0]*(?:$|[（(][盖公]?章|(?:填[报表]|审核|负责|联系|单位|日期|时间)\w{0,3}[：:]))"
-)
 _LABEL_WITHOUT_COLON = lazy_re(r"(?:姓名|性别|学历|文化程度|政治面貌)\Z")
 _BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
 _MAX_LOOKBACK = 20  # characters
@@ -133,7 +129,7 @@ class SubjectColumns:
             is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
             if town and cell.asks_for_town and not is_employer:
                 yield Edit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
-        for end in (match.end() for match in _UNFILLED_OFFICE.finditer(text)):
+        for end in unfilled_offices(text):
             if town:
                 yield Edit(start=end, end=end, text=town.name, figure=TOWN_FIGURE)
         for blank in find_name_blanks(text) if town else ():

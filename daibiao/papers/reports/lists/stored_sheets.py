@@ -23,8 +23,9 @@ from daibiao.papers.reports.lists.form_key import form_key
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.word_files import read_word_file
 from daibiao.papers.reports.queries import wanted_in
-from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
+from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign, unfilled_offices
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
+from daibiao.papers.reports.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents.reader_xlsx import workbook_lines
 
@@ -87,6 +88,8 @@ def _fillings(
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]
     context = wanted_in(Scope.of_report(report), report.year, codes)
+    for end in unfilled_offices(draft.text):
+        yield (end, end), (chip(TOWN_FIGURE, report.place.name), "人大")
     for address, span in spans.items():
         counted = context.values.get(linked.get(address, ""))
         if address in typed:
