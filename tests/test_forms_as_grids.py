@@ -30,6 +30,7 @@ from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.models import CountyTable, Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import retype
 from daibiao.papers.reports.tests.word_files import add_table, document_of
 from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
@@ -90,8 +91,12 @@ def deputy_card() -> bytes:
 
 
 def cell(clerk: Client, report: Report, heading: str) -> str:
-    """Return the span of the blank, or of the typed words, under this heading."""
-    return next(row.span for row in PaperPage(clerk, report).rows if row.heading == heading)
+    """Return the span of the cell behind this label, or of the one named as `row · column`."""
+    label, _, column = heading.partition(" · ")
+    rows = PaperPage(clerk, report).rows
+    if column:
+        return next(row.span for row in rows if label in row.before and row.heading == column)
+    return next(row.span for row in rows if row.before.endswith(f"{label}\t"))
 
 
 def type_into(clerk: Client, report: Report, words_by_heading: dict[str, str]) -> None:
@@ -116,7 +121,9 @@ def test_a_list_is_signed_with_its_totals_and_every_other_word_as_it_was(clerk: 
     assert rows_in(report)[5:8] == ["3|东岭村代表之家|2|27|__", "4|__|__|__|__", "合计||6|66|__"]
     type_into(clerk, report, dict(zip(SCORES, ("90", "80", "70"), strict=True)))
     assert rows_in(report)[7] == "合计||6|66|240"
-    type_into(clerk, report, {SCORES[2]: "75"})
+    retype(report, "\t70", "\t75")
+    PaperPage(clerk, report).part("side/?follow")
+    report.refresh_from_db()
     assert rows_in(report)[7] == "合计||6|66|245"
 
     text = read(clerk.get(f"{sign(clerk, report)}export/docx/").content)

@@ -11,7 +11,7 @@ from django.test import Client
 from daibiao.core.people.models import Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import IN_BULK, Verdict
 from daibiao.papers.reports.facts.town_setting import held_sessions
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
@@ -81,7 +81,7 @@ def test_offers_that_she_takes_are_her_choices(clerk: Client, own_deputies: list
     page = PaperPage(clerk, report)
     page.edit("choose", choice=[f"{row.span} {row.first_key}" for row in rows_of(report)[:2]])
     assert body_of(report).startswith(f"在{total}名代表中，妇女代表{women}名，非党员代表XX名")
-    assert cards_of(clerk, report).count("（人工选定）") == 2
+    assert cards_of(clerk, report).count(f"（{IN_BULK}）") == 2
 
 
 def test_a_session_in_the_title_is_the_subject(clerk: Client, town: Township) -> None:

@@ -111,12 +111,12 @@ def test_another_subject_refills_the_paper_as_if_it_had_been_chosen_at_first(
 
 
 @pytest.mark.parametrize("opening", ["五年来", "本届以来", "2022年以来"])
-def test_one_years_count_is_neither_filled_nor_offered_for_several_years(
+def test_one_years_count_is_neither_filled_nor_highlighted_for_several_years(
     clerk: Client, opening: str
 ) -> None:
     report = pasted(clerk, OF_TERM.format(opening))
     assert body_of(report) == OF_TERM.format(opening).partition("\n")[2]
-    assert not re.search("<b>[48]", cards_of(clerk, report))
+    assert [row.likely_offer for row in PaperPage(clerk, report).rows if row.likely_offer] == []
 
 
 def test_a_term_asks_for_its_first_day_and_then_for_the_years_that_it_lacks(clerk: Client) -> None:

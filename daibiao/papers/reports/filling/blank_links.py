@@ -1,7 +1,7 @@
 """Link a blank, or a whole column or row of a table, to a figure or to a column of a record."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 
 from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
@@ -23,7 +23,6 @@ from daibiao.papers.reports.filling.template_blanks import (
 from daibiao.papers.reports.linking.filling import Filling
 from daibiao.papers.reports.queries import wanted_in
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
-from daibiao.papers.reports.values import with_typed_number
 
 Choices = list[tuple[str, str]]  # links with their labels
 _NOUNS = {
@@ -36,14 +35,6 @@ _NOUNS = {
 class LinkGone(Refused):
     def __init__(self) -> None:
         super().__init__("所选的内容不能填在这里，没有改动。请看过现在的表再选一次。")
-
-
-@dataclass(frozen=True)
-class GridAnswers:
-    """By the spans of blanks: the words that replace theirs, and the links that were chosen."""
-
-    retyped: Mapping[str, str] = field(default_factory=dict)
-    linked: Mapping[str, str] = field(default_factory=dict)
 
 
 class BlankLinker:
@@ -80,17 +71,13 @@ class BlankLinker:
                 value = self.columns.chip(owner, link.removeprefix(COLUMN))
                 yield from [(link, label, value.text)] if value else ()
 
-    def fillings(self, answers: GridAnswers) -> list[Filling]:
-        """Return what the answers write into the paper. Raises LinkGone."""
+    def fillings(self, links: Mapping[str, str]) -> list[Filling]:
+        """Return what the links, by the spans of their blanks, write. Raises LinkGone."""
         blanks = {blank.span: blank for blank in self.template.blanks}
-        if not blanks.keys() >= {*answers.retyped, *answers.linked}:
+        if not blanks.keys() >= links.keys():
             raise LinkGone
-        linked = {self._widened(blanks[span], link): link for span, link in answers.linked.items()}
-        written: dict[Blank, Sequence[Piece]] = dict(self._linked(linked))
-        for span, typed in answers.retyped.items():
-            blank, words = blanks[span], " ".join(typed.split())
-            written[blank] = (with_typed_number(blank.mark, words) if words else blank.mark,)
-        return [Filling(one.start, one.end, tuple(pieces)) for one, pieces in written.items()]
+        linked = {self._widened(blanks[span], link): link for span, link in links.items()}
+        return [Filling(one.start, one.end, tuple(pieces)) for one, pieces in self._linked(linked)]
 
     def _widened(self, blank: Blank, link: str) -> Blank:
         """Take in the noun that the column's value brings along: 河湾村 fills all of XXX村."""
@@ -131,11 +118,13 @@ class BlankLinker:
                 continue
             yield blank, blank.filled_with(value) or (blank.mark,)
 
-    def places(self, places: Iterable[TemplatePlace], answers: GridAnswers) -> set[TemplatePlace]:
+    def places(
+        self, places: Iterable[TemplatePlace], links: Mapping[str, str]
+    ) -> set[TemplatePlace]:
         """Return the report's places with the chosen links. A chip holds a figure's itself."""
         kept = set(places)
-        for given in (one for one in self.template.blanks if one.span in answers.linked):
-            link = answers.linked[given.span]
+        for given in (one for one in self.template.blanks if one.span in links):
+            link = links[given.span]
             blank = self._widened(given, link)
             own = {one for one in kept if one.start < blank.end and blank.start < one.end}
             kept -= {one for one in own if one.link or one.is_left or blank != given}

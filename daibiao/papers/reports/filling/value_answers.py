@@ -21,7 +21,7 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.facts.phrase_meanings import remember_link
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
-from daibiao.papers.reports.filling.blank_links import BlankLinker, GridAnswers
+from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
@@ -42,6 +42,7 @@ class TableAnswers:
     `typed` has the words for open or filled rows, and `chosen` an offer's `key`, `none` or an
     OPERAND. The marked words of the row `kept` stay, and the row `corrected` takes its recorded
     value. The blanks of the rows `left` stay, and the row `reopened` is to be filled after all.
+    `linked` has the column or figure that each of these blanks is to follow.
     `in_bulk` are those of the `chosen` that one press took for a whole paragraph.
     """
 
@@ -52,7 +53,7 @@ class TableAnswers:
     corrected: str = ""
     left: Collection[str] = ()
     reopened: str = ""
-    blanks: GridAnswers = field(default_factory=GridAnswers)
+    linked: Mapping[str, str] = field(default_factory=dict)
     in_bulk: Collection[str] = ()
 
     @property
@@ -79,7 +80,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
         new = {key: link for _, key, link in chosen}
         notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
         typed, places = _written_and_linked(table, rows, answers, by)
-        named |= {*answers.blanks.linked, *answers.blanks.retyped}
+        named |= answers.linked.keys()
         filled = None
         if new or typed:
             filled = fill_as_chosen(reader, notes, earlier, new, typed, template=table.places)
@@ -136,10 +137,10 @@ def _written_and_linked(
     linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
     linked = [
         one
-        for one in linker.fillings(answers.blanks)
+        for one in linker.fillings(answers.linked)
         if not any(row.start < one.end and one.start < row.end for row in rows)
     ]
-    places = linker.places(_places_after(table, answers), answers.blanks)
+    places = linker.places(_places_after(table, answers), answers.linked)
     return [*_written(rows, answers, table.reader.draft.text), *linked], dump_places(places)
 
 

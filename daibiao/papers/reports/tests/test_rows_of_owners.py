@@ -13,7 +13,7 @@ from daibiao.lib.sheets import read_bytes
 from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.filling.blank_links import GridAnswers, LinkGone
+from daibiao.papers.reports.filling.blank_links import LinkGone
 from daibiao.papers.reports.filling.county_tables import workbooks
 from daibiao.papers.reports.filling.county_tables.grid import offers_for_cell
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper
@@ -72,7 +72,7 @@ def answer(report: Report, typed: dict[int, str], linked: dict[int, str]) -> Non
     answers = TableAnswers(
         version=report.version,
         typed={spans[at]: words for at, words in typed.items()},
-        blanks=GridAnswers(linked={spans[at]: link for at, link in linked.items()}),
+        linked={spans[at]: link for at, link in linked.items()},
     )
     take_answers(report=report, answers=answers, by=OPERATOR)
     report.refresh_from_db()

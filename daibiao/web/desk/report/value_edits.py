@@ -6,7 +6,6 @@ from django import forms
 
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.editing.storage import Conflict
-from daibiao.papers.reports.filling.blank_links import GridAnswers
 from daibiao.papers.reports.filling.borrowed_rows import keep_words, take_alternative
 from daibiao.papers.reports.filling.rescoping import rescope_paragraph
 from daibiao.papers.reports.filling.stored_table import table_of
@@ -98,7 +97,7 @@ def reopen_blank(form: PlacesForm, report: Report, by: Author) -> str:
 
 def link_blanks(form: LinkForm, report: Report, by: Author) -> str:
     linked = dict.fromkeys(form.spans, form.cleaned_data["link"])
-    return _answer(form, report, by, blanks=GridAnswers(linked=linked))
+    return _answer(form, report, by, linked=linked)
 
 
 def change_paragraph_scope(form: ParagraphScopeForm, report: Report, by: Author) -> str:

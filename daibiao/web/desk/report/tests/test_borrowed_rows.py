@@ -71,7 +71,9 @@ def test_signing_tells_what_came_with_the_template(clerk: Client) -> None:
     document.add_paragraph("代表们为修桥捐款10万元。")
     document.save(file)
     report = start(clerk, file=SimpleUploadedFile("借.docx", file.getvalue()))
-    PaperPage(clerk, report).settle_all()
+    paper = PaperPage(clerk, report)
+    paper.press("10万元", "保留原文")
+    paper.settle_all()
     report.refresh_from_db()
     url = f"/report/{report.pk}/sign-off/"
     page = clerk.get(url)

@@ -79,8 +79,8 @@ def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
     text = "总结/收到代表建议XX件。召开人代会XX次。/上半年收到代表建议XX件。/村|甲项/柳湾村|__"
     table = table_of(template(Scope(town, YEAR), tabbed(text)))
     scopes = ParagraphScopes(table)
-    blanks = sorted((row for row in table.rows if not row.is_routine), key=lambda row: row.start)
-    first, _, *_, half, cell = map(scopes.shown, blanks)
+    blanks = sorted(table.rows, key=lambda row: row.start)
+    first, half, cell = (scopes.shown(row) for row in blanks if row.words in {"4件", "3件", "__"})
     assert first
     assert half
     assert cell is None
