@@ -23,9 +23,15 @@ from daibiao.figures.count import count
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Publication
 from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.signing.publishing import published_reports
+from daibiao.papers.reports.sheet.public_text import PublicText
+from daibiao.papers.reports.signing.publishing import (
+    public_name,
+    published_reports,
+    text_of_edition,
+)
 from daibiao.papers.walls.queries import boards_of
 from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_of
@@ -109,7 +115,10 @@ def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
         "published": list_published_opinions(Q(home=home) | Q(home=None), today, public),
         "residents": _other_residents(home, today),
         "photos": _find_public_photos(home, public),
-        "reports": published_reports(home.township, today)[:MAX_REPORTS],
+        "reports": [
+            (one, public_name(one.edition))
+            for one in published_reports(home.township, today)[:MAX_REPORTS]
+        ],
         "is_closed": is_closed(home),
     }
     return _limit_caching(render(request, "public/home.html", context), public)
@@ -210,15 +219,18 @@ def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
     town = resolve_code(token).town
     rows = published_reports(town, timezone.localdate())
     publication: Publication = get_object_or_404(rows, pk=pk)
-    paper = paper_of(from_stored(publication.edition.paragraphs))
+    edition = publication.edition
+    paper = paper_of(from_stored(edition.paragraphs))
     # A county's report tells of all its towns.
-    set_towns_shown([*publication.edition.report.towns.values_list("pk", flat=True)])
+    set_towns_shown([*edition.report.towns.values_list("pk", flat=True)])
     clear = current_reader().clear
+    star = PublicText(text_of_edition(edition), ResidentNames(edition.report.towns)).star
     context = {
         "token": token,
         "town": town,
         "shown": publication,
-        "blocks": [(block.kind.level, clear(block.text)) for block in paper.blocks],
+        "name": star(clear(edition.name)),
+        "blocks": [(block.kind.level, star(clear(block.text))) for block in paper.blocks],
     }
     return render(request, "public/report.html", context)
 

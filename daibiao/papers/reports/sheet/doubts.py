@@ -86,7 +86,7 @@ def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) ->
             known = words.get(name.text)
             words[name.text] = DoubtfulWord(
                 name.text,
-                *_context_of(name.text, kept),
+                *context_of(name.text, kept),
                 is_masked=name.is_preselected or bool(known and known.is_masked),
                 is_answered=name.is_answered and (known is None or known.is_answered),
             )
@@ -98,7 +98,7 @@ def _asked_sentences(news: ClearedNews) -> dict[int, Passage]:
     return {at: one for at, one in numbered if one.is_held and not news.is_struck(one.text)}
 
 
-def _context_of(word: str, sentences: Iterable[str]) -> tuple[str, str]:
+def context_of(word: str, sentences: Iterable[str]) -> tuple[str, str]:
     finder = NameFinder([word], allow_spaces=True)
     for sentence in sentences:
         at = sentence.find(word)

@@ -7,8 +7,12 @@ from django.db.models import Q, QuerySet
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
+from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import log_report_event
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, Publication
+from daibiao.papers.reports.sheet.public_text import PublicText
+from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 
 @transaction.atomic
@@ -37,4 +41,16 @@ def published_reports(township: Township, today: date) -> QuerySet[Publication]:
     if township.county_id:
         owned |= Q(edition__report__county=township.county_id)
     rows = Publication.objects.filter(owned, published_on__lte=today)
-    return rows.select_related("edition")
+    return rows.select_related("edition__report")
+
+
+def text_of_edition(edition: Edition) -> str:
+    """Return all that the public is shown of an edition: its name and its text."""
+    return f"{edition.name}\n{from_stored(edition.paragraphs).text}"
+
+
+def public_name(edition: Edition) -> str:
+    """Return its name for a public list, which must open even while the tagger is missing."""
+    if not is_tagger_available():
+        return "报告"
+    return PublicText(edition.name, ResidentNames(edition.report.towns)).star(edition.name)

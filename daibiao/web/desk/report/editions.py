@@ -22,6 +22,7 @@ from daibiao.papers.reports.drafts.diff import diff_drafts
 from daibiao.papers.reports.drafts.draft import Draft, Placed
 from daibiao.papers.reports.drafts.margin_notes import NoteKind, stored_notes
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import Facts, valid_citation
 from daibiao.papers.reports.models import Edition, Publication
@@ -36,6 +37,7 @@ from daibiao.papers.reports.paper.word_files import (
 from daibiao.papers.reports.queries import dress_of
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.sheet.public_text import PublicText
 from daibiao.papers.reports.signing.caveats import residents_of
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
@@ -45,7 +47,7 @@ from daibiao.papers.reports.signing.editions import (
     rows_since,
     signed_sentences,
 )
-from daibiao.papers.reports.signing.publishing import publish, unpublish
+from daibiao.papers.reports.signing.publishing import publish, text_of_edition, unpublish
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, require_writer
 from daibiao.web.desk.report.citations import citation_context, column_sum_context
@@ -61,6 +63,7 @@ from daibiao.web.desk.report.exports import (
 )
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.papers_for_each import archive_response
+from daibiao.web.desk.report.public_names import PublicNamesForm, words_to_clear
 from daibiao.web.desk.report.sentence_checks import ShownFact, shown_fact
 from daibiao.web.form_input import (
     describe_errors,
@@ -93,6 +96,8 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
     draft, figures = from_stored(row.paragraphs), frozen_figures_of(row)
     now = {drift.figure.code: drift.now for drift in find_drifts(row)}
     now |= _changed_records(row, draft)
+    facts = Facts(Scope.of_report(row.report))
+    doubtful = words_to_clear(desk, row.report, PublicText(text_of_edition(row), facts.residents))
     context = {
         "desk": desk,
         "report": row.report,
@@ -105,7 +110,9 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
         "figures": [(figure, now.get(figure.code)) for figure in figures],
         "now": now,
         "cited": _signed_facts(row),
-        "residents": residents_of(draft, Facts(Scope.of_report(row.report))),
+        "residents": residents_of(draft, facts),
+        "doubtful": doubtful,
+        "has_new_words": not all(word.is_answered for word in doubtful),
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
         "kinds": NAMES.items(),
         "has_own_file": word_file_of(row) is not None,
@@ -242,9 +249,14 @@ def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResp
         if is_withdrawal:
             unpublish(edition=row, by=desk.author)
         else:
+            text = PublicText(text_of_edition(row), ResidentNames(row.report.towns))
+            PublicNamesForm(request.POST).save(desk, row.report, text)
             publish(edition=row, on=timezone.localdate(), by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
+    except Refused as error:
+        messages.error(request, str(error))
+        return redirect("report-edition", report, edition)
     message = "不再公开，群众看不到了。" if is_withdrawal else "已公开：扫代表之家的码就能看到。"
     messages.success(request, message)
     return redirect("report-edition", report, edition)

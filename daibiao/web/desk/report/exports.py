@@ -4,12 +4,14 @@ import re
 from http import HTTPStatus
 from urllib.parse import quote
 
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_http_methods
 
 from daibiao.core.files.rules import MEDIA, FileKind
 from daibiao.core.people.queries import author_of
+from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.id_numbers import MASK
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
@@ -42,6 +44,7 @@ from daibiao.papers.reports.queries import (
     kept_of,
     names_of,
 )
+from daibiao.papers.reports.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper
 from daibiao.web.desk.access import Desk
@@ -49,6 +52,7 @@ from daibiao.web.desk.public_numbers import hidden_numbers_of
 from daibiao.web.desk.report.access import get_desk_and_report, require_writer
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.papers_for_each import archive_response, named_copies
+from daibiao.web.desk.report.public_names import PublicNamesForm, words_to_clear
 from daibiao.web.readers import current_reader
 
 TYPES = {
@@ -62,12 +66,13 @@ NAMES = {"docx": "Word 文档", "pdf": "PDF", "html": "网页", "txt": "纯文�
 _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 
-@require_safe
+@require_http_methods(["GET", "HEAD", "POST"])
 def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponseBase:
     """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记.
 
     One that began as a Word file is that file, filled, unless `?layout=standard`. With
     `?copy=commented` it has a comment at each open place. A ZIP has the papers for each subject.
+    A POST brings the clerk's answers on the doubtful names of the public copy.
     """
     desk, row = get_desk_and_report(request, report)
     follow_records(row)
@@ -77,6 +82,8 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         raise Http404
     if ending == "docx" and request.GET.get("copy") == "commented":
         return _export_commented(request, desk, row)
+    if request.GET.get("copy") == "public":
+        return _export_public(request, desk, row, ending)
     return _export_text(request, desk, row, ending)
 
 
@@ -97,11 +104,34 @@ def _export_commented(request: HttpRequest, desk: Desk, report: Report) -> HttpR
         return offer_standard_layout(request, desk, report, error)
 
 
+def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str) -> HttpResponse:
+    """The clerk is first shown the doubtful names, if she has not answered on all of them."""
+    draft, context = draft_of_report(report), {"desk": desk, "report": report}
+    text = PublicText(draft.text, ResidentNames(report.towns))
+    try:
+        if request.method == "POST":
+            PublicNamesForm(request.POST).save(desk, report, text)
+        elif "anyway" not in request.GET:
+            words = words_to_clear(desk, report, text)
+            if not all(word.is_answered for word in words):
+                asked = {"doubtful": words, "kind": NAMES[ending]}
+                return render_part(request, "export", context | asked)
+        residents = ResidentNames(report.towns)  # anew, with her answers
+        people = residents.people_in(draft.text) | PublicText(draft.text, residents).held_names
+        paper = paper_of(mask_draft(draft, [*names_of(report.place), *people]))
+        data = WRITERS[f".{ending}"](paper)
+    except NotAllowed as refused:
+        raise PermissionDenied(str(refused)) from refused
+    except Refused as error:
+        return render_part(request, "export", context | {"why": str(error)})
+    note_export(report=report, ending=f"（公开稿）.{ending}", by=desk.author)
+    return file_response(data, f"{report.year}年报告（公开稿）", ending)
+
+
 def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> HttpResponse:
-    is_public = request.GET.get("copy") == "public"
     draft = draft_of_report(row)
-    places = () if is_public else open_places(draft, left_spans(row.places))
-    masks, outdated = ([], []) if is_public else (MASK.findall(draft.text), _outdated(row, draft))
+    places = open_places(draft, left_spans(row.places))
+    masks, outdated = MASK.findall(draft.text), _outdated(row, draft)
     if (places or masks or outdated) and "anyway" not in request.GET:
         context = {
             "desk": desk,
@@ -114,31 +144,24 @@ def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> 
         }
         return render_part(request, "export", context)
     marked, offered = with_offers(draft, table_of(row).rows if places else ())
-    if ending == "docx" and not (is_public or wants_standard_layout(request)):
+    if ending == "docx" and not wants_standard_layout(request):
         try:
             if own := filled_file(row, marked, offered):
                 return own_file_response(request, row, own, row.name)
         except Refused as error:
             return offer_standard_layout(request, desk, row, error)
-    if is_public:
-        people = ResidentNames(row.towns).people_in(draft.text)
-        paper, name = (
-            paper_of(mask_draft(draft, [*names_of(row.place), *people])),
-            f"{row.year}年报告（公开稿）",
-        )
-    else:
-        open_spans = [(place.start, place.end) for place in places]
-        open_spans += [(number.start, number.end) for number, _ in outdated]
-        paper, name = _typeset(row, draft, marked, open_spans), row.name
+    open_spans = [(place.start, place.end) for place in places]
+    open_spans += [(number.start, number.end) for number, _ in outdated]
+    paper = _typeset(row, draft, marked, open_spans)
     try:
         data = WRITERS[f".{ending}"](paper)
     except PdfUnavailable as error:
         context = {"desk": desk, "report": row, "why": str(error)}
         return render_part(request, "export", context)
-    if ending == "docx" and not is_public:
+    if ending == "docx":
         remember_export(row, data)
-    note_export(report=row, ending=f"{'（公开稿）' if is_public else ''}.{ending}", by=desk.author)
-    return file_response(data, name, ending)
+    note_export(report=row, ending=f".{ending}", by=desk.author)
+    return file_response(data, row.name, ending)
 
 
 def _typeset(report: Report, draft: Draft, marked: Draft, open_spans: Spans) -> Paper:

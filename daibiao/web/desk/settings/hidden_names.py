@@ -20,9 +20,11 @@ from daibiao.office.entries.hidden_names import (
     remember_answers,
     rule_on_name,
 )
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.sheet.cleared_news import MAX_WORD_LENGTH
+from daibiao.papers.reports.sheet.public_text import PublicText
 from daibiao.records.catalogue.reader import OTHER_OFFICE, OUTSIDER, Reader
 from daibiao.text.prose.name_senses import Sense
 from daibiao.web.desk.access import Desk, get_desk
@@ -96,7 +98,10 @@ def review_hidden_names(request: HttpRequest) -> HttpResponse:
         reader = Reader(OTHER_OFFICE if is_county else OUTSIDER, [desk.town.pk])
         names = [entry for entry in names if entry.name in draft.text]
         context["report"], context["is_county"] = report, is_county
-        context["paragraphs"] = [_runs(reader.clear(p.text)) for p in draft.paragraphs]
+        texts = [reader.clear(p.text) for p in draft.paragraphs]
+        if not is_county:
+            texts = [*map(PublicText(draft.text, ResidentNames(report.towns)).star, texts)]
+        context["paragraphs"] = [*map(_runs, texts)]
     page = Paginator(names, PAGE_SIZE).get_page(request.GET.get("page"))
     context |= {"page": page, "names": [(entry, EFFECTS[entry.sense]) for entry in page]}
     return render(request, "desk/settings/hidden_names.html", context)
