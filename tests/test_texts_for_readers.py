@@ -9,7 +9,7 @@ from django.test import Client
 
 from daibiao.core.people.models import ErasedName, Role
 from daibiao.core.people.queries import author_of
-from daibiao.core.places.models import Door, Township
+from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.core.registers.actions import save
 from daibiao.papers.reports.models import Edition, Publication, Report
 from daibiao.papers.reports.paper.templates import save_town_template
@@ -111,7 +111,8 @@ def test_a_later_wish_for_secrecy_and_an_erasure_reach_the_public_page(town: Tow
     report = a_report_saying(clerk, town, "雷桂香说的事已经办好，电话13893120055。")
     public = publish(clerk, report)
     assert Client().get(public)["Cache-Control"] == "no-cache"
-    assert "雷桂香" in shown(Client(), public)  # in no record yet
+    MaskAnswer.objects.create(township=town, word="雷桂香", is_masked=False)
+    assert "雷桂香" in shown(Client(), public)  # cleared, and in no record yet
     opinion = an_opinion(town, "雷桂香", secret=True, phone="13893120055")
     assert "雷**说的事" in shown(Client(), public)
     erasure = {"act": "forget", "reason": "本人3月5日要求"}

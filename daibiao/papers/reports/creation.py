@@ -66,7 +66,7 @@ class Start:
 
     A paper that is already `written` for the period is taken as it stands, and each of its
     sentences is checked. One that the clerk describes has that line in `about`. What is `for_model`
-    to write quotes no news item itself. 填一份模板 `only_fills` the blanks, unless the words are an
+    to write quotes no news item itself. A template `only_fills` the blanks, unless the words are an
     earlier year's or `is_renewal_asked`. `pattern` is the kept template's text, which a model may
     follow; another office's `is_borrowed`.
     """

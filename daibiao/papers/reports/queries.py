@@ -296,7 +296,7 @@ def _check_with_carried(
     carried = unmarked_notes(one for one in typed if one.identity not in own)
     if not (own or carried):
         return (), own
-    # The sidebar, each pressed sentence, the export and the sign-off all ask about the same text.
+    # The pane, each pressed sentence, the export and the sign-off all ask about the same text.
     readings = _second_readings(report)
     asked, checked = facts.derived.get("last check", (None, ()))
     if asked != (draft, notes, readings, links, facts.typed):

@@ -1,1 +1,1 @@
-"""Fill a template: its blanks, their links and offers, and the table that shows them."""
+"""Fill a template: its blanks, their links and offers, and what is left to do."""

@@ -1,6 +1,6 @@
 """Offer the subjects and periods of a paper, and propose those that its title and signature name.
 
-A proposal only preselects: the clerk sees it above the table of values, and the commands print it.
+A proposal only preselects: the clerk sees it beside the paper's name, and the commands print it.
 """
 
 from collections import Counter

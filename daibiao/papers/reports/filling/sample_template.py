@@ -1,4 +1,4 @@
-"""A template with blanks, with which to try 填一份模板 before one has a template of one's own."""
+"""A template with blanks, with which to try filling before one has a template of one's own."""
 
 from daibiao.text.documents import docx
 from daibiao.text.documents.text_to_paper import paper_from_text

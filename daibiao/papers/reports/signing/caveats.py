@@ -45,7 +45,7 @@ _IMPLAUSIBLE = (
 
 @dataclass(frozen=True)
 class Caveat:
-    """One line of the sign-off page. `sentences` are those that it affects.
+    """One line of the dialog of signing. `sentences` are those that it affects.
 
     `confidential` are those of its names who asked for secrecy. That is for the clerk alone, so it
     is no part of the message, which the edition keeps.

@@ -73,7 +73,7 @@ def tabbed(text: str) -> str:
 
 
 def template(scope: Scope, words: str, **more: Any) -> Report:
-    """Start a paper as 填一份模板 does."""
+    """Start a paper as an uploaded template does."""
     own = {"book": scope.register_slug, "row": scope.row, "only_fills": True} | more
     start = Start(township=scope.town, year=scope.year, period=scope.period, words=words, **own)
     return start_report(start=start, by=OPERATOR)

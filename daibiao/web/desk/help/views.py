@@ -19,7 +19,7 @@ TASKS = {
     "日常登记": ("desk", "entries", "files", "homes", "households", "phone", "dossier", "plans"),
     "办理意见建议": ("words", "suggestions", "disputes", "due", "messages"),
     "开会、监督和选举": ("meeting", "roll", "supervision", "elections"),
-    "写报告": ("report", "model", "verifying", "renewing", "revising", "signing"),
+    "写报告": ("from-a-file", "from-records", "model", "signing"),
     "统计和上报": ("figures", "county-forms", "binder", "above", "county"),
     "遇到问题": ("questions",),
 }
