@@ -5,7 +5,7 @@ from http import HTTPStatus
 from urllib.parse import quote
 
 from django.core.exceptions import PermissionDenied
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseNotAllowed
 from django.http.response import HttpResponseBase
 from django.views.decorators.http import require_http_methods
 
@@ -74,6 +74,9 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
     `?copy=commented` it has a comment at each open place. A ZIP has the papers for each subject.
     A POST brings the clerk's answers on the doubtful names of the public copy.
     """
+    is_public = request.GET.get("copy") == "public"
+    if request.method == "POST" and not is_public:
+        return HttpResponseNotAllowed(["GET", "HEAD"])
     desk, row = get_desk_and_report(request, report)
     follow_records(row)
     if ending == ARCHIVE and row.is_for_each:
@@ -82,7 +85,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         raise Http404
     if ending == "docx" and request.GET.get("copy") == "commented":
         return _export_commented(request, desk, row)
-    if request.GET.get("copy") == "public":
+    if is_public:
         return _export_public(request, desk, row, ending)
     return _export_text(request, desk, row, ending)
 
