@@ -71,9 +71,9 @@ def test_every_register_stands_in_one_group() -> None:
     assert sorted(slug for slugs in GROUPS.values() for slug in slugs) == sorted(BY_SLUG)
 
 
-def test_a_new_office_sees_18_entries_unfolded_and_nine_registers(clerk: Client) -> None:
+def test_a_new_office_sees_17_entries_unfolded_and_nine_registers(clerk: Client) -> None:
     side = menu_at(clerk)
-    assert len(side.findall(".//a")) == 18
+    assert len(side.findall(".//a")) == 17
     assert len(side.findall("details[@open]")) == len(side.findall("details")) == 5
     assert len(registers_in_use(clerk)) == 9
 

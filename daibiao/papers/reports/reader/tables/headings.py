@@ -61,6 +61,10 @@ _MONEY = lazy_re("[金费款资]|补[贴助]|收入|支出|投入|结[余转]")
 
 def figure_for_headings(labels: Sequence[str], names: Names = NO_NAMES) -> tuple[str, str]:
     """Return (figure code, ""), or ("", message) if the headings match no figure."""
+    telling = [label for label in labels if is_informative(label)]
+    # A figure's own name may hold brackets or 合计, which would be read as narrowing it.
+    if len(telling) == 1 and (own := figure_with_own_name(telling[0])):
+        return own.code, ""
     comparisons = [
         way for label in labels for heading, way in _COMPARISON_HEADINGS if heading.fullmatch(label)
     ]
