@@ -81,6 +81,7 @@ def test_the_search_box_answers_every_figure_by_its_own_name() -> None:
 def test_everyday_words_and_the_vocabulary_agree_too(name: str, unit: str, code: str) -> None:
     (answer,) = answer_questions(f"{name}多少{unit}", a_township(), 2026)
     found = entrances(name, unit) | {"search box": answer.values[0].figure.code}
+    assert found.pop("form, by row") in {code, ""}  # where it is not filled, it is offered
     assert found == dict.fromkeys(found, code)
     assert answer.is_sure
 

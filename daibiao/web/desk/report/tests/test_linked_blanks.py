@@ -1,4 +1,4 @@
-"""A blank, or a form's whole column, is linked once, and a template gives a paper for each deputy."""
+"""A blank or a form's column is linked once, and a template gives a paper for each deputy."""
 
 from datetime import date
 from io import BytesIO
