@@ -83,7 +83,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
     follow_records(row)
     if ending == ARCHIVE and row.is_for_each:
         return _export_copies(request, desk, row)
-    if not can_export(row, ending):
+    if not can_export(row, ending) or (is_public and ending == WORKBOOK):
         raise Http404
     if ending == "docx" and request.GET.get("copy") == "commented":
         return _export_commented(request, desk, row)
