@@ -20,7 +20,7 @@ def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedR
     if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
         messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")
     if start.township and start.words and start.is_of_this_year and start.job.renews is not False:
-        messages.warning(request, "这是今年的稿子，其中的数已按台账换过。只作核对的，请重新上传。")
+        messages.warning(request, "这是别处今年的稿子，其中的数已按本单位的台账换过。")
     tidy = tidy_text(start.words)
     if (done := tidy.done) and not start.word_file:
         messages.info(request, f"原稿的格式已经整理：{'，'.join(done)}。请留意分段是否正确。")

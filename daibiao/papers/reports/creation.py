@@ -67,7 +67,7 @@ class Start:
     A paper that is already `written` for the period is taken as it stands, and each of its
     sentences is checked. One that the clerk describes has that line in `about`. What is `for_model`
     to write quotes no news item itself. A template `only_fills` the blanks, unless the words are an
-    earlier year's or `is_renewal_asked`. `pattern` is the kept template's text, which a model may
+    earlier year's. `pattern` is the kept template's text, which a model may
     follow; another office's `is_borrowed`.
     """
 
@@ -92,7 +92,6 @@ class Start:
     requirement: str = ""
     for_model: bool = False
     only_fills: bool = False
-    is_renewal_asked: bool = False
     is_borrowed: bool = False
     pattern: str = ""
 
@@ -107,8 +106,7 @@ class Start:
         is_own_file = self.word_file is not None
         if not self.only_fills:
             return Job(is_own_file=is_own_file)
-        is_asked = self.is_renewal_asked
-        return template_job(self.words, self.year, is_own_file=is_own_file, is_asked=is_asked)
+        return template_job(self.words, self.year, is_own_file=is_own_file)
 
     @property
     def is_of_this_year(self) -> bool:

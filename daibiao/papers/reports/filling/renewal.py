@@ -56,7 +56,7 @@ def renew_for(
     return compose(text, counted, pictures, settled, job), counted
 
 
-def template_job(text: str, year: int, *, is_own_file: bool, is_asked: bool) -> Job:
+def template_job(text: str, year: int, *, is_own_file: bool, is_asked: bool = False) -> Job:
     """Return what filling a template does: it renews only an earlier year's, or if `is_asked`.
 
     A plain text without any blank can have been given for nothing but renewal.

@@ -153,7 +153,7 @@ def test_last_editor_cannot_sign_when_two_signers_are_required(
 ) -> None:
     two = ParameterInput(code=SIGNERS_LIMIT, value=2, source="主席团决定", since=date(2025, 1, 1))
     set_parameter(place=town, wanted=two, by=OPERATOR)
-    rewrite(report, "现场观摩7次", "现场观摩8次")
+    rewrite(report, "工作报告", "工作总结")
     with pytest.raises(NeedsAnother):
         sign(report)
     other = Author(name="张主席", townships=None)

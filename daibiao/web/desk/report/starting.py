@@ -55,8 +55,10 @@ def list_reports(request: HttpRequest) -> HttpResponse:
     return _render_list(request, get_reporting_desk(request))
 
 
-def _render_list(request: HttpRequest, desk: Desk, why: str = "") -> HttpResponse:
-    """`why` says why a file or a pasted text was refused."""
+def _render_list(
+    request: HttpRequest, desk: Desk, refused: NewReportForm | None = None
+) -> HttpResponse:
+    """`refused` is the form of a file or a pasted text that was not taken."""
     reports, templates = deleted_of(desk.town)
     deleted = {"report-delete": reports, "report-template-delete": templates}
     usual = (BY_SLUG[slug] for slug in (main_form(desk.town), *USUAL_FORMS))
@@ -69,10 +71,10 @@ def _render_list(request: HttpRequest, desk: Desk, why: str = "") -> HttpRespons
         "report_notices": desk_notices(desk),
         "usual_forms": [form for form in usual if form.is_for(desk.town)],
         "budget_review": offer_budget_review(desk.town),
-        "why": why,
-        "pasted": request.POST.get("text", ""),
+        "why": describe_errors(refused) if refused else "",
+        "pasted": refused["text"].value() or "" if refused else "",
     }
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if why else HTTPStatus.OK
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if refused else HTTPStatus.OK
     return render(request, "desk/report/list.html", context, status=status)
 
 
@@ -103,7 +105,7 @@ def create_report(request: HttpRequest) -> HttpResponse:
                 "about" if form.cleaned_data["source"] == OTHER.slug else None, str(error)
             )
         if form.is_upload:
-            return _render_list(request, desk, describe_errors(form))
+            return _render_list(request, desk, form)
     context = {
         "desk": desk,
         "form": form,
