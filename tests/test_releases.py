@@ -835,6 +835,7 @@ class TestPapersFormsAndPay:
         )
         # That release added two rows for the period, and took spaces out behind 填报单位.
         bare = [[["".join(str(c).split()) for c in row] for row in one.rows] for one in (now, then)]
+        assert bare[0][4].pop() == f"{bare[1][4].pop()}%"  # 办复率 names no unit: it gets its sign
         assert bare[0] == bare[1][:-2]
 
     def test_its_confidential_opinion_stays_with_its_unit(self, stored: dict[str, Any]) -> None:

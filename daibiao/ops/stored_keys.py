@@ -136,6 +136,7 @@ DECLARED: dict[str, Holds | Keys] = {
     "registers.PublicNumber.township": Holds.ONE_KEY,
     "registers.SealedNumber.row": Holds.ONE_KEY,
     "reminders.Urging.row": Holds.ONE_KEY,
+    "reports.Edition.copies": Holds.KEYS_FROM_THE_TOWN,
     "reports.Edition.figures": Holds.KEYS_AS_WRITTEN,
     "reports.Edition.findings": Holds.NO_KEYS,
     "reports.Edition.key_offset": Holds.ONE_KEY,

@@ -177,6 +177,7 @@ NO_PAGE = frozenset(
         "settings-second-look-file",
         "home-code-print",
         "report-picture",
+        "report-lists",
         "import-progress",
         "import-questions",
         "figures-export",
