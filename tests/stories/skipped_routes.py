@@ -318,6 +318,7 @@ NO_PAGE = frozenset(
         "above-notice-return",
         # test_county_rules.py
         "county-rules",
+        "county-template-links",
         "county-number",
         "county-words",
         "county-checklist",
