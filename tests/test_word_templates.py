@@ -114,7 +114,7 @@ def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
     draft = draft_of_report(report).spliced(3, 3, [Paragraph(BODY, ("定稿以后另写的一段。",))])
     save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
     assert clerk.get(f"{edition}export/docx/").content == signed
-    assert "放不回原来的 Word 文件" in clerk.get(f"/report/{report.pk}/export/docx/").text
+    assert "放不回原来的文件" in clerk.get(f"/report/{report.pk}/export/docx/").text
     assert "另写的一段" in read(
         clerk.get(f"/report/{report.pk}/export/docx/?layout=standard").content
     )
