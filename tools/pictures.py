@@ -98,7 +98,7 @@ def main() -> None:
 def capture_clerk_pages(page: Page, clerk: dict[str, str], args: argparse.Namespace) -> None:
     log_in(page, args.address, clerk)
     page.goto(draft_report(page, args.address))
-    page.locator("#side[aria-busy=false]").wait_for()
+    wait_for_paper(page)
     page.locator("[data-code^='record.inspection.topic']").first.click()
     page.locator("#ev .kv").wait_for()
     for path in (args.folder / "report.png", args.guide / "report-page.png"):
@@ -115,15 +115,20 @@ def draw_filling(page: Page, address: str, year: int, folder: Path) -> list[byte
     """Return the sample template, the filled page, and the records of one of its numbers."""
     page.goto(f"{address}/report/")
     page.get_by_role("link", name=sample_template.NAME).first.click()
-    report = page.url.removesuffix("values/")
-    page.goto(report)
-    page.locator("#side[aria-busy=false]").wait_for()
+    wait_for_paper(page)
     page.locator("#paper [data-code='training.sessions']").click()
     page.locator("#ev .ev-big").wait_for()
+    wait_for_paper(page)
+    page.keyboard.press("Escape")  # the card would cover the text
     records = page.locator("#ev").screenshot()
     page.set_viewport_size({"width": SIZE["width"], "height": 2 * SIZE["height"]})
     filled = trimmed(Image.open(BytesIO(page.locator("#paper").screenshot())))
     return [first_page(sample_template.sample_file(TOWN, year), folder), filled, records]
+
+
+def wait_for_paper(page: Page) -> None:
+    """Wait until a paper's page has its marks, and has worked off every press."""
+    page.locator(".paper-page:not(.is-working) #todos").wait_for()
 
 
 def first_page(word_file: bytes, folder: Path) -> bytes:
@@ -192,9 +197,8 @@ def draft_report(page: Page, address: str) -> str:
     page.goto(f"{address}/report/new/")
     page.locator("[name=source][value=presidium]").check()
     page.get_by_role("button", name="起草", exact=True).click()
-    page.get_by_role("link", name="跳过").click()
-    page.locator("#tools").wait_for()
-    return page.url
+    wait_for_paper(page)
+    return page.url.removesuffix("cases/")
 
 
 def preview_import(page: Page, address: str, book: Path) -> None:

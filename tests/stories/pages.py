@@ -170,9 +170,9 @@ class StoryOffice:
     def reports(self) -> Iterator[str]:
         """One that is written, and one that was signed off."""
         parts = ("", "sign-off/", "dress/", "chart/", "word/", "paragraph/", "paragraph/?unused")
-        parts += ("cases/", "sheet/", "sources/", "second-reading/", "polish/", "read/", "values/")
-        parts += ("name/",)
-        yield from ("/report/material/", "/report/new/?template")
+        parts += ("cases/", "sheet/", "sources/", "second-reading/", "polish/", "read/", "name/")
+        parts += ("scope/", "each/", "outline/")
+        yield from ("/report/material/", f"/report/new/?source=report-{self.report}")
         yield from (f"/report/{self.report}/{part}" for part in parts)
         yield f"/report/tables/{a_county_table(self.town).pk}/"
         edition = an_edition(self.town)

@@ -18,6 +18,10 @@ from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from tests.stories.conftest import Desk
+from tests.stories.report_sheet import (
+    choose,
+    press,
+)
 from tests.support.builders import OPERATOR, a_township, some_opinions
 from tests.support.shared_samples import SAMPLES
 
@@ -120,16 +124,14 @@ def test_a_county_collects_a_quarter_and_fills_its_report(
     page.locator("[name=file]").set_input_files(SAMPLES / "templates/county-template.txt")
     desk.submit("起草")
     report = Report.objects.get()
-    desk.open(f"/report/{report.pk}/values/")
-    with page.expect_response(lambda answer: answer.request.method == "POST"):
-        for offer in ("18场次", "370条", "40条"):  # her picks are sent after the last blank
-            page.locator(f"[data-words='{offer}']").first.click()
-    desk.open(f"/report/{report.pk}/values/")
+    for offer in ("18场次", "370条", "40条"):
+        press(desk, page.locator(f"#paper [data-offer='{offer}']"))
+        choose(desk, offer)
+        for link in page.locator("#ev").get_by_role("link").all():
+            assert page.request.get(desk.address + (link.get_attribute("href") or "")).ok
     report.refresh_from_db()
     text = draft_of_report(report).text
     filled = ("全县12个乡镇", "举办培训18场次", f"，{RECEIVED}370条", f"水源镇{RECEIVED}40条")
     assert [words for words in filled if words not in text] == []
     assert re.search("接待群众XX人次", text)  # nobody gave it
-    for link in page.get_by_role("link", name="查看记录").all():
-        assert page.request.get(desk.address + (link.get_attribute("href") or "")).ok
     assert [one for one in desk.complaints if "422" not in one] == []

@@ -8,7 +8,10 @@ from playwright.sync_api import expect
 from daibiao.core.people.models import Role
 from daibiao.papers.reports.models import Edition
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE
+from tests.stories.report_sheet import (
+    PHONE,
+    sign,
+)
 from tests.stories.test_a_folder_of_news_becomes_the_year import a_folder, drop_and_import
 from tests.support.builders import PASSWORD, a_township, an_account
 
@@ -67,10 +70,6 @@ def test_a_folder_gives_the_speechs_request_and_a_described_paper(
     page.get_by_label("粘贴大模型的答复").fill(ANSWER)
     assert "还没有保存" in declined_question(desk, "保存并复制")  # it would drop the answer
     desk.submit("核对并采用")
-    page.get_by_role("link", name="定稿", exact=True).click()
-    expect(page.get_by_role("button", name="定稿，成为第 1 版")).to_be_visible()
-    for box in page.get_by_role("checkbox").all():
-        box.check()
-    desk.submit("定稿，成为第 1 版")
+    sign(desk)
     assert Edition.objects.get(report__township__code="hekou").name == "把监督做到群众家门口"
     assert desk.complaints == []

@@ -12,7 +12,13 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.records.events.models import Event
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE, decide
+from tests.stories.report_sheet import (
+    PHONE,
+    card,
+    decide,
+    press,
+    sign,
+)
 from tests.support.builders import PASSWORD, a_township, an_account
 from tests.support.desk import write_workbook
 from tests.support.news_items import word_file
@@ -87,16 +93,12 @@ def sign_the_speech(desk: Desk) -> str:
     page.get_by_label("召开主席团会议").fill("4")
     desk.submit("确认总数，写报告")
     desk.submit("起草", exact=True)
-    expect(page.locator("#tools")).to_be_visible()
-    page.get_by_role("link", name="从常见的不足里选").click()
+    press(desk, page.locator("#paper p", has_text="＿＿"))
+    card(desk).get_by_role("option", name="从常见的不足里选").click()
     page.get_by_label("代表联系群众还不够经常").check()
     desk.submit("保存并写入报告")
     decide(desk, "全部采用")
-    page.get_by_role("link", name="定稿", exact=True).click()
-    expect(page.get_by_role("button", name="定稿，成为第 1 版")).to_be_visible()
-    for box in page.get_by_role("checkbox").all():
-        box.check()
-    desk.submit("定稿，成为第 1 版")
+    sign(desk)
     return from_stored(Edition.objects.get(report__township__code="hekou").paragraphs).text
 
 

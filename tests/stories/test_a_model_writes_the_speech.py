@@ -1,5 +1,7 @@
 """The clerk copies the fact sheet, pastes a model's answer, mends a sentence and signs."""
 
+from pathlib import Path
+
 from playwright.sync_api import expect
 
 from daibiao.core.people.models import Role
@@ -8,7 +10,21 @@ from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.tests.cited_town import a_cited_report, with_numbers
 from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE, sheet
+from tests.stories.report_sheet import (
+    PHONE,
+    SIGN,
+    choose,
+    decide,
+    dialog,
+    from_menu,
+    go_to,
+    open_signing,
+    pane,
+    press,
+    press_words,
+    sheet,
+    upload,
+)
 from tests.support.builders import PASSWORD, a_township, an_account
 
 ANSWER = """好的，以下是报告：
@@ -30,16 +46,28 @@ def choose_the_case(desk: Desk) -> None:
     assert "蓄水池渗漏" not in page.get_by_label("要发出的全部文字").input_value()
     page.locator("#cases").get_by_label("蓄水池渗漏").check()
     page.get_by_role("button", name="保存并复制").click()
-    desk.reads("已保存。")
+    expect(dialog(desk).get_by_role("button", name="已复制")).to_be_visible()
     assert "蓄水池渗漏" in page.get_by_label("要发出的全部文字").input_value()
 
 
 def take_it_for_the_whole(desk: Desk) -> None:
-    desk.reads("这是报告的一部分，其余的不动")
+    expect(dialog(desk)).to_contain_text("这是报告的一部分，其余的不动")
     desk.page.get_by_text("另选一部分").click()
     desk.page.get_by_label("替换哪一部分").select_option("all")
-    desk.submit("查看改动")
-    desk.submit("采用勾选的修改")
+    decide(desk, "查看改动")
+    decide(desk, "采用勾选的修改")
+
+
+def add_a_source(desk: Desk) -> None:
+    drawer = desk.page.locator("#ev")
+    press_words(desk, "全年接待")
+    expect(drawer).to_contain_text("村道硬化")
+    drawer.get_by_role("link", name="加一条依据").click()
+    drawer.get_by_label("查找依据").fill("接待群众")
+    drawer.get_by_role("button", name="查找").click()
+    expect(drawer.get_by_label("查找依据")).to_have_attribute("value", "接待群众")
+    press(desk, drawer.get_by_role("button", name="选用").first)
+    desk.reads("加了一条依据")
 
 
 def test_from_the_fact_sheet_to_a_signed_speech(desk: Desk) -> None:
@@ -54,44 +82,36 @@ def test_from_the_fact_sheet_to_a_signed_speech(desk: Desk) -> None:
     page.get_by_label("粘贴大模型的答复").fill(with_numbers(report, ANSWER))
     desk.submit("核对并采用")
     take_it_for_the_whole(desk)
-    drawer = page.locator("#ev")
-    page.locator("#side").get_by_role("link", name="289人次").click()
-    expect(drawer).to_contain_text("村道硬化")
-    drawer.get_by_role("link", name="加一条依据").click()
-    drawer.get_by_label("查找依据").fill("接待群众")
-    drawer.get_by_role("button", name="查找").click()
-    expect(drawer.get_by_label("查找依据")).to_have_attribute("value", "接待群众")
-    drawer.get_by_role("button", name="选用").first.click()
-    expect(page.get_by_text("加了一条依据")).to_be_visible()
-    page.reload()
-    page.locator("#side").get_by_role("button", name="把“289人次”改为“298人次”").click()
-    expect(page.locator("#side")).not_to_contain_text("与依据不符")
+    add_a_source(desk)
+    go_to(desk, "289人次")
+    choose(desk, "改为298人次")
+    expect(pane(desk)).not_to_contain_text("289人次")
     press_a_sentence_on_a_phone(desk)
-    page.get_by_role("link", name="定稿", exact=True).click()
-    for label in ("作为本人的陈述保留", "已通读，以上句子属实", "答复可能不全"):
+    decide(desk, "都属实")
+    open_signing(desk)
+    for label in ("已通读，这些句子属实", "答复可能不全"):
         page.get_by_label(label).check()
-    desk.submit("定稿，成为第 1 版")
+    desk.submit(SIGN)
     signed = from_stored(Edition.objects.get(report=report).paragraphs).text
     assert "全年接待群众298人次。4月，柳湾村群众反映蓄水池渗漏" in signed
     assert desk.complaints == []
 
 
-def test_a_paper_from_elsewhere_is_checked_returned_and_taken_in(desk: Desk) -> None:
+def test_a_paper_from_elsewhere_is_checked_returned_and_corrected(
+    desk: Desk, tmp_path: Path
+) -> None:
     town, page = a_township(code="cited", name="引泉镇"), desk.page
     a_cited_report(town)
     an_account(Role.CLERK, town, "ganshi")
-    desk.open("/report/verify/?year=2025")
+    desk.open("/report/?year=2025")
     desk.log_in("ganshi", PASSWORD)
-    page.wait_for_load_state()
-    text = "引泉镇人大工作总结\n全年接待群众289人次。村道硬化7月完工。"
-    file = {"name": "总结.txt", "mimeType": "text/plain", "buffer": text.encode()}
-    page.locator("#file").set_input_files(file)
-    page.get_by_role("button", name="核对", exact=True).click()
-    expect(page.locator("#verdicts")).to_contain_text("1处数字、日期和名称与台账一致，1处不符")
+    file = tmp_path / "总结.txt"
+    file.write_text("引泉镇人大工作总结\n全年接待群众289人次。村道硬化7月完工。", "utf-8")
+    upload(desk, file)
+    expect(pane(desk)).to_contain_text("1处数字、日期和名称与台账一致，1处不符")
     with page.expect_download() as download:
-        page.get_by_role("button", name="下载带批注的 Word").click()
+        from_menu(desk, "导出", "带批注的 Word")
     assert [*commented_words(download.value.path().read_bytes()).values()] == ["289人次"]
-    desk.submit("接着修改、定稿")
-    page.locator("#side").get_by_role("button", name="改为“298人次”").click()
+    choose(desk, "改为298人次")
     expect(sheet(desk)).to_contain_text("全年接待群众298人次。")
     assert desk.complaints == []

@@ -3,6 +3,9 @@
 from playwright.sync_api import expect
 
 from tests.stories.conftest import Desk
+from tests.stories.report_sheet import (
+    pane,
+)
 from tests.stories.visual_checks import set_appearance, window
 
 CONTROLS = "a[href], button, summary, select, textarea, input:not([type=hidden])"
@@ -107,8 +110,8 @@ def test_large_type_has_fewer_things(desk: Desk) -> None:
 def test_the_first_try_is_a_filled_template(desk: Desk) -> None:
     desk.open("/login/")
     desk.submit("Fill a template")
-    assert desk.page.url.endswith("/values/")
-    desk.open("/report/new/?template")
+    expect(pane(desk)).to_contain_text("照台账填上")
+    desk.open("/report/")
     desk.submit("用样例试一试")
-    assert desk.page.url.endswith("/values/")
-    desk.reads("已起草《人大工作汇报（样例）》")
+    expect(pane(desk)).to_contain_text("照台账填上")
+    expect(desk.page.locator("#report-name")).to_contain_text("人大工作汇报")

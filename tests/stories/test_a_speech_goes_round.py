@@ -1,5 +1,6 @@
 """Draft, the chairperson's remarks on a phone, two revisions, Word, a late record and signing."""
 
+import re
 from datetime import date
 from io import BytesIO
 
@@ -16,7 +17,22 @@ from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
 from daibiao.text.documents.reader import parse_document
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE, WIDE, saved, sheet, type_after
+from tests.stories.report_sheet import (
+    PHONE,
+    WIDE,
+    card,
+    choose,
+    confirm_and_sign,
+    decide,
+    dialog,
+    from_menu,
+    open_signing,
+    pane,
+    press,
+    saved,
+    sheet,
+    type_after,
+)
 from tests.support.builders import OPERATOR, PASSWORD, a_township, an_account
 
 PADDING = "一年来，全体代表尽心尽力，认真履行职责。"
@@ -49,18 +65,21 @@ def the_chairperson_returns_it(desk: Desk, report: Report) -> None:
     page.set_viewport_size(PHONE)
     log_in_as(desk, "yinquan")
     desk.reads("请您审阅")
-    page.goto(f"{desk.address}/report/{report.pk}/", wait_until="commit")
-    page.wait_for_url("**/read/")
+    desk.open(f"/report/{report.pk}/")
     expect(page.get_by_text("我受主席团委托")).to_be_in_viewport()
-    page.get_by_role("link", name="代表视察了").click()
+    press(desk, sheet(desk).get_by_text("代表视察了"))
     expect(page.locator(".cited-facts")).to_contain_text("18")
     page.get_by_label("对这一段的意见").fill("把村道的事也讲一讲")
-    desk.submit("记下意见")
+    decide(desk, "记下意见")
     assert not desk.is_wider_than_the_window()
-    page.get_by_role("link", name="全年接待").click()
+    press(desk, sheet(desk).get_by_text("一年来"))
     page.get_by_label("对这一段的意见").fill("套话删掉")
+    press(desk, page.get_by_role("link", name="审阅", exact=True))
+    expect(dialog(desk)).to_contain_text("套话删掉")
     desk.submit("退回")
-    page.locator("form", has_text="套话删掉").get_by_role("button", name="删去").click()
+    press(desk, sheet(desk).get_by_text("一年来"))
+    expect(card(desk)).to_contain_text("套话删掉")
+    choose(desk, "删去")
     expect(page.get_by_text("套话删掉")).to_have_count(0)
     page.set_viewport_size(WIDE)
 
@@ -71,27 +90,29 @@ def one_part_is_rewritten(desk: Desk, report: Report) -> None:
     page.locator(".note", has_text="把村道的事也讲一讲").get_by_role("link").click()
     type_after(desk, "监督的力度还不够", "大")
     saved(desk)
-    page.get_by_role("link", name="请大模型修改", exact=True).click()
+    from_menu(desk, "请大模型", "修改现稿")
     page.get_by_label("修改哪一部分").select_option(index=2)
     desk.submit("照此修改")
     assert "把村道的事也讲一讲" in page.get_by_label("要发出的全部文字").input_value()
     page.get_by_label("粘贴大模型的答复").fill(with_numbers(report, PART))
     desk.submit("查看改动")
     expect(page.get_by_label("新增一段")).not_to_be_checked()
-    desk.submit("采用勾选的修改")
-    expect(page.locator("#side")).to_contain_text("批注已处理")
+    decide(desk, "采用勾选的修改")
+    expect(sheet(desk)).to_contain_text("村道硬化")
+    expect(pane(desk)).not_to_contain_text("批注")
 
 
 def the_whole_is_shortened(desk: Desk) -> None:
-    page, before = desk.page, desk.page.locator("#length").inner_text()
-    page.get_by_role("link", name="请大模型修改", exact=True).click()
+    page, length = desk.page, pane(desk).get_by_text(re.compile("全文.*字"))
+    before = length.inner_text().partition("全文")[2]
+    from_menu(desk, "请大模型", "修改现稿")
     desk.submit("缩短")
     request = page.get_by_label("要发出的全部文字").input_value()
     present = request.partition("【现稿】")[2].partition("【依据】")[0]
     page.get_by_label("粘贴大模型的答复").fill(present.replace(PADDING, "") + "内容由AI生成")
     desk.submit("查看改动")
-    desk.submit("采用勾选的修改")
-    expect(page.locator("#length")).not_to_have_text(before)
+    decide(desk, "采用勾选的修改")
+    expect(length).not_to_contain_text(before)
 
 
 def tracked_changes_come_back(desk: Desk, report: Report) -> None:
@@ -102,11 +123,11 @@ def tracked_changes_come_back(desk: Desk, report: Report) -> None:
     run = "<w:r><w:t>还要多听群众的意见。</w:t></w:r>"
     task._p.append(parse_xml(f'<w:ins {nsdecls("w")} w:id="9" w:author="主席">{run}</w:ins>'))
     document.save(edited)
-    page.get_by_role("link", name="上传修改稿").click()
+    from_menu(desk, "更多", "上传修改稿")
     file = {"name": "改.docx", "mimeType": "application/zip", "buffer": edited.getvalue()}
     page.get_by_label("修改稿（.docx）").set_input_files(file)
-    desk.submit("查看改动")
-    desk.submit("采用勾选的修改")
+    decide(desk, "查看改动")
+    decide(desk, "采用勾选的修改")
 
 
 def test_a_speech_goes_round_and_loses_no_edit(desk: Desk) -> None:
@@ -117,7 +138,7 @@ def test_a_speech_goes_round_and_loses_no_edit(desk: Desk) -> None:
     log_in_as(desk, "ganshi", f"/report/{report.pk}/sheet/")
     page.get_by_label("粘贴大模型的答复").fill(with_numbers(report, ANSWER))
     desk.submit("核对并采用")
-    page.get_by_role("link", name="阅稿、送审").click()
+    from_menu(desk, "更多", "送审")
     desk.submit("送审")
     the_chairperson_returns_it(desk, report)
     one_part_is_rewritten(desk, report)
@@ -130,11 +151,9 @@ def test_a_speech_goes_round_and_loses_no_edit(desk: Desk) -> None:
     record(row=Reception(event=late, visitors=12), by=OPERATOR)
     page.reload()
     expect(sheet(desk)).to_contain_text("310人次")
-    page.get_by_role("link", name="定稿", exact=True).click()
+    open_signing(desk)
     page.get_by_label("还没有经审阅同意").check()
-    for box in page.get_by_role("checkbox").all():
-        box.check()
-    desk.submit("定稿，成为第 1 版")
+    confirm_and_sign(desk)
     file = page.request.get(f"{desk.address}/report/{report.pk}/editions/1/export/docx/").body()
     signed = parse_document(file).text
     kept = ("村道硬化7月完工", "还不够大", "多听群众的意见", "310人次", "让我们共同努力")

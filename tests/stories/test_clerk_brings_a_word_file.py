@@ -10,7 +10,13 @@ from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.word_files import TITLE, add_table, document_of
 from daibiao.text.documents.table_grid import grid_of
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import WIDE, saved, sheet, type_after
+from tests.stories.report_sheet import (
+    WIDE,
+    saved,
+    sheet,
+    type_after,
+    upload,
+)
 
 
 def test_letterhead_merged_cells_and_attachment_survive_editing(desk: Desk, tmp_path: Path) -> None:
@@ -24,9 +30,7 @@ def test_letterhead_merged_cells_and_attachment_survive_editing(desk: Desk, tmp_
     page.set_viewport_size(WIDE)
     desk.open("/report/")
     desk.log_in("maxiaoyun")
-    desk.open("/report/new/")
-    page.get_by_label("选择文件").set_input_files(tmp_path / "去年.docx")
-    page.get_by_role("button", name="起草", exact=True).click()
+    upload(desk, tmp_path / "去年.docx")
     expect(sheet(desk).locator("h1")).to_have_text("青山镇2025年人大工作总结")
     expect(sheet(desk).locator("td").nth(2)).to_have_css("border-left-style", "hidden")
     type_after(desk, "修路", "两条")

@@ -13,7 +13,16 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import PHONE, decide, saved, sheet, type_after
+from tests.stories.report_sheet import (
+    PHONE,
+    confirm_and_sign,
+    decide,
+    dialog,
+    open_signing,
+    saved,
+    sheet,
+    type_after,
+)
 from tests.support.builders import (
     OPERATOR,
     PASSWORD,
@@ -99,7 +108,7 @@ def test_from_long_letters_to_a_signed_speech(desk: Desk) -> None:
     page = desk.page
     desk.open("/report/")
     desk.log_in("ganshi", PASSWORD)
-    desk.submit("按台账起草")
+    desk.submit("主席团工作报告")
     shown = choose_two_cases(desk)
 
     type_after(desk, "主要是：", "代表活动还不经常")
@@ -109,11 +118,9 @@ def test_from_long_letters_to_a_signed_speech(desk: Desk) -> None:
     saved(desk)
     decide(desk, "全部采用")
     expect(sheet(desk)).to_contain_text(BRIDGE)
-    page.get_by_role("link", name="定稿", exact=True).click()
-    expect(page.locator("section", has_text="请对照依据通读")).to_contain_text(INVENTED)
-    for box in page.get_by_role("checkbox").all():
-        box.check()
-    desk.submit("定稿，成为第 1 版")
+    open_signing(desk)
+    expect(dialog(desk).locator("details", has_text="改过和新写的句子")).to_contain_text(INVENTED)
+    confirm_and_sign(desk)
     text = from_stored(Edition.objects.get(report__township=town).paragraphs).text
     assert "2027年的主要任务" in text
     assert [sentence for sentence in shown if sentence not in text] == []

@@ -14,8 +14,15 @@ from tests.stories.report_sheet import (
     PHONE,
     WIDE,
     begun,
+    card,
     chip,
+    choose,
+    decide,
+    dialog,
+    from_menu,
+    pane,
     paste,
+    press,
     saved,
     sheet,
     type_after,
@@ -37,11 +44,10 @@ def test_a_number_proves_itself_and_a_sentence_is_edited(writing: Desk) -> None:
     expect(drawer.get_by_text("逐条再加一遍，也是 14")).to_be_visible()
     expect(drawer.locator(".ev-rows tr")).to_have_count(5)
     type_after(writing, "二是建好阵地", "，三是管好档案")
-    expect(page.locator("#saved")).to_contain_text("未存")
+    expect(page.locator("#saved")).to_have_text("未保存")
     saved(writing)
-    # Saving reloads the lists, which would replace the button under the click.
-    expect(page.locator("#side")).to_have_attribute("aria-busy", "false")
-    page.get_by_role("button", name="改成“部署”").click()
+    press(writing, sheet(writing).get_by_text("布署"))
+    choose(writing, "改成“部署”")
     expect(sheet(writing)).to_contain_text("部署下一步工作")
     expect(sheet(writing)).to_contain_text("三是管好档案")
     page.get_by_role("button", name="撤回").click()
@@ -52,14 +58,13 @@ def test_a_number_proves_itself_and_a_sentence_is_edited(writing: Desk) -> None:
 def test_from_last_years_text_to_this_years_word_file(writing: Desk, tmp_path: Path) -> None:
     page = writing.page
     page.set_viewport_size(WIDE)
-    page.get_by_role("button", name="改成“部署”").click()
+    decide(writing, "照改")
     expect(sheet(writing)).to_contain_text("部署下一步工作")
     a_training(Township.objects.get(name="青山镇"), title="档案管理")
     page.reload()
     expect(page.locator(".diff .was")).to_have_text("14场次")
     expect(page.locator(".diff .now")).to_have_text("15场次")
-    page.get_by_role("tab", name="数字 1").click()
-    expect(page.locator("#s-open")).to_contain_text("XX期")
+    expect(pane(writing)).to_contain_text("空着的1处")
     actual_text = exported(writing, tmp_path / "again.docx")
     assert "组织代表开展培训15场次，部署下一步工作。编发工作简报XX期。" in actual_text
     assert actual_text.startswith("青山镇2025年人大工作汇报")
@@ -71,7 +76,7 @@ def exported(desk: Desk, file: Path) -> str:
     page = desk.page
     page.locator("summary", has_text="导出").click()
     page.get_by_role("link", name="Word 文档").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("还有 1 处没有数，仍要导出吗")
+    expect(dialog(desk)).to_contain_text("空着的1处在Word 文档里仍然空着")
     with page.expect_download() as going:
         page.get_by_role("link", name="仍要导出 Word 文档").click()
     assert going.value.suggested_filename == "青山镇2025年人大工作汇报.docx"
@@ -229,35 +234,27 @@ def test_report_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> No
     box.fill(actual_text.replace("二是建好阵地", "二是用好阵地"))
     plain.get_by_role("button", name="保存").click()
     expect(plain.locator("#paper")).to_contain_text("二是用好阵地")
-    plain.get_by_role("link", name="查看校对结果").click()
-    expect(plain.locator("#s-outline")).to_be_visible()
+    plain.get_by_role("link", name="查看结果").click()
+    expect(plain.locator("#todos")).to_contain_text("空着的1处")
     plain.locator("#paper [data-code='training.sessions']").click()
     expect(plain.get_by_role("heading", name="怎么数")).to_be_visible()
     context.close()
 
 
-def test_a_picked_file_is_taken_though_a_kept_report_was_ticked(
-    writing: Desk, tmp_path: Path
-) -> None:
-    other = tmp_path / "总结.txt"
-    other.write_text("青山镇2024年人大工作总结\n一切顺利。", encoding="utf-8")
-    writing.open("/report/new/")
-    writing.page.get_by_label("选择文件").set_input_files(other)
-    writing.page.get_by_role("button", name="起草", exact=True).click()
-    expect(writing.page.locator("#paper h1")).to_have_text("青山镇2025年人大工作总结")
-
-
-def test_hints_are_folded_and_a_rule_can_be_switched_off(desk: Desk, tmp_path: Path) -> None:
+def test_hints_are_not_counted_and_a_rule_can_be_switched_off(desk: Desk, tmp_path: Path) -> None:
     page = begun(desk, tmp_path, LAST_YEAR.replace("落实活动", "发放务工补贴，落实活动")).page
-    report, hints = page.url, page.locator("[data-hints]")
-    expect(hints.get_by_role("link", name="务工补贴")).to_be_hidden()
-    hints.locator("summary").first.click()
-    expect(hints.get_by_role("link", name="务工补贴")).to_be_visible()
-    expect(hints.get_by_role("button", name="改成")).to_have_count(0)
+    report, hint = page.url, sheet(desk).locator(".is-hint", has_text="务工补贴")
+    expect(pane(desk)).not_to_contain_text("务工补贴")
+    from_menu(desk, "更多", "提纲和校对记录")
+    press(desk, dialog(desk).get_by_role("link", name="务工补贴").last)
+    expect(card(desk)).to_contain_text("误工补贴")
+    expect(card(desk).get_by_role("option", name="改成")).to_have_count(0)
+    expect(hint).to_be_visible()
     desk.open("/settings/proofreading/")
     page.locator("summary", has_text="用词").click()
     page.get_by_label("W102").check()
     desk.submit("保存")
     page.goto(report)
-    expect(page.locator("#s-check")).not_to_contain_text("误工补贴")
+    desk.wait_for_findings()
+    expect(hint).to_have_count(0)
     assert desk.complaints == []

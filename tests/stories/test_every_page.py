@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.test import Client
-from playwright.sync_api import BrowserContext
+from playwright.sync_api import BrowserContext, expect
 from pytest_django.live_server_helper import LiveServer
 
 from daibiao.core.people.models import User
@@ -16,6 +16,7 @@ from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import REFUSED, measure_layout, visit
 from tests.stories.pages import pages
+from tests.stories.report_sheet import begun, card
 from tests.support.winter import seat_demo_deputies
 
 PARTS = 6  # CI looks at one, the night at all
@@ -70,6 +71,14 @@ def test_every_page_opens_in_january(
         looks = {path: visual_checks.as_text(visit(desk, path)) for path in paths}
         wrong |= {path: text for path, text in looks.items() if text != "{}"}
     assert not wrong, "\n".join(f"{path} {text}" for path, text in wrong.items())
+
+
+def test_a_paper_passes_the_visual_checks_with_a_card_open(desk: Desk, tmp_path: Path) -> None:
+    """Its dialogs have addresses, and are among the pages above."""
+    visual_checks.window(desk.page, 1440, 900)
+    expect(card(begun(desk, tmp_path))).to_be_visible()
+    assert visual_checks.as_text(measure_layout(desk.page)) == "{}"
+    assert desk.complaints == []
 
 
 def test_contrast_check_catches_one_faint_label(desk: Desk) -> None:

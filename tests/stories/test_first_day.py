@@ -128,8 +128,8 @@ def exported(desk: Desk, file: Path) -> str:
     page = desk.page
     desk.open("/report/new/")
     page.get_by_role("radio", name="工作总结").check()
-    page.get_by_role("button", name="起草", exact=True).click()
-    if page.locator("#paper, .cases").first.evaluate("found => found.matches('.cases')"):
+    desk.submit("起草", exact=True)
+    if page.locator("#dialog .cases").count():
         page.get_by_role("link", name="跳过").click()
     expect(page.locator("#paper h1")).to_contain_text("青山镇")
     page.locator("summary", has_text="导出").click()

@@ -10,7 +10,11 @@ from daibiao.demo.accounts import UNIT
 from daibiao.records.matters.models import Opinion
 from daibiao.records.submissions.models import Slip
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import decide
+from tests.stories.report_sheet import (
+    decide,
+    dialog,
+    sign,
+)
 from tests.stories.visual_checks import axe, with_axe
 
 PHONE = {"width": 390, "height": 844}
@@ -78,13 +82,8 @@ def the_county_writes_its_report(desk: Desk) -> None:
     come_as(desk, "gaomin", "/county/report/")
     desk.submit("起草", exact=True)
     decide(desk, "全部采用")
-    desk.page.get_by_role("link", name="定稿").click()
-    sign = desk.page.get_by_role("button", name="定稿，成为第 1 版")
-    expect(sign).to_be_visible()
-    for box in desk.page.get_by_role("checkbox").all():
-        box.check()
-    sign.click()
-    expect(desk.page.locator(".a4")).to_contain_text("收集群众意见建议")
+    sign(desk)
+    expect(dialog(desk).locator(".a4")).to_contain_text("收集群众意见建议")
     with_axe(desk.page)
     assert axe(desk.page) == []
 

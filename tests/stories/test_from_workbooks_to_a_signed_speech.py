@@ -10,7 +10,17 @@ from daibiao.papers.reports.models import Edition
 from daibiao.papers.reports.tests.word_files import edited_in_word
 from daibiao.records.supervision.models import Inspection
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import decide, saved, sheet, type_after
+from tests.stories.report_sheet import (
+    choose,
+    confirm_and_sign,
+    decide,
+    from_menu,
+    go_to,
+    open_signing,
+    saved,
+    sheet,
+    type_after,
+)
 from tests.support import towns, truth
 from tests.support.builders import PASSWORD, an_account
 
@@ -29,12 +39,10 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
     star_and_draft(desk)
     steer(desk)
     take_back_his_file(desk, tmp_path / "主席改.docx")
-    desk.page.get_by_role("link", name="定稿", exact=True).click()
+    open_signing(desk)
     caveats = desk.page.get_by_role("group", name="请先处理")
     expect(caveats).to_contain_text("没有写入")
-    for box in desk.page.get_by_role("checkbox").all():
-        box.check()
-    desk.submit("定稿，成为第 1 版")
+    confirm_and_sign(desk)
     signed = from_stored(Edition.objects.get(report__township=town).paragraphs).text
     assert (
         "——2023年12月20日在青穗镇第十九届人民代表大会第九次会议上\n青穗镇人大主席　李椿" in signed
@@ -51,7 +59,7 @@ def star_and_draft(desk: Desk) -> None:
     desk.page.get_by_label("结果或下一步").fill(OUTCOME)
     desk.submit("保存事例")
     desk.open("/report/?year=2023")
-    desk.submit("按台账起草")
+    desk.submit("主席团工作报告")
     for box in desk.page.get_by_label("写进报告").all()[:6]:
         box.check()
     desk.submit("写入报告")
@@ -63,12 +71,12 @@ def star_and_draft(desk: Desk) -> None:
 def steer(desk: Desk) -> None:
     type_after(desk, "依法履行各项职责。", OWN_WORDS)
     saved(desk)
-    desk.page.get_by_role("button", name="调整本段").click()
+    from_menu(desk, "编辑", "调整本段")
     decide(desk, "换说法")
     expect(sheet(desk)).to_contain_text("认真履行宪法和法律赋予的职责")
     expect(sheet(desk)).to_contain_text(OWN_WORDS)
     decide(desk, "全部采用")
-    expect(sheet(desk).locator("[data-card]")).to_have_count(0)
+    expect(sheet(desk).locator(".is-undecided")).to_have_count(0)
 
 
 def take_back_his_file(desk: Desk, file: Path) -> None:
@@ -78,10 +86,11 @@ def take_back_his_file(desk: Desk, file: Path) -> None:
         page.get_by_role("link", name="Word 文档").click()
     edits = {"扎实工作": "埋头苦干", "共提出建议14件": "共提出建议20件"}
     file.write_bytes(edited_in_word(going.value.path().read_bytes(), edits))
-    page.get_by_role("link", name="上传修改稿").click()
+    from_menu(desk, "更多", "上传修改稿")
     page.get_by_label("修改稿（.docx）").set_input_files(file)
-    desk.submit("查看改动")
+    decide(desk, "查看改动")
     expect(page.locator(".revision")).to_have_count(2)
-    desk.submit("采用勾选的修改")
-    expect(sheet(desk).locator(".is-changed")).to_have_text("20")
-    decide(desk, "按台账更正")
+    decide(desk, "采用勾选的修改")
+    expect(sheet(desk).locator(".is-error")).to_have_text("20")
+    go_to(desk, "20件")
+    choose(desk, "按台账更正")

@@ -9,7 +9,20 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import LAST_YEARS_SPEECH
 from tests.stories.conftest import Desk
-from tests.stories.report_sheet import begun, chip, decide, paste, saved, sheet, type_after
+from tests.stories.report_sheet import (
+    begun,
+    chip,
+    choose,
+    decide,
+    dialog,
+    from_menu,
+    go_to,
+    pane,
+    paste,
+    saved,
+    sheet,
+    type_after,
+)
 
 FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 <style>p.MsoNormal {mso-style-parent:""}</style></head><body><!--StartFragment-->
@@ -58,24 +71,26 @@ def test_a_rewrite_pasted_over_facts_is_checked(desk: Desk, tmp_path: Path) -> N
     page.evaluate("getSelection().selectAllChildren(document.getElementById('p5'))")
     expect(page.locator("#kind")).to_have_value("body")
     paste(desk, "一年来，我们认真组织代表开展培训15场次，大家都很有收获。")
-    expect(page.locator("#ev")).to_contain_text("“14”被改成了“15”")
+    expect(dialog(desk)).to_contain_text("“14”被改成了“15”")
     decide(desk, "采用勾选的修改")
-    expect(chip(desk, "training.sessions")).to_contain_class("is-changed")
-    expect(page.locator("#side")).to_contain_text("不符")
+    expect(chip(desk, "training.sessions")).to_contain_class("is-error")
+    expect(pane(desk)).to_contain_text("写的是“15场次”，台账里现在是“14场次”")
 
 
 def test_last_years_paragraphs_are_replaced_in_place_with_undo(desk: Desk, tmp_path: Path) -> None:
     page = begun(desk, tmp_path, LAST_YEARS_SPEECH.replace("工作报告", "工作汇报")).page
-    before, cards = stored(), sheet(desk).locator("[data-card]")
+    before = stored()
     page.evaluate("window.isSamePage = true")
-    expect(cards).to_have_count(4)
+    expect(pane(desk)).to_contain_text("去年的内容4处")
     expect(sheet(desk)).not_to_contain_text("【")
-    cards.first.get_by_role("button", name="换成今年的").click()
-    decide(desk, "全部换成今年的（3段）")
+    go_to(desk, "去年的内容")
+    choose(desk, "换成今年的")
+    go_to(desk, "去年的内容")
+    choose(desk, "全部换成今年的（3段）")
     expect(sheet(desk)).not_to_contain_text("南沟")
     for _ in range(2):
-        page.get_by_role("button", name="撤销").click()
-    expect(cards).to_have_count(4)
+        from_menu(desk, "编辑", "撤销")
+    expect(pane(desk)).to_contain_text("去年的内容4处")
     assert stored() == before
     assert page.evaluate("window.isSamePage")
     assert desk.complaints == []

@@ -13,6 +13,11 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.actions import set_report_year
 from daibiao.core.places.models import ReportYear
 from tests.stories.conftest import Desk
+from tests.stories.report_sheet import (
+    dialog,
+    from_menu,
+    upload,
+)
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.shared_samples import shared
 
@@ -79,19 +84,18 @@ def test_each_sentence_of_the_seed_is_proved_or_marked(clerk: Desk) -> None:
     for slug, blanks in YEAR:
         enter(clerk, slug, blanks)
     page = clerk.page
-    clerk.open("/report/new/")
-    page.get_by_label("选择文件").set_input_files(shared() / "seed.txt")
-    clerk.submit("起草", exact=True)
+    clerk.open("/report/")
+    upload(clerk, shared() / "seed.txt")
     expect(page.locator("#paper h1")).to_have_text("青山镇2025年人大工作汇报")
     expect(page.locator("#paper")).to_contain_text("排查化解群众矛盾纠纷1起")
-    page.get_by_role("tab", name="数字").click()
-    groups = page.locator(".find-claims")
-    counted = [(group.locator("li").count(), group.locator("summary")) for group in groups.all()]
+    from_menu(clerk, "更多", "提纲和校对记录")
+    groups = dialog(clerk).locator("details")
+    counted = [(group.locator("p").count(), group.locator("summary")) for group in groups.all()]
     assert {summary.inner_text().partition("的句子")[0]: number for number, summary in counted} == {
         "有台账数字": 5,
         "只有相关数字": 2,
         "问题和打算": 8,
     }
-    proved = groups.filter(has_text="有台账数字的句子").locator("li")
+    proved = groups.filter(has_text="有台账数字的句子").locator("p")
     assert proved.filter(has_not=page.locator("a[data-drawer]")).count() == 0
     assert clerk.complaints == []

@@ -75,9 +75,11 @@ UNREACHED = """() => {
   const bad = [], say = (why, e) => bad.push(why + ': ' + e.outerHTML.slice(0, 90));
   const shown = e => e.checkVisibility({checkVisibilityCSS: true}) && !e.closest('[aria-hidden]');
   const pressed = 'a[href],button,input,select,textarea,summary,[tabindex="0"]';
-  for (const e of document.querySelectorAll(pressed)) {
+  const hasOwnKey = e => e.matches('[role=tab],[role=option],[aria-keyshortcuts]');
+  const top = document.querySelector('dialog:modal') || document;
+  for (const e of top.querySelectorAll(pressed)) {
     if (!shown(e) || e.disabled || e.type === 'hidden') continue;
-    if (e.tabIndex < 0 && e.getAttribute('role') !== 'tab') { say('not reached', e); continue; }
+    if (e.tabIndex < 0 && !hasOwnKey(e)) { say('not reached', e); continue; }
     e.focus({preventScroll: true});
     if (document.activeElement !== e) { say('takes no focus', e); continue; }
     const marks = [e, e.nextElementSibling, e.closest('label')].filter(Boolean);

@@ -135,7 +135,8 @@ def report(hand: Hand, cut_off: str, file: Path) -> None:
         page.locator("[name=cut_off]").fill(cut_off)
         hand.presses += 2  # into the box, and back to the button
     hand.press(page.get_by_role("button", name="起草", exact=True), "draft")
-    if page.locator("#paper, .cases").first.evaluate("found => found.matches('.cases')"):
+    page.locator("#todos").wait_for(state="attached")
+    if page.locator("#dialog .cases").count():
         hand.press(page.get_by_role("link", name="跳过"), "cases")
     expect(page.locator("#paper h1")).to_be_visible(timeout=PATIENCE)
     hand.see("report")

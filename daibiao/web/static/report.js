@@ -41,9 +41,12 @@
 
   /* ── one action at a time, on the text as it is stored ── */
   function enqueue(action) {
-    queue = queue
+    document.body.classList.add("is-working");
+    const done = queue
       .then(action)
-      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"));
+      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"))
+      .then(() => document.body.classList.toggle("is-working", queue !== done));
+    queue = done;
   }
 
   const unsentBox = () =>
@@ -350,12 +353,11 @@
   });
 
   byId(location.hash.slice(1))?.scrollIntoView({ block: "center" });
-  (side.element.querySelector("[data-pending]") ? reloadSide() : Promise.resolve(readSide())).then(
-    () => {
-      const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
-      if (isWanted && isUntouched && places.waiting.length) openPlace(places.waiting[0]);
-    },
-  );
+  enqueue(async () => {
+    await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
+    const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
+    if (isWanted && isUntouched && places.waiting.length) await openPlace(places.waiting[0]);
+  });
   if (!mayWrite) return;
 
   /* An edit that reaches every copy says so first, and a phone's keyboard comes only when asked for. */
