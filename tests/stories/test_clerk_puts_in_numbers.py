@@ -40,6 +40,7 @@ def test_a_number_is_narrowed_to_one_village_by_keyboard(writing: Desk) -> None:
     chip(writing, "opinions.received").focus()
     page.keyboard.press("Enter")
     expect(drawer.get_by_text("只数一部分")).to_be_visible()
+    page.keyboard.press("Escape")  # in a card, Tab leads to the next place
     for stop, key in (
         (".narrows summary", "Enter"),
         ("select[name='only.village']", "ArrowDown"),
@@ -106,6 +107,8 @@ def test_days_and_names_come_from_the_registers_too(writing: Desk) -> None:
         if "二是建好阵地" in p.text
     )
     assert re.search(r"人代会于\d+月\d+日(、\d+月\d+日)*召开，建有.+、.+。$", line)
+    writing.wait_for_findings()
+    page.keyboard.press("Escape")  # the card of the first blank covers this line
     chip(writing, "sessions.held@as=days").click()
     expect(drawer.get_by_role("heading", name="召开人代会的日期")).to_be_visible()
     expect(drawer.locator(".ev-rows tr").first).to_be_visible()

@@ -15,6 +15,7 @@ from tests.stories.report_sheet import (
     WIDE,
     begun,
     card,
+    card,
     chip,
     choose,
     decide,
@@ -102,8 +103,9 @@ def test_chips_stay_whole_under_the_keyboard(writing: Desk) -> None:
     page.keyboard.press("Enter")
     expect(page.locator("#ev").get_by_role("heading", name="举办培训")).to_be_visible()
     page.keyboard.press("Escape")
-    expect(page.locator("#ev").get_by_role("heading", name="举办培训")).to_be_hidden()
-    expect(chip(writing, "training.sessions")).to_be_focused()
+    expect(card(writing)).to_be_hidden()
+    page.keyboard.type("个")  # the caret is behind the number
+    expect(sheet(writing)).to_contain_text("培训班14个场次")
     assert writing.complaints == []
 
 
@@ -244,7 +246,7 @@ def test_report_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> No
 def test_hints_are_not_counted_and_a_rule_can_be_switched_off(desk: Desk, tmp_path: Path) -> None:
     page = begun(desk, tmp_path, LAST_YEAR.replace("落实活动", "发放务工补贴，落实活动")).page
     report, hint = page.url, sheet(desk).locator(".is-hint", has_text="务工补贴")
-    expect(pane(desk)).not_to_contain_text("务工补贴")
+    expect(pane(desk)).not_to_contain_text("误工补贴")
     from_menu(desk, "更多", "提纲和校对记录")
     press(desk, dialog(desk).get_by_role("link", name="务工补贴").last)
     expect(card(desk)).to_contain_text("误工补贴")

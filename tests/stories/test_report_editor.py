@@ -88,8 +88,8 @@ def test_last_years_paragraphs_are_replaced_in_place_with_undo(desk: Desk, tmp_p
     go_to(desk, "去年的内容")
     choose(desk, "全部换成今年的（3段）")
     expect(sheet(desk)).not_to_contain_text("南沟")
-    for _ in range(2):
-        from_menu(desk, "编辑", "撤销")
+    from_menu(desk, "编辑", "撤销")
+    decide(desk, "撤销")
     expect(pane(desk)).to_contain_text("去年的内容4处")
     assert stored() == before
     assert page.evaluate("window.isSamePage")

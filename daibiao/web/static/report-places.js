@@ -64,7 +64,7 @@
       const turn = ++this.turn,
         html = await fetchPart(`${this.element.dataset.address}?at=${mark.key}`);
       if (turn !== this.turn) return;
-      const typedAhead = this.isBusy ? this.entry?.value : "";
+      const typedAhead = this.entry?.value;
       this.isBusy = false;
       if (html === null) return this.close();
       this.current = mark;
@@ -108,7 +108,7 @@
       this.isBusy = false;
       const alert = this.element.querySelector("[role=alert]");
       if (!alert) return;
-      if (this.entry) this.entry.value = this.sent;
+      if (this.entry) Object.assign(this.entry, { value: this.sent, readOnly: false });
       Object.assign(alert, { hidden: false, textContent: why });
       this.control.focus();
       this.entry?.select();
@@ -136,7 +136,9 @@
       if (!action) return;
       event.preventDefault();
       event.stopPropagation();
-      if (!this.isBusy) action();
+      if (!this.isBusy) return action();
+      /* The digits before and after a key that was dropped would run together as one number. */
+      if (this.entry) Object.assign(this.entry, { value: "", readOnly: true });
     }
 
     move(by) {

@@ -105,6 +105,7 @@
     if (saver.isDirty || unsentBox()) return;
     Object.assign(factNames, answer.names);
     places.close();
+    byId("paragraph-scope").textContent = "";
     editor.takeIn(answer.lines);
     if (mayWrite) saver.stored(answer);
     else stored(answer);
