@@ -20,7 +20,7 @@ from daibiao.papers.reports.queries import draft_of_report
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import (
     choose,
-    press,
+    go_to,
 )
 from tests.support.builders import OPERATOR, a_township, some_opinions
 from tests.support.shared_samples import SAMPLES
@@ -124,8 +124,10 @@ def test_a_county_collects_a_quarter_and_fills_its_report(
     page.locator("[name=file]").set_input_files(SAMPLES / "templates/county-template.txt")
     desk.submit("起草")
     report = Report.objects.get()
-    for offer in ("18场次", "370条", "40条"):
-        press(desk, page.locator(f"#paper [data-offer='{offer}']"))
+    page.get_by_text("逐处列出").click()
+    offers = {"举办培训": "18场次", f"，{RECEIVED}": "370条", f"水源镇{RECEIVED}": "40条"}
+    for words, offer in offers.items():
+        go_to(desk, f"{words}XX")
         choose(desk, offer)
         for link in page.locator("#ev").get_by_role("link").all():
             assert page.request.get(desk.address + (link.get_attribute("href") or "")).ok

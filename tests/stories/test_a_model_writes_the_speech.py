@@ -36,7 +36,8 @@ ANSWER = """好的，以下是报告：
 def press_a_sentence_on_a_phone(desk: Desk) -> None:
     page, window = desk.page, desk.page.viewport_size
     page.set_viewport_size(PHONE)
-    sheet(desk).get_by_text("兄弟乡镇").click()
+    choose(desk, "已核对，这句话属实")
+    press_words(desk, "兄弟乡镇")
     expect(page.locator("#ev").get_by_text("没有依据。")).to_be_in_viewport()
     page.set_viewport_size(window)
 
@@ -87,7 +88,6 @@ def test_from_the_fact_sheet_to_a_signed_speech(desk: Desk) -> None:
     choose(desk, "改为298人次")
     expect(pane(desk)).not_to_contain_text("289人次")
     press_a_sentence_on_a_phone(desk)
-    decide(desk, "都属实")
     open_signing(desk)
     for label in ("已通读，这些句子属实", "答复可能不全"):
         page.get_by_label(label).check()

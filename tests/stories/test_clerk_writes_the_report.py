@@ -15,7 +15,6 @@ from tests.stories.report_sheet import (
     WIDE,
     begun,
     card,
-    card,
     chip,
     choose,
     decide,

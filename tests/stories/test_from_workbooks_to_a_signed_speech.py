@@ -39,6 +39,8 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
     star_and_draft(desk)
     steer(desk)
     take_back_his_file(desk, tmp_path / "主席改.docx")
+    go_to(desk, "待核对的事例")
+    choose(desk, "确认事例")
     open_signing(desk)
     caveats = desk.page.get_by_role("group", name="请先处理")
     expect(caveats).to_contain_text("没有写入")

@@ -29,7 +29,7 @@ from tests.stories.report_sheet import (
 from tests.support.builders import PASSWORD, a_township, a_training, an_account
 
 TEMPLATE = """引河镇2025年人大工作总结
-来站反映情况的乡亲有XX人次。订报刊XX份，修路XX公里。X月X日，代表视察农村饮水工程。
+来站反映情况的乡亲有XX人次。为代表征订报刊XX份，修路XX公里。X月X日，代表视察农村饮水工程。
 全年举办培训XX场次。"""
 
 
@@ -55,7 +55,8 @@ def compose_and_cancel(desk: Desk) -> None:
         keyboard.send(
             "Input.imeSetComposition", {"text": "l", "selectionStart": 1, "selectionEnd": 1}
         )
-        keyboard.send("Input.dispatchKeyEvent", {"type": "rawKeyDown", "key": key})
+        press_of_key = {"type": "rawKeyDown", "key": key, "windowsVirtualKeyCode": 229}
+        keyboard.send("Input.dispatchKeyEvent", press_of_key)
     keyboard.send("Input.imeSetComposition", {"text": "", "selectionStart": 0, "selectionEnd": 0})
     desk.wait_for_findings()
 
@@ -67,7 +68,8 @@ def test_blanks_are_settled_by_keyboard_alone(desk: Desk) -> None:
     expect(card(desk).get_by_role("option", selected=True)).to_contain_text("298")
     press_keys(desk, "Enter")
     compose_and_cancel(desk)
-    expect(sheet(desk).locator(".in-focus")).to_have_count(1)
+    is_asked(desk, "报刊XX份")
+    expect(card(desk).get_by_role("option", selected=True)).to_have_count(0)
     press_keys(desk, "-", "3", "Enter")
     expect(card(desk).get_by_role("alert")).to_be_visible()
     expect(card(desk).locator("input:focus")).to_have_value("-3")
@@ -75,7 +77,7 @@ def test_blanks_are_settled_by_keyboard_alone(desk: Desk) -> None:
     expect(card(desk)).to_be_hidden()
     expect(sheet(desk)).to_be_focused()
     press_keys(desk, "Shift+F8", "5", "Tab", "ArrowDown", "Enter", "7", "Enter")
-    desk.reads("乡亲有298人次。订报刊60份，修路5公里。6月12日，代表视察")
+    desk.reads("乡亲有298人次。为代表征订报刊60份，修路5公里。6月12日，代表视察")
     expect(sheet(desk).locator("td").last).to_have_text("7")
     expect(desk.page.locator("#sign")).to_be_focused()
     assert [one for one in desk.complaints if "422" not in one] == []
@@ -105,7 +107,7 @@ def test_blanks_are_settled_by_mouse_and_nothing_typed_is_lost(desk: Desk, town:
     with page.expect_navigation():
         from_menu(desk, "导出", "Word 文档")
     press(desk, dialog(desk).get_by_role("link", name="返回正文"))
-    desk.reads("乡亲有298人次。订报刊60份")
+    desk.reads("乡亲有298人次。为代表征订报刊60份")
     a_record_moves_a_number(desk, town)
     a_paragraph_gets_a_condition(desk)
     press(desk, page.locator("#sign"))
@@ -149,6 +151,7 @@ def test_a_paper_for_each_deputy_is_previewed_signed_and_downloaded(desk: Desk) 
     page = desk.page
     open_pasted(desk, "代表述职报告\n述职人：XXX\n我是XXX村的代表。")
     desk.submit("各代表一份")
+    choose(desk, "柳湾村")
     desk.reads("改了每一份都会变")
     expect(sheet(desk)).to_have_attribute("contenteditable", "false")
     decide(desk, "修改正文")

@@ -108,7 +108,7 @@ def list_reports(request: HttpRequest) -> HttpResponse:
         start = form.start()
         created = start_report(start=start, by=office.author)
         messages.success(
-            request, f"已起草《{created.name}》，数字为各乡镇合计；没有记录的乡镇列在左栏。"
+            request, f"已起草《{created.name}》，数字为各乡镇合计；没有记录的乡镇列在右栏。"
         )
         add_past_report_messages(request, start, form.past)
         return redirect("report-page", created.pk)

@@ -348,6 +348,8 @@
     event.preventDefault();
     event.returnValue = "";
   });
+  /* On a narrow screen the card and the drawer have the same place. */
+  window.addEventListener("resize", () => isPhone() && places.current && closeDrawer());
   /* A record may have been corrected in another window. */
   window.addEventListener("focus", () => {
     if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(() => reloadSide("?follow"));

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 
 from daibiao.figures.codes import figure_of
 from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
@@ -232,7 +233,7 @@ class CardBuilder:
         return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
 
     def _sentence_url(self, paragraph: int, offset: int) -> str:
-        sentences = self.table.reader.sentence_keys
+        sentences = sentences_of(self.draft)
         before = sum(one.paragraph == paragraph and one.end <= offset for one in sentences)
         query = {"index": paragraph, "sentence": before}
         return reverse("report-paragraph", args=[self.report.pk], query=query)
