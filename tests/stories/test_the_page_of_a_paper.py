@@ -16,10 +16,12 @@ from tests.stories.report_sheet import (
     PHONE,
     card,
     choose,
+    confirm_and_sign,
     decide,
     dialog,
     from_menu,
     open_pasted,
+    open_signing,
     press,
     press_keys,
     press_words,
@@ -115,7 +117,9 @@ def test_blanks_are_settled_by_mouse_and_nothing_typed_is_lost(desk: Desk, town:
     is_asked(desk, "修路XX公里")
     choose(desk, "照原样留着")
     choose(desk, "6月12日")
-    sign(desk)
+    open_signing(desk)
+    page.get_by_label("都出自同一处").fill("邮局的订单")
+    confirm_and_sign(desk)
     expect(dialog(desk).locator(".a4")).to_contain_text("订报刊60份，修路XX公里。6月12日")
     assert desk.complaints == []
 
