@@ -16,7 +16,7 @@ from tests.stories.report_sheet import (
     PHONE,
     card,
     decide,
-    press,
+    go_to,
     sign,
 )
 from tests.support.builders import PASSWORD, a_township, an_account
@@ -93,7 +93,7 @@ def sign_the_speech(desk: Desk) -> str:
     page.get_by_label("召开主席团会议").fill("4")
     desk.submit("确认总数，写报告")
     desk.submit("起草", exact=True)
-    press(desk, page.locator("#paper p", has_text="＿＿"))
+    go_to(desk, "空着的1处")
     card(desk).get_by_role("option", name="从常见的不足里选").click()
     page.get_by_label("代表联系群众还不够经常").check()
     desk.submit("保存并写入报告")

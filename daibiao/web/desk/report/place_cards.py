@@ -117,7 +117,7 @@ class CardBuilder:
         card = Card(
             self._name_of(row),
             [line for line in lines if line],
-            minor=[*self._chooser(row)],
+            minor=[*self._chooser(row), *self._usual_shortcomings(row.paragraph)],
             detail=self._detail_of(row),
         )
         if row.takes_typing:
@@ -310,12 +310,16 @@ class CardBuilder:
             lines.append(f"可能是姓名或私事：{'、'.join(shown.doubtful)}")
         return replace(card, lines=lines, actions=actions)
 
-    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
-        minor = []
-        if "＿＿" in self.draft.paragraphs[item.paragraph].text and not self.report.book:
+    def _usual_shortcomings(self, index: int) -> Iterator[Action]:
+        """Offered for a proposed paragraph with a gap, and for that gap."""
+        has_gap = "＿＿" in self.draft.paragraphs[index].text
+        if has_gap and index in self.table.review.proposals and not self.report.book:
             query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
             url = reverse("report-material", query=query, fragment=anchor)
-            minor.append(Action("从常见的不足里选", url=url, leaves_page=True))
+            yield Action("从常见的不足里选", url=url, leaves_page=True)
+
+    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
+        minor = [*self._usual_shortcomings(item.paragraph)]
         actions = [_decision("采用", "accept", item), _decision("删除", "remove", item)]
         return replace(card, actions=actions, minor=minor)
 
