@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from tests.support.paper_page import PaperPage
 from daibiao.core.people.models import ErasedName, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Door, MaskAnswer, Township
@@ -92,6 +93,7 @@ def test_signing_and_publishing_name_the_residents_and_the_public_reads_none(
     report = a_report_saying(clerk, town, SENTENCE)
     assert "“漆万仓”是群众的姓名" in shown(clerk, f"/report/{report.pk}/side/")
     signing, edition = f"/report/{report.pk}/sign-off/", f"/report/{report.pk}/editions/1/"
+    PaperPage(clerk, report).settle_all()
     pages = [shown(clerk, signing), shown(chair, signing)]
     public = publish(clerk, report)
     pages += [shown(clerk, edition), shown(chair, edition)]

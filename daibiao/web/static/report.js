@@ -41,9 +41,12 @@
 
   /* ── one action at a time, on the text as it is stored ── */
   function enqueue(action) {
-    queue = queue
+    document.body.classList.add("is-working");
+    const done = queue
       .then(action)
-      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"));
+      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"))
+      .then(() => document.body.classList.toggle("is-working", queue !== done));
+    queue = done;
   }
 
   const unsentBox = () =>
@@ -102,6 +105,7 @@
     if (saver.isDirty || unsentBox()) return;
     Object.assign(factNames, answer.names);
     places.close();
+    byId("paragraph-scope").textContent = "";
     editor.takeIn(answer.lines);
     if (mayWrite) saver.stored(answer);
     else stored(answer);
@@ -344,18 +348,19 @@
     event.preventDefault();
     event.returnValue = "";
   });
+  /* On a narrow screen the card and the drawer have the same place. */
+  window.addEventListener("resize", () => isPhone() && places.current && closeDrawer());
   /* A record may have been corrected in another window. */
   window.addEventListener("focus", () => {
     if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(() => reloadSide("?follow"));
   });
 
   byId(location.hash.slice(1))?.scrollIntoView({ block: "center" });
-  (side.element.querySelector("[data-pending]") ? reloadSide() : Promise.resolve(readSide())).then(
-    () => {
-      const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
-      if (isWanted && isUntouched && places.waiting.length) openPlace(places.waiting[0]);
-    },
-  );
+  enqueue(async () => {
+    await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
+    const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
+    if (isWanted && isUntouched && places.waiting.length) await openPlace(places.waiting[0]);
+  });
   if (!mayWrite) return;
 
   /* An edit that reaches every copy says so first, and a phone's keyboard comes only when asked for. */

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 
 from daibiao.figures.codes import figure_of
 from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
@@ -144,7 +145,7 @@ class CardBuilder:
         card = Card(
             self._name_of(row),
             [line for line in lines if line],
-            minor=[*self._chooser(row)],
+            minor=[*self._chooser(row), *self._usual_shortcomings(row.paragraph)],
             detail=self._detail_of(row),
         )
         if row.takes_typing:
@@ -260,7 +261,7 @@ class CardBuilder:
         return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
 
     def _sentence_url(self, paragraph: int, offset: int) -> str:
-        sentences = self.table.reader.sentence_keys
+        sentences = sentences_of(self.draft)
         before = sum(one.paragraph == paragraph and one.end <= offset for one in sentences)
         query = {"index": paragraph, "sentence": before}
         return reverse("report-paragraph", args=[self.report.pk], query=query)
@@ -337,12 +338,16 @@ class CardBuilder:
             lines.append(f"可能是姓名或私事：{'、'.join(shown.doubtful)}")
         return replace(card, lines=lines, actions=actions)
 
-    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
-        minor = []
-        if "＿＿" in self.draft.paragraphs[item.paragraph].text and not self.report.book:
+    def _usual_shortcomings(self, index: int) -> Iterator[Action]:
+        """Offered for a proposed paragraph with a gap, and for that gap."""
+        has_gap = "＿＿" in self.draft.paragraphs[index].text
+        if has_gap and index in self.table.review.proposals and not self.report.book:
             query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
             url = reverse("report-material", query=query, fragment=anchor)
-            minor.append(Action("从常见的不足里选", url=url, leaves_page=True))
+            yield Action("从常见的不足里选", url=url, leaves_page=True)
+
+    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
+        minor = [*self._usual_shortcomings(item.paragraph)]
         actions = [_decision("采用", "accept", item), _decision("删除", "remove", item)]
         return replace(card, actions=actions, minor=minor)
 

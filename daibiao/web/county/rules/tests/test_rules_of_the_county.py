@@ -119,7 +119,7 @@ def test_a_report_begins_from_the_countys_template(officer: Client, clerk: Clien
     sent = SimpleUploadedFile("小结.txt", text.encode())
     officer.post("/county/rules/", {"file": sent})
     template = Template.objects.get()
-    assert "县里给的模板" in clerk.get("/report/new/").content.decode()
+    assert "县里给的模板" in clerk.get("/report/").content.decode()
     clerk.post("/report/new/", {"source": template.pk, **TIMES})
     assert "小结" in Report.objects.get().name
     officer.post(f"/county/rules/templates/{template.pk}/drop/")
