@@ -72,7 +72,8 @@ def test_report_query_count_is_independent_of_row_count() -> None:
     at_ten = [count_queries(client, path) for path in paths]
     some_opinions(town, 990, date(2025, 6, 1))
     assert [count_queries(client, path) for path in paths] == at_ten
-    assert at_ten <= [BUDGET["/report/<pk>/"], BUDGET["/evidence/"], BUDGET["/report/export/"]]
+    counts = dict(zip(("/report/<pk>/", "/evidence/", "/report/export/"), at_ten, strict=True))
+    assert {page: count for page, count in counts.items() if count > BUDGET[page]} == {}
 
 
 def test_the_list_of_imports_takes_as_many_queries_with_a_hundred_as_with_one() -> None:

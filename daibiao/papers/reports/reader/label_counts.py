@@ -7,7 +7,7 @@ number. The codes are the town's, for the paper's whole period; `selection.py` n
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import lru_cache, partial
 
 from daibiao.core.people.models.mandates import GRASSROOTS, Category, Level, Party, Sex
 from daibiao.figures.catalogue import BY_CODE, FIGURES
@@ -123,6 +123,7 @@ def labels_at(text: str, slot: Slot, paragraph: int, previous: str) -> Labels:
     return likely_labels(text[first : slot.start], slot.unit, after, title, previous)
 
 
+@lru_cache(maxsize=4096)  # each edit reads the whole paper again, of which little has changed
 def likely_labels(before: str, unit: str, after: str, title: str, previous: str) -> Labels:
     """Return the first label that fits the unit, and the others that are not wholly unlikely."""
     before, after = _REVIEW_MARK.sub("", before), unit + _REVIEW_MARK.sub("", after)
@@ -131,7 +132,7 @@ def likely_labels(before: str, unit: str, after: str, title: str, previous: str)
         one for one in ranked if one[0] not in BY_CODE or _has_unit(BY_CODE[one[0]].unit, unit)
     ]
     first, *others = (fitting or ranked)[:MAX_LABELS]
-    return [first, *(one for one in others if one[1] >= MIN_PROBABILITY)]
+    return (first, *(one for one in others if one[1] >= MIN_PROBABILITY))
 
 
 def fits_unit(link: Link, unit: str) -> bool:
