@@ -1,7 +1,9 @@
 """Link the columns and cells of a form that the county sends, once for all its towns."""
 
 from http import HTTPStatus
+from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -15,9 +17,23 @@ from daibiao.papers.reports.lists.choices import ChoiceGone
 from daibiao.papers.reports.models import towns_of
 from daibiao.papers.reports.queries import templates_given_by
 from daibiao.web.county.access import get_county_context
+from daibiao.web.form_input import describe_errors
 
 _CODES = {f"{one.name}（{one.unit}）": one.code for one in FIGURES if one.kind is not Kind.NAME}
 _NAMES = {code: name for name, code in _CODES.items()}
+
+
+class LinksForm(forms.Form):
+    """The name of a figure for each open cell, and a link for each column of a list."""
+
+    def __init__(self, *args: Any, linked: CountyForm) -> None:
+        super().__init__(*args)
+        names = [f"cell-{at}" for at in range(len(linked.cells))]
+        for name in (*names, *(f"column-{column.key}" for column in linked.columns)):
+            self.fields[name] = forms.CharField(label="对应的内容", required=False)
+
+    def values_of(self, prefix: str) -> list[str]:
+        return [(field.value() or "").strip() for field in self if field.name.startswith(prefix)]
 
 
 @never_cache
@@ -30,9 +46,9 @@ def link_form(request: HttpRequest, pk: int) -> HttpResponse:
     names = [_NAMES.get(cell.code, "") for cell in form.cells]
     links = [column.link for column in form.columns]
     if request.method == "POST":
-        names = [request.POST.get(f"cell-{at}", "").strip() for at in range(len(form.cells))]
-        links = [request.POST.get(f"column-{column.key}", "") for column in form.columns]
-        why = _save(form, links, names)
+        sent = LinksForm(request.POST, linked=form)
+        names, links = sent.values_of("cell-"), sent.values_of("column-")
+        why = _save(form, links, names) if sent.is_valid() else describe_errors(sent)
         if not why:
             messages.success(
                 request, f"已保存《{template.name}》的对应，各乡镇填这张表时照此填写。"
