@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from tests.support.paper_page import PaperPage
 from daibiao.core.people.models import ErasedName, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Door, MaskAnswer, Township
@@ -34,6 +33,7 @@ from tests.support.builders import (
 )
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form
+from tests.support.paper_page import PaperPage
 from tests.support.travelling_words import sign_everything
 
 pytestmark = pytest.mark.django_db
