@@ -216,6 +216,12 @@ def verdicts(document: Any) -> list[tuple[str, str, str]]:
     return [(value["words"], value["verdict"], value["linked_by"]) for value in values]
 
 
+def test_verify_does_not_pass_a_paper_with_blanks(run: Run) -> None:
+    Path("paper.txt").write_text(f"{TITLE}收到代表建议XX件。", "utf-8")
+    code, document = run("verify", "paper.txt")
+    assert (code, document["notices"]) == (1, ["稿子里还有1处空着"])
+
+
 def test_verify_takes_an_answer_from_a_file_or_from_the_service(
     run: Run, chat_server: ChatServer
 ) -> None:

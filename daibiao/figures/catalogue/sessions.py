@@ -47,9 +47,10 @@ session = partial(Figure, source=SESSIONS, kind=Kind.FLOW)
 seats = partial(session, unit="人次")
 
 _ACCOUNTED_FOR = F("present") + Coalesce("leave", 0) + Coalesce("absent", 0)
+_SOME_MAY_BE_AWAY = has(due__gt=_ACCOUNTED_FOR) | has(due=None, leave=None, absent=None)
 ABSENCES_EXPLAINED = filled(SESSIONS, "present") + no_row(
     "有{rows}次人代会没有写明未到的代表是请假还是缺席",
-    Probe(SESSIONS, has(due__gt=_ACCOUNTED_FOR) & (has(leave=None) | has(absent=None))),
+    Probe(SESSIONS, _SOME_MAY_BE_AWAY & (has(leave=None) | has(absent=None))),
 )
 
 FIGURES = (

@@ -201,6 +201,7 @@ CASES = [
         ledgers.SESSIONS,
         ({"present": None}, "due present leave absent", "present"),
         ({"due": None}, "due", "due"),
+        (dict.fromkeys(("due", "leave", "absent")), "due leave absent", "due leave absent"),
         ({"due": 50}, "", ""),
         ({"leave": None, "due": 40}, "leave absent", "leave absent"),
         ({"absent": None, "due": 41}, "leave absent", "leave absent"),

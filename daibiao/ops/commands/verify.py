@@ -22,6 +22,7 @@ from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.linking.remarks import UNPLACED
 from daibiao.papers.reports.uploads.reader import read_uploaded_report
+from daibiao.text.prose.document import parse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -52,6 +53,8 @@ def run(args: argparse.Namespace) -> int:
         paper = replace(paper, answer=answer)
     if args.out:
         write_atomically(args.out, paper.word_file())
+    blanks = sum(slot.is_placeholder for slot in parse(paper.draft.text).slots)
+    notices = [*paper.notices, *([f"稿子里还有{blanks}处空着"] if blanks else [])]
     if args.json:
         numbers = number_facts(paper.sentences, paper.linking.fact_numbers() if answer else {})
         print_json(
@@ -59,7 +62,7 @@ def run(args: argparse.Namespace) -> int:
                 "out": str(args.out) if args.out else None,
                 "facts": facts_json(paper.sentences, numbers),
                 "sentences": [sentence_json(sentence, numbers) for sentence in paper.sentences],
-                "notices": paper.notices,
+                "notices": notices,
                 "answer": answer_json(answer) if answer else None,
                 **chosen.as_json(),
             }
@@ -71,8 +74,8 @@ def run(args: argparse.Namespace) -> int:
         if answer:
             print_line(str(answer))
         print_check(paper.sentences)
-        for notice in paper.notices:
+        for notice in notices:
             progress(notice)
     is_unsettled = any(one.problems or one.uncompared for one in paper.sentences)
     has_remark = UNPLACED in paper.answer.remarks
-    return 1 if is_unsettled or has_remark or paper.upload.lacks_text else 0
+    return 1 if is_unsettled or blanks or has_remark or paper.upload.lacks_text else 0

@@ -15,7 +15,7 @@ from daibiao.text.prose.quantities.slots import Slot
 Number = int | Decimal
 
 MULTIPLES = (("亿", 100_000_000), ("万", 10_000))
-_NO_COUNT = re.compile(r"^[-−－]\s*\d|^(?![Xx]+$)[A-Za-z]+$")
+_NO_COUNT = re.compile(r"^[-−－]\s*\d|^(?![Xx]+$)[A-Za-z][-.\dA-Za-z]*$")
 _MAY_BE_NEGATIVE = ("%", "％", "百分点", "元")
 _ABOUT = "余多"
 

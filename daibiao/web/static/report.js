@@ -359,7 +359,12 @@
   enqueue(async () => {
     await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
     const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
-    if (isWanted && isUntouched && places.waiting.length) await openPlace(places.waiting[0]);
+    if (!(isWanted && isUntouched && places.waiting.length)) return;
+    /* What was said of the upload must not scroll away with the top of the paper. */
+    const notes = byId("main").querySelector(".said-notes");
+    if (notes && isPhone()) return;
+    if (notes) document.querySelector(".ed-pane").prepend(notes);
+    await openPlace(places.waiting[0]);
   });
   if (!mayWrite) return;
 

@@ -91,7 +91,14 @@ def test_what_is_typed_is_saved_at_once_and_keeps_the_measure_words(clerk: Clien
 
 @pytest.mark.parametrize(
     ("blank", "typed"),
-    [("X月X日", "35"), ("X月X日", "3月5日。很多"), ("XX份", "-3"), ("XX份", "abc"), ("XX份", " ")],
+    [
+        ("X月X日", "35"),
+        ("X月X日", "3月5日。很多"),
+        ("XX份", "-3"),
+        ("XX份", "abc"),
+        ("XX份", "l-3"),
+        ("XX份", " "),
+    ],
 )
 def test_what_cannot_be_filled_in_is_refused(clerk: Client, blank: str, typed: str) -> None:
     page = paper(clerk, "X月X日，为代表征订报刊XX份。")
