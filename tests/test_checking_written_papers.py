@@ -106,7 +106,9 @@ def test_a_true_paper_has_no_error(
     town: Township, name: str, agreeing: str, uncompared: str, asked: str
 ) -> None:
     paper = sample(town, name)
-    assert [one.text for one in paper.doubted if one.level == "error" or not one.has_question] == []
+    assert all(
+        one.level != "error" and any(v.is_question for v in one.values) for one in paper.doubted
+    )
     assert questions_of(paper) <= set(asked.split())
     assert words_with(paper, Verdict.AGREES).keys() >= set(agreeing.split())
     assert words_with(paper, Verdict.NOT_COMPARED).keys() >= set(uncompared.split())

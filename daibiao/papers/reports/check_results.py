@@ -205,10 +205,6 @@ class CheckedSentence:
         return tuple(value for value in self.values if value.verdict is Verdict.NOT_COMPARED)
 
     @property
-    def has_question(self) -> bool:
-        return any(value.is_question for value in self.values)
-
-    @property
     def unproved(self) -> tuple[range, ...]:
         """The offsets, in the draft, of the numbers that do not agree with a fact."""
         shift = self.end - len(self.text)  # review marks take room in the draft, but are no text

@@ -17,8 +17,6 @@ from daibiao.papers.reports.queries import (
 from daibiao.papers.reports.signing.overlap import shared_share
 from daibiao.text.prose.document import parse
 
-HIGH_PERCENT = 30  # no rule sets a limit; from here the share is marked
-
 
 @dataclass(frozen=True)
 class Repetition:
@@ -26,10 +24,6 @@ class Repetition:
 
     against: str
     percent: int
-
-    @property
-    def is_high(self) -> bool:
-        return self.percent >= HIGH_PERCENT
 
 
 def repetitions_of(report: Report) -> list[Repetition]:

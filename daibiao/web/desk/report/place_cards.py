@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.codes import figure_of
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -32,6 +33,7 @@ from daibiao.papers.reports.lists.settings import BY_HAND, NOTHING
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
+from daibiao.papers.reports.writing.stored_items import sentences_that_may_answer
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.page import render_part
@@ -153,7 +155,8 @@ class CardBuilder:
         if row.state is ValueState.OPEN:
             stay = ("保留原文", "confirm") if row.is_marked else ("照原样留着", "leave")
             minor = [Action(*stay, {"span": row.span}), *card.minor]
-            return replace(card, actions=[*self._columns(row), *self._offers(row)], minor=minor)
+            card = replace(card, lines=[*card.lines, *self._told_in_news(row)], minor=minor)
+            return replace(card, actions=[*self._columns(row), *self._offers(row)])
         if row.state is ValueState.LEFT:
             return replace(card, actions=[Action("还是要填", "reopen", {"span": row.span})])
         if item and row.state is ValueState.ERROR:
@@ -196,6 +199,17 @@ class CardBuilder:
             how = "取自台账" if row.state is ValueState.FILLED else "与台账一致"
             who = "" if value.linker is Linker.PROGRAM else f"（{value.linked_by}）"
             yield f"{how}{who}：{recorded}" if recorded else "与正文或统计期间一致"
+
+    def _told_in_news(self, row: ValueRow) -> Iterator[str]:
+        """Yield the sentences that may answer a form's cell, for whoever may read the originals."""
+        if row.likely_offer or not self.desk.may_see(PersonalData.WORKBOOK):
+            return
+        for blank, cell in self.table.template.cells.items():
+            if blank.start == row.start:
+                labels, notes = (*cell.beside, *cell.above), self.facts.notes.values()
+                yield from (
+                    f"信息稿里写到：{one}" for one in sentences_that_may_answer(labels, notes)
+                )
 
     def _columns(self, row: ValueRow) -> Iterator[Action]:
         """In a paper on a subject, offer what its record has for the blank."""

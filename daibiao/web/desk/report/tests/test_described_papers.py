@@ -28,6 +28,7 @@ from daibiao.records.events.models import Event
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import a_county, a_deputy, a_session, a_township, an_account
 from tests.support.forms import open_form
+from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LINE = "在全县人大工作会上的交流发言，讲饮水监督，1200字"
@@ -222,6 +223,13 @@ def test_an_empty_cell_is_shown_the_sentences_with_its_words() -> None:
         "12月8日，对11个单位开展工作评议。"
     ]
     assert sentences_that_may_answer(["补选代表", "数量"], notes) == []
+
+
+@pytest.mark.usefixtures("folder")
+def test_the_card_of_an_empty_cell_quotes_a_news_item(clerk: Client) -> None:
+    RecordNote.objects.exclude(material="").update(material="12月8日，放映电影11场。")
+    page = PaperPage.start(clerk, "统计表\n项目\t数量\n放映电影\t__")
+    assert "信息稿里写到：12月8日，放映电影11场。" in page.card("__").text
 
 
 @pytest.mark.usefixtures("folder")
