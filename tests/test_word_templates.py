@@ -16,16 +16,20 @@ from django.test import Client
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
+from daibiao.core.registers.actions import save
+from daibiao.figures.codes import subject_of
 from daibiao.office.dossier import counts
 from daibiao.office.dossier.queries import dossier_of, mandates_of
 from daibiao.ops.commands import report as command
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
+from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.filling.value_answers import rows_of
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.paper.word_files import read_word_file
 from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import parse_document, read
 from daibiao.text.documents.word_cleaning import without_hidden_content
 from tests.support.builders import OPERATOR, an_account
@@ -207,6 +211,31 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
         assert canonical(file, with_words=False) == canonical(template, with_words=False)
 
 
+def test_copies_share_their_date_and_are_signed_again_after_a_correction(clerk: Client) -> None:
+    text = (
+        "述职报告\n述职人：XXX\n我领衔提出建议XX件。\n"
+        "我走访选民XX户次，收集群众意见XX条。\nXXXX年XX月XX日"
+    )
+    page = PaperPage(clerk, start(clerk, text.encode(), each="deputy"))
+    assert [one for one in page.row("XX条").offers if not subject_of(one.fact.key)] == []
+    page.press("XX条", "照原样留着")
+    while blank := next((one.row for one in page.todos if one.row), None):
+        words = blank.suggestion or ("1月5日" if "日" in blank.words else "2027")
+        page.edit("type", span=blank.span, words=words)
+    sign(clerk, page.report)
+    assert {
+        from_stored(one).paragraphs[-1].text for _, one in page.report.editions.get().copies
+    } == {"2027年1月5日"}
+
+    moved = Suggestion.objects.get(lead__name="吴雪琴")
+    moved.lead = Person.objects.get(name="马成栋")
+    save(row=moved, township=moved.township_id, by=OPERATOR)
+    assert "定稿后变了2份" in page.part("side/?follow").text
+    page.press(None, "按台账更正")
+    assert page.sign(why="更正了领衔代表").status_code == 302
+    assert "已定稿" in page.part("side/").text
+
+
 @pytest.mark.parametrize(("kind", "name"), [("home", "XX代表之家"), ("group", "第X代表小组")])
 def test_the_command_gives_each_what_it_gives_one(
     town: Township, tmp_path: Path, capsys: pytest.CaptureFixture[str], kind: str, name: str
@@ -229,6 +258,16 @@ def test_the_command_gives_each_what_it_gives_one(
         title, text = read(Path(paper["out"])).split()
         assert title == f"{paper['name']}2026年工作总结"
         assert text == read(Path(alone["out"])).split()[1]
+
+
+def test_a_plan_without_a_heading_outlasts_the_replacing_of_last_years_events(
+    clerk: Client,
+) -> None:
+    plan = "我们计划组织视察4次，举办培训6场次，新建代表之家1个。"
+    text = f"柳溪镇2025年人大工作报告\n6月，组织15名代表视察了河西大桥。\n2026年，{plan}"
+    page = PaperPage(clerk, start(clerk, text.encode()))
+    page.edit("steer", decision="replace")
+    assert ("河西大桥" in page.text, "计划" in page.text.rpartition("\n")[2]) == (False, True)
 
 
 def test_a_name_that_was_filled_in_does_not_stay_beside_anothers_numbers(clerk: Client) -> None:

@@ -85,6 +85,15 @@ def test_blanks_are_settled_by_keyboard_alone(desk: Desk) -> None:
     assert [one for one in desk.complaints if "422" not in one] == []
 
 
+@pytest.mark.usefixtures("town")
+def test_entries_typed_ahead_of_their_cards_keep_their_order(desk: Desk) -> None:
+    open_pasted(desk, "总结\n订报刊XX份，修路XX公里，栽树XX棵。")
+    is_asked(desk, "报刊XX份")
+    desk.page.keyboard.type("60\n15\n700\n9\n", delay=20)
+    desk.reads("订报刊60份，修路15公里，栽树700棵。")
+    expect(desk.page.locator("#trouble")).to_contain_text("“9”没有填上")
+
+
 def a_record_moves_a_number(desk: Desk, town: Township) -> None:
     a_training(town, date(2025, 9, 1), "档案管理")
     desk.page.evaluate("window.dispatchEvent(new Event('focus'))")

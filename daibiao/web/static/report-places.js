@@ -7,11 +7,13 @@
   const isPhone = () => matchMedia("(max-width: 860px)").matches;
   const rankOf = (mark) => Number(mark.kind === "spelling");
 
-  /* `events`: detail(address) for the pane, step(by) for Tab, and left() for Escape. */
+  /* `events`: detail(address) for the pane, step(by) for Tab, left() for Escape, and
+     dropped(entries) for what was typed ahead and has no blank. */
   class Places {
     constructor(element, editor, events) {
       Object.assign(this, { element, editor, events, marks: [], current: null, isBusy: false });
       this.turn = 0;
+      this.enteredAhead = [];
       element.addEventListener("keydown", (event) => this.press(event));
       element.addEventListener("input", () => this.highlight(null));
       element.addEventListener("click", ({ target }) => {
@@ -74,6 +76,7 @@
       const scope = document.getElementById("paragraph-scope");
       scope.textContent = "";
       scope.append(this.element.querySelector("[data-for-pane]"));
+      if (this.enteredAhead.length) this.sendEnteredAhead(mark);
       if (typedAhead && this.entry?.name === "words") this.entry.value = typedAhead;
       this.editor.focusMark(mark.key);
       this.highlight(this.entry?.value ? null : this.highlighted);
@@ -82,9 +85,21 @@
       this.reveal(takesFocus);
     }
 
+    /* Entries that came faster than their cards go into the blanks one by one, in their order. */
+    sendEnteredAhead(mark) {
+      if (mark.kind !== "blank" || !this.entry) return this.dropEnteredAhead();
+      this.entry.value = this.enteredAhead.shift();
+      this.entry.form.requestSubmit();
+    }
+
+    dropEnteredAhead() {
+      if (this.enteredAhead.length) this.events.dropped(this.enteredAhead.splice(0));
+    }
+
     /* The pane keeps what it shows, so that it can be reached from the text. */
     close() {
       this.turn += 1;
+      this.dropEnteredAhead();
       Object.assign(this, { current: null, isBusy: false });
       this.element.hidden = true;
       this.element.textContent = "";
@@ -106,6 +121,7 @@
 
     refuse(why) {
       this.isBusy = false;
+      this.dropEnteredAhead();
       const alert = this.element.querySelector("[role=alert]");
       if (!alert) return;
       if (this.entry) Object.assign(this.entry, { value: this.sent, readOnly: false });
@@ -137,8 +153,11 @@
       event.preventDefault();
       event.stopPropagation();
       if (!this.isBusy) return action();
-      /* The digits before and after a key that was dropped would run together as one number. */
-      if (this.entry) Object.assign(this.entry, { value: "", readOnly: true });
+      const typed = this.entry?.value.trim(),
+        isEntered = event.key === "Enter" && typed;
+      if (isEntered) this.enteredAhead.push(typed);
+      /* What is typed after any other key, which is dropped, would go into the wrong blank. */
+      if (this.entry) Object.assign(this.entry, { value: "", readOnly: !isEntered });
     }
 
     move(by) {

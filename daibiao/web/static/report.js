@@ -37,6 +37,7 @@
     detail: (address) => isPhone() || showDetail(address),
     step: (by) => afterSaving(() => step(by)),
     left: (mark) => editor.putCaretAfter(mark) || count.focus(),
+    dropped: (entries) => complain(`接着输入的“${entries.join("”“")}”没有填上，请再填一次。`),
   });
 
   /* ── one action at a time, on the text as it is stored ── */
@@ -249,7 +250,7 @@
     editor.lock("decision", false);
     if (!answer) return refuse("没有办成，可能是连不上服务器或者登录已经到期。");
     if (!response.ok) return refuse(answer.why);
-    form.reset();
+    if (!isOfCard) form.reset(); /* its box may hold the first digits for the next blank */
     places.isBusy = true;
     dialog.close();
     if (!sentence) drawer.close();

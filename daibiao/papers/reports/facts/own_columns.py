@@ -8,6 +8,7 @@ from functools import cache, partial
 from typing import Any
 
 from daibiao.core.people.queries import seats_held
+from daibiao.core.places.models import District
 from daibiao.core.registers.columns import Column, Kind
 from daibiao.core.registers.past_view import rewind
 from daibiao.figures.subjects import SubjectKind
@@ -21,6 +22,7 @@ from daibiao.records.catalogue import BY_SLUG
 
 NAME, PHONE = "name", "phone"
 # A remark is the office's own. A stored text keeps no identity number (decision 0030).
+DISTRICT_LABEL = "选区，没有登记的写所在村"
 _NOT_FOR_PAPERS = frozenset({"remark", "person__id_number"})
 _NAMES_PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
 _MORE_LABELS = {
@@ -115,6 +117,12 @@ def _words(column: Column, value: Any) -> str:
     return column.label(value)
 
 
+def only_offered_columns(scope: Scope) -> frozenset[str]:
+    """Return the columns that no heading settles: a village is only a guess at a district."""
+    has_districts = District.objects.filter(township__in=scope.towns).exists()
+    return frozenset() if has_districts else frozenset({"district"})
+
+
 def _district(person: Any, scope: Scope) -> str:
     """A roster without districts has its 选区 as the village."""
     seat = _register_row(SubjectKind.DEPUTY, person, scope)
@@ -145,7 +153,7 @@ def _suggestion_titles(person: Any, scope: Scope) -> str:
 
 
 _OF_A_DEPUTY = {
-    "district": OwnColumn(("选区", "所在选区"), _district),
+    "district": OwnColumn((DISTRICT_LABEL, "选区", "所在选区"), _district),
     "birth_year": OwnColumn(("出生年份",), partial(_birth_part, 0)),
     "birth_month": OwnColumn(("出生月份",), partial(_birth_part, 1)),
     "suggestions": OwnColumn(("提出的建议", "建议标题", "建议题目"), _suggestion_titles),

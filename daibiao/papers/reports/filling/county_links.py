@@ -92,7 +92,7 @@ class CountyForm:
         return cells[:MAX_LINKED_CELLS]
 
     @transaction.atomic
-    def save(self, columns: Mapping[str, str], cells: Mapping[CellKey, str]) -> None:
+    def store(self, columns: Mapping[str, str], cells: Mapping[CellKey, str]) -> None:
         """Store links by their keys; an empty one leaves it to the heading.
 
         Raises NotAllowed, ChoiceGone.

@@ -1,6 +1,7 @@
 """Make a paper for each deputy, group or home from a template and the links of its blanks."""
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -22,9 +23,10 @@ from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
+from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit, load_places
-from daibiao.papers.reports.editing.storage import store_fields
+from daibiao.papers.reports.editing.storage import store_fields, write_draft
 from daibiao.papers.reports.facts.own_columns import NAME
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, Scope
@@ -56,6 +58,7 @@ from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
 SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only so many columns
 CHARS_BEFORE = 10
 _CLAUSE_END = lazy_re("[，。；\t\n]")
+_DATE_LINE = lazy_re("[^年月\t：]{1,5}年[^年月]{1,3}月[^年月]{1,4}日")
 Change = tuple[int, int, Sequence[Piece]]
 
 
@@ -123,6 +126,27 @@ def papers_of(report: Report, by: Author) -> list[PaperForOne]:
     return [with_own_lists(one, lists, facts.scope) for one in papers]
 
 
+def changed_copies(report: Report, by: Author) -> list[str]:
+    """Return those whose papers the records now give otherwise than they were signed."""
+    edition = report.editions.filter(version=report.version).first() if report.is_for_each else None
+    if edition is None or not edition.copies:
+        return []
+    signed = {from_stored(paragraphs).text for _, paragraphs in edition.copies}
+    with suppress(Refused):
+        return [one.subject.label for one in papers_of(report, by) if one.draft.text not in signed]
+    return []
+
+
+def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
+    """Begin a new version if any copy has changed, and return how many have.
+
+    Raises NotAllowed, Conflict.
+    """
+    if count := len(changed_copies(report, by)):
+        write_draft(report, version, draft_of_report(report), by, None, is_verified=True)
+    return count
+
+
 def with_own_lists(paper: PaperForOne, lists: Sequence[ListSettings], first: Scope) -> PaperForOne:
     """Return the paper with its own subject's records in its lists. Raises TooManyRows."""
     if not lists:
@@ -180,7 +204,7 @@ class SettledPaper:
     def _filling(self, blank: Blank, one: PaperSubject, context: ReportContext) -> Sequence[Piece]:
         """Return what the blank's link gives for this subject; nothing leaves it a blank."""
         code = blank.chip.code if blank.chip else ""
-        if one.row == self.scope.row or blank.link == FOR_ALL:
+        if one.row == self.scope.row or blank.link == FOR_ALL or self._is_in_date_line(blank):
             return blank.pieces
         if blank.link == FOR_ONE or code == COLUMN_SUM:
             return ()
@@ -193,6 +217,11 @@ class SettledPaper:
         if place := self._linked.get(blank):
             return self._linked_value(blank, place, one)
         return self._counted(blank, one, context)
+
+    def _is_in_date_line(self, blank: Blank) -> bool:
+        """The day below a paper is that of all its copies, unless the clerk has said otherwise."""
+        paragraph = self.draft.paragraphs[self.draft.paragraph_at(blank.start)]
+        return not (blank.link or blank.chip) and bool(_DATE_LINE.fullmatch(paragraph.text.strip()))
 
     def _subject(self, one: PaperSubject) -> Subject:
         return Subject(one.kind, one.row - self.scope.key_origin)

@@ -10,7 +10,13 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.own_columns import OwnColumn, own_columns, record_kind_of, rows_of
+from daibiao.papers.reports.facts.own_columns import (
+    OwnColumn,
+    only_offered_columns,
+    own_columns,
+    record_kind_of,
+    rows_of,
+)
 from daibiao.papers.reports.facts.owner_codes import Owner
 from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
@@ -97,6 +103,11 @@ class SubjectColumns:
 
     def labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
         """Yield each blank whose label is the name of a column, with whose column that is."""
+        found = [*self._labelled_blanks(text)]
+        unsure = only_offered_columns(self.scope) if found else ()
+        return (one for one in found if one[3] not in unsure)
+
+    def _labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
         for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
             owner = self.owner_of(cell)
             if owner and (column := _column_named(cell.label, owner)):

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 
-from daibiao.figures.codes import without_subject
+from daibiao.figures.codes import subject_of, without_subject
 from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese
@@ -410,6 +410,10 @@ def _guessed_offers(
         for offer in _offer(Link(Linker.PROGRAM, (operand,)), place, reader)
     ]
     yield from (offer for offer in alike if not offer.fact.total)
+    if reader.period.book.facts.scope.subject and links and subject_of(links[0].operands[0].key):
+        # The town's total would pass for a deputy's own where that is unknown, or 0 and left out.
+        yield from (offer for offer in counts if subject_of(offer.fact.key))
+        return
     yield from (offer for offer in counts if not offer.fact.total or offer.fact.total.value)
     yield from () if ranker.owner_at(place) else alike
 

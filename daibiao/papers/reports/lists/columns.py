@@ -17,6 +17,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell
 from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter
 from daibiao.office.exports.cells import follow_path, make_text_reader, shown_columns
+from daibiao.papers.reports.facts.own_columns import DISTRICT_LABEL
 from daibiao.papers.reports.lists.records import ListedRecord
 from daibiao.papers.reports.lists.registers import DEPUTIES, ListedRegister, wordings_of
 from daibiao.papers.reports.values import format_number
@@ -180,7 +181,9 @@ def _of_lead(field: str, record: ListedRecord, _: Showing) -> Cell:
 
 _FURTHER_COLUMNS = {
     DEPUTIES: {
-        "district": ListColumn(("选区", "所在选区", "所属选区", "选区名称", "当选选区"), _district),
+        "district": ListColumn(
+            (DISTRICT_LABEL, "选区", "所在选区", "所属选区", "选区名称", "当选选区"), _district
+        ),
         "age": ListColumn(("年龄",), _age, Kind.NUMBER, "岁"),
         "is_party_member": ListColumn(("是否党员", "是否中共党员"), _is_party_member),
     },

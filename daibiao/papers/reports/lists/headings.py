@@ -55,6 +55,7 @@ class HeadingReader:
     columns: Mapping[str, ListColumn]
     frame: Frame
     title: str = ""
+    only_offered: frozenset[str] = frozenset()
 
     def own_link(self, headings: Sequence[str]) -> str:
         """Return the link of a heading that is wholly a column's name, or one of its choices."""
@@ -76,7 +77,7 @@ class HeadingReader:
         if _SERIAL.fullmatch(last):
             return SERIAL
         if own := self.own_link(headings):
-            return own
+            return OPEN if own.removeprefix(COLUMN) in self.only_offered else own
         if _TOWN.fullmatch(last):
             return TOWN
         return SERIAL if last == "编号" else self._count(headings)

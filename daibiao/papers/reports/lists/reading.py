@@ -7,13 +7,14 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.drafts.draft import Inset, Paragraph
 from daibiao.papers.reports.drafts.list_rows import join_cells
+from daibiao.papers.reports.facts.own_columns import only_offered_columns
 from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.lists.cells import ListCells
 from daibiao.papers.reports.lists.columns import columns_for, naming_columns
 from daibiao.papers.reports.lists.headings import HeadingReader
 from daibiao.papers.reports.lists.records import bare_name, follows_subject
-from daibiao.papers.reports.lists.registers import ListedRegister, listed_registers
+from daibiao.papers.reports.lists.registers import DEPUTIES, ListedRegister, listed_registers
 from daibiao.papers.reports.lists.settings import COLUMN, NOTHING, OPEN, SERIAL, ListSettings
 from daibiao.papers.reports.lists.titles import read_title, title_among
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
@@ -66,7 +67,8 @@ def read_lists(text: str, structure: SourceStructure, scope: Scope, by: Author) 
 
 def heading_reader(listed: ListedRegister, scope: Scope, by: Author, title: str) -> HeadingReader:
     columns = columns_for(listed, by, scope.key_origin)
-    return HeadingReader(listed, columns, frame_of(scope), title)
+    only_offered = only_offered_columns(scope) if listed.slug == DEPUTIES else frozenset()
+    return HeadingReader(listed, columns, frame_of(scope), title, only_offered)
 
 
 def propose_links(reader: HeadingReader, headings: Sequence[Sequence[str]]) -> tuple[str, ...]:

@@ -92,6 +92,12 @@ def write_lists(
     return draft, written
 
 
+def typed_rows(draft: Draft) -> set[str]:
+    """Return the codes of the listed records in whose rows somebody has typed."""
+    rows = ((code_of_row(row), row) for row in draft.paragraphs)
+    return {code for code, row in rows if code and any(map(_is_written, split_cells(row)))}
+
+
 class _ListWriter:
     def __init__(self, settings: ListSettings, scope: Scope, town: Township) -> None:
         self.settings, self.cells = settings, ListCells(settings, scope, town)

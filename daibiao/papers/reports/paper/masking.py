@@ -14,6 +14,7 @@ from daibiao.papers.reports.drafts.draft import (
     piece_text,
     read_line,
 )
+from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.facts.store import names_person
 from daibiao.papers.reports.renewing.edits import Edit, apply_edits
 from daibiao.text.prose.quantities.slots import find_slots
@@ -67,12 +68,17 @@ def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
     at = 0
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
-        if isinstance(piece, Chip) and (piece.is_quantity or names_person(piece.code)):
+        if isinstance(piece, Chip) and _tells_something(piece):
             yield Edit(start=start, end=at, text=MASK)
         elif isinstance(piece, Inset) and piece.key:
             yield Edit(start=at, end=at, text=NO_PICTURE)
         elif isinstance(piece, Inset) and piece.joins:
             yield Edit(start=at, end=at, text=piece.token)
+
+
+def _tells_something(chip: Chip) -> bool:
+    """The cells of a list, such as a birth month and a post, tell whose row it is."""
+    return chip.is_quantity or names_person(chip.code) or is_list_code(chip.code)
 
 
 def _mask_numbers(text: str) -> Iterator[Edit]:

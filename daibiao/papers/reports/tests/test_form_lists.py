@@ -314,11 +314,11 @@ def test_the_county_sends_its_links_with_the_form(town: Township, ending: str) -
     past = read_template(build_form(sketch, ending))
     template = save_county_template(county=town.county, name="名册", past=past, by=OPERATOR)
     form = CountyForm(template, town, 2025, OPERATOR)
-    form.save({"0-3": "column:person__village"}, {form.cells[0].key: "suggestions.received"})
+    form.store({"0-3": "column:person__village"}, {form.cells[0].key: "suggestions.received"})
     rows = filled_lines(town, sketch, ending)
     assert (rows[1], rows[-1]) == ("1|周林|男|柳湾村|", "甲项|3|||无")
     with pytest.raises(ChoiceGone):
-        form.save({"0-3": "column:person__id_number"}, {})
+        form.store({"0-3": "column:person__id_number"}, {})
 
 
 @in_both_formats

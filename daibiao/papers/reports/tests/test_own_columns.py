@@ -55,7 +55,7 @@ def test_a_deputys_card(town: Township) -> None:
         "手机号": "13800001234",
         "联系方式": "13800001234",
         "所在村": "柳湾村",
-        "选区": "柳湾村",
+        "选区": "__",  # the town has no districts, and the village is only a guess
         "代表小组": "第一代表小组",
         "代表小组（个）": "__",
         "提出的建议": "修路；清渠",

@@ -63,6 +63,7 @@ _PLACES_OF_A_GAP = (
     rf"(?={_WIDE}[余多]?{_GAP_MEASURE}[^\n\t]{{1,60}}?[，。；])",  # 组织　　名选民参加，
     rf"(?<=\S\S)(?={_WIDE}[余多]?{_AFTER_A_GAP}(?:{_CLAUSE_END}|\s))",  # 人数：　名　妇女：
     rf"(?<![{NUMERAL}，；：])(?={_GAP}[名个](?:[镇乡县]?人大)?代表)",  # 全镇 名代表
+    rf"(?<=共)(?={_WIDE}{_GAP_MEASURE}\t)",  # 共　　件 in a table
 )
 GAP = re.compile(
     rf"(?<=[{_HAN}，；：])(?={_GAP})(?:{'|'.join(_PLACES_OF_A_GAP)})"

@@ -71,7 +71,7 @@ def _save(form: CountyForm, links: list[str], names: list[str]) -> str:
     if unknown := [name for name in names if name and name not in _CODES]:
         return f"未保存：没有“{unknown[0]}”这个指标。请从列表里选一个，已填内容仍保留。"
     try:
-        form.save(
+        form.store(
             {column.key: link for column, link in zip(form.columns, links, strict=True)},
             {cell.key: _CODES.get(name, "") for cell, name in zip(form.cells, names, strict=True)},
         )

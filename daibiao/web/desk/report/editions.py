@@ -250,7 +250,7 @@ def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResp
             unpublish(edition=row, by=desk.author)
         else:
             text = PublicText(text_of_edition(row), ResidentNames(row.report.towns))
-            PublicNamesForm(request.POST).save(desk, row.report, text)
+            PublicNamesForm(request.POST).store(desk, row.report, text)
             publish(edition=row, on=timezone.localdate(), by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused

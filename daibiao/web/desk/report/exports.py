@@ -115,7 +115,7 @@ def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str
     text = PublicText(draft.text, ResidentNames(report.towns))
     try:
         if request.method == "POST":
-            PublicNamesForm(request.POST).save(desk, report, text)
+            PublicNamesForm(request.POST).store(desk, report, text)
         elif "anyway" not in request.GET:
             words = words_to_clear(desk, report, text)
             if not all(word.is_answered for word in words):

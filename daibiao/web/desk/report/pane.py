@@ -16,6 +16,7 @@ from daibiao.papers.reports.borrowing.source import PaperSource, kind_of_paper, 
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.findings import NOT_RECORDED
 from daibiao.papers.reports.drafts.language_model import queue_model_check
+from daibiao.papers.reports.filling.papers_for_each import changed_copies
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
 from daibiao.papers.reports.forms import BY_SLUG
@@ -122,6 +123,7 @@ def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
         "may_write": may_write,
         "signed": edition if is_signed else None,
         "lines": lines,
+        "changed_copies": changed_copies(report, desk.author) if may_write else [],
         "summary": [*_summary(lines, may_write=may_write)],
         "is_ready": not any(item.kind.blocks_signing for item in todos),
         "marks": [*_marks(report, todos, table if may_write else None)],

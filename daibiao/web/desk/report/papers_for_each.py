@@ -104,7 +104,8 @@ def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> Htt
         for name, draft in copies:
             content = _word_file(report, paper, draft)
             archive.writestr(f"{name}.{'xlsx' if is_workbook(content) else 'docx'}", content)
-    ending = f"（{len(copies)}份）.zip"
+    number = f"第{paper.number}版，" if isinstance(paper, Edition) else ""
+    ending = f"（{number}{len(copies)}份）.zip"
     note_export(report=report, ending=ending, by=by)
     name = safe_file_name(f"{report.year}年各{KINDS_BY_SLUG[report.book].label}")
     return download_response(name + ending, file.getvalue())

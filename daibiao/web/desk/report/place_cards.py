@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from daibiao.core.registers.personal_data import PersonalData
-from daibiao.figures.codes import figure_of
+from daibiao.figures.codes import figure_of, subject_of
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.blank_links import BlankLinker
@@ -39,6 +39,7 @@ from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.paragraph_scopes import value_context
 from daibiao.web.desk.report.sentence_checks import show_case
+from daibiao.web.office_wording import worded
 from daibiao.web.readers import current_reader
 
 SEEN = "已看过，保留原文"
@@ -241,7 +242,8 @@ class CardBuilder:
     ) -> Action:
         who = "" if offer.link.linker is Linker.PROGRAM else offer.link.linker.label
         who = offer.chosen_before or who
-        notes = [offer.counts_what, who and f"（{who}）"]
+        is_towns = offer.fact.total and self.facts.scope.subject and not subject_of(offer.fact.key)
+        notes = [worded("全镇的：") if is_towns else "", offer.counts_what, who and f"（{who}）"]
         if not offer.fact.total:
             notes.append("\n" + excerpt(current_reader().star(offer.fact.text), MAX_FACT_CHARS))
         return Action(

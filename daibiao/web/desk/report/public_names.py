@@ -18,7 +18,7 @@ class PublicNamesForm(forms.Form):
     word = ListField(forms.CharField(max_length=400), label="像姓名的词", required=False)
     masked = ListField(forms.CharField(max_length=400), label="遮去的词语", required=False)
 
-    def save(self, desk: Desk, report: Report, text: PublicText) -> None:
+    def store(self, desk: Desk, report: Report, text: PublicText) -> None:
         """Raises Refused, NotAllowed."""
         if not self.is_valid():
             raise Refused(describe_errors(self))

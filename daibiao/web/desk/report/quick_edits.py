@@ -17,6 +17,7 @@ from daibiao.figures.codes import require_figure
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports import actions
 from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.filling.papers_for_each import reopen_changed_copies
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.renewing.last_years import KIND
 from daibiao.web.desk.report.access import get_desk_and_report
@@ -118,6 +119,7 @@ def unbind_figure(form: SpanForm, report: Report, by: Author) -> str:
 
 def refresh_figures(form: VersionForm, report: Report, by: Author) -> str:
     changed = actions.refresh(report=report, version=form.cleaned_data["version"], by=by)
+    changed = changed or reopen_changed_copies(report=report, version=report.version, by=by)
     return f"已按台账更新{changed}处。" if changed else "没有可以更新的内容，正文没有改动。"
 
 

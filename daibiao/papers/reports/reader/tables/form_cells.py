@@ -26,10 +26,11 @@ _TOWN = lazy_re("(?:填报)?单位(?:名称)?|(?:乡镇|街道|乡镇街道)(?:�
 _NAMING = lazy_re("名称$|姓名$|村名?$|^(?:代表|代表之家|代表小组|小组|站点|项目)$")
 _NAMELIKE_HEADINGS = frozenset({"年龄", "年度", "党派", "文化", "代表团", "关系", "应发", "金额"})
 _TOTAL = lazy_re("[合总]计")
-# Nothing follows it but spaces, and then the line's end, a seal's place or the next label.
+# Nothing follows it but spaces, and then the line's end, a seal's place, a year or the next label.
 _UNFILLED_OFFICE = lazy_re(
     r"(?m)(?<![\u4e00-\u9fff])(?:填[报表]单位|单位名称|乡镇(?:[（(]街道[）)])?)(?:[（(][盖公]?章[）)])?[：:]"
-    r"(?=[ \u3000\xa0]*(?:$|[（(][盖公]?章|(?:填[报表]|审核|负责|联系|单位|日期|时间)\w{0,3}[：:]))"
+    r"(?=[ \u3000\xa0]*(?:$|[（(][盖公]?章|(?<=\s)\d{4}年"
+    r"|(?:填[报表]|审核|负责|联系|单位|日期|时间|统计)\w{0,3}[：:]))"
 )
 _TICK_BOX = lazy_re("[□☐☑]")
 _FORMS = ("表", "卡", "册", "清单")

@@ -12,6 +12,7 @@ from operator import attrgetter
 from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, MORE
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
+from daibiao.figures.subperiods import YEAR_TO_DATE
 from daibiao.papers.reports.reader.binding import Binding, link_to
 from daibiao.papers.reports.reader.label_counts import (
     LIKELY_PROBABILITY,
@@ -21,7 +22,7 @@ from daibiao.papers.reports.reader.label_counts import (
 )
 from daibiao.papers.reports.reader.paragraphs import Paragraph
 from daibiao.papers.reports.reader.selection import Selection
-from daibiao.papers.reports.reader.setting import TownSetting
+from daibiao.papers.reports.reader.setting import Frame, TownSetting
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, FormCell, form_cells
 from daibiao.papers.reports.reader.tables.headings import (
     MEASURES,
@@ -74,7 +75,14 @@ _SIGNS = frozenset("+-＋－−")  # before what changed since last year
 _A_CHANGE = re.compile("^[+＋↑↓▲▼]|持平")
 _COMPARED = "这是去年比出来的，请按今年的数改写"
 _NOT_OF_THE_TERM = "这一格说的是其中一年，统计期间是几年合计"
-_NOT_OF_THE_PERIOD = "这一格说的时间不在统计期间内，或者台账里分不出这段时间的数"
+_NOT_OF_THE_PERIOD = "这一格说的时间与统计期间不合（请在上方改），或者台账里分不出这段时间的数"
+_ONLY_NEW_MATTERS = "候选数只数这段时间收到的；以前收到、这段时间才办的不在内"
+_STEPS_OF_MATTERS = frozenset(
+    {
+        *(f"suggestions.{step}" for step in ("assigned", "replied", "concluded")),
+        *(f"opinions.{step}" for step in ("closed", "concluded", "told_back")),
+    }
+)
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
@@ -240,6 +248,12 @@ def _cell_bindings(
             )
 
 
+def _lacks_earlier_matters(code: str, frame: Frame) -> bool:
+    """A later quarter's 已答复 counts only the replies to its own matters, but may mean all."""
+    base, _, filters = code.partition("@")
+    return frame.begins_late and base in _STEPS_OF_MATTERS and YEAR_TO_DATE not in filters
+
+
 def _with_totals(rows: Sequence[list[Cell]], figures: dict[int, str]) -> dict[int, str]:
     """Add the figures of the cells that sum a row or a column."""
     cells = [[(cell.start, cell.text) for cell in row] for row in rows]
@@ -277,6 +291,8 @@ def _for_its_rows(
     binding: Binding, labels: Sequence[str], selection: Selection, town: TownSetting, title: str
 ) -> Binding:
     """Return a cell's binding as counted for the paper's subject, with the classifier's offers."""
+    if binding.why == _NOT_OF_THE_PERIOD:
+        return binding
     if binding.figure:
         is_anothers = any(label in town.names for label in labels) or "全镇" in "".join(labels)
         own = replace(selection, subject=None) if is_anothers else selection
@@ -285,7 +301,8 @@ def _for_its_rows(
         if left or selection.is_guessed:
             why = f"这个数台账里分不出{left}的" if left else _NOT_OF_THE_YEAR
             return replace(binding.rejected(why), offers=() if left else binding.offers)
-        return binding
+        is_partial = _lacks_earlier_matters(code, town.frame)
+        return binding.rejected(_ONLY_NEW_MATTERS) if is_partial else binding
     headings = [one for one in labels if is_informative(one) and one not in town.names] or labels
     units = [found for one in headings for found in _UNIT_IN_BRACKETS.findall(one)]
     words, unit = _UNIT_IN_BRACKETS.sub("", "".join(headings)), "".join(units[-1:])

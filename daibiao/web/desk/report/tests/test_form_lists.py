@@ -62,6 +62,36 @@ def test_a_roster_is_linked_in_one_press_and_signed(clerk: Client, ending: str) 
     assert status == (200 if ending == "xlsx" else 404)
 
 
+def test_a_condition_drops_no_typed_words_and_the_public_copy_has_no_cell(clerk: Client) -> None:
+    page = upload(
+        clerk, build_form(f"代表名册\n序号|姓名|性别|特长\n{spare_rows(3, 4)}", "docx"), "docx"
+    )
+    page.press(page.todos[0], "各行自己填")
+    page.press(page.todos[0], "填上", words="木工")
+    other = "female" if "男\t木工" in page.text else "male"
+    refused = page.edit("list", index=0, change="with", value=f"sex={other}")
+    assert ("1行手填的内容" in refused.json()["why"], "木工" in page.text) == (True, True)
+    assert "女" not in clerk.get(f"{page.url}export/txt/?copy=public&anyway=1").text
+
+
+def test_a_village_is_only_offered_as_a_district(clerk: Client) -> None:
+    page = upload(
+        clerk, build_form(f"代表名册\n序号|姓名|选区\n{spare_rows(3, 3)}", "xlsx"), "xlsx"
+    )
+    (place,) = page.todos
+    assert page.labels(place)[0] == "选区，没有登记的写所在村"
+
+
+def test_a_quarter_is_asked_for_and_its_replies_are_only_offered(clerk: Client) -> None:
+    text = "统计表\n填报单位：    2026年\n项目\t本季度\n召开人代会\t__\n已答复建议\t__"
+    of_year = PaperPage.start(clerk, text, year=2026)
+    assert "填报单位：柳溪镇" in of_year.text
+    assert [row.likely_offer for row in of_year.rows if row.words == "__"] == [None, None]
+    second = PaperPage.start(clerk, text, year=2026, span="q2")
+    assert "以前收到" in second.row("__").why
+    assert second.row("__").likely_offer is None
+
+
 def test_the_county_gets_no_telephone_from_a_list(clerk: Client, town: Township) -> None:
     Person.objects.filter(name="吴雪琴").update(phone="13912345678")
     page, county = upload(clerk, build_form(ROSTER, "xlsx"), "xlsx"), client_of(Role.COUNTY, town)
