@@ -1,15 +1,21 @@
 """The records behind a quoted name, date or number."""
 
+from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 from django.urls import reverse
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.papers.reports.drafts.list_rows import table_chip_name
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.list_rows import is_list_code, row_code, table_chip_name
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.details import value_at
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.facts.store import NOTE, STATED, Facts, Record
+from daibiao.papers.reports.lists.choices import lists_of
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM_NAME
 from daibiao.records.catalogue import BY_SLUG
@@ -22,7 +28,18 @@ def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
     """A table's total rests on the cells above it, and a list's cell on its row's record."""
     title = table_chip_name(code)
     now = "同一列各行相加" if title == COLUMN_SUM_NAME else "这一行的记录里所对应的一栏"
-    return {"desk": desk, "report": report, "title": title, "now": now}
+    records = [*_listed_records(desk, report, code)] if is_list_code(code) else []
+    return {"desk": desk, "report": report, "title": title, "now": now, "records": records}
+
+
+def _listed_records(desk: Desk, report: Report, code: str) -> Iterator[dict[str, str]]:
+    """Yield the name and the page of the record that each list has under this code."""
+    facts = recent_facts(Scope.of_report(report))
+    with suppress(Refused):
+        for shown in lists_of(report, desk.author):
+            for record in (one for one in shown.records if row_code(one.key) == code):
+                page = _record_url(shown.listed.slug, record.row.pk, facts)
+                yield {"name": shown.listed.name, "page": page}
 
 
 def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:

@@ -1,5 +1,6 @@
 """A county's form goes from the upload to a signed file on the page of a paper."""
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -72,6 +73,16 @@ def test_a_condition_drops_no_typed_words_and_the_public_copy_has_no_cell(clerk:
     refused = page.edit("list", index=0, change="with", value=f"sex={other}")
     assert ("1行手填的内容" in refused.json()["why"], "木工" in page.text) == (True, True)
     assert "女" not in clerk.get(f"{page.url}export/txt/?copy=public&anyway=1").text
+
+
+def test_a_cell_opens_to_its_record(clerk: Client) -> None:
+    page = upload(clerk, build_form(ROSTER, "xlsx"), "xlsx")
+    code = next(
+        one.chip.code for one in draft_of_report(page.report).chips if one.chip.text == "吴雪琴"
+    )
+    drawer = clerk.get(f"/evidence/{code}/", {"report": page.key}, headers={"HX-Request": "true"})
+    (record,) = drawer.context["records"]
+    assert re.search("<h1[^>]*>[^<]*吴雪琴", clerk.get(record["page"]).text)
 
 
 def test_a_village_is_only_offered_as_a_district(clerk: Client) -> None:
