@@ -39,7 +39,7 @@ class PageForm:
 
 def forms_in(answer: Any, page: str) -> list[PageForm]:
     """Return the POST forms of a response that is shown at the address `page`."""
-    if answer.streaming or not answer.content or "text/html" not in answer["Content-Type"]:
+    if answer.streaming or not answer.content.strip() or "text/html" not in answer["Content-Type"]:
         return []
     document = html.document_fromstring(answer.content.decode())
     forms = []
