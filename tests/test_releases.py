@@ -43,6 +43,7 @@ from daibiao.news.models import NewsItem
 from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
+from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
     Edition,
     FactSheet,
@@ -68,6 +69,7 @@ from tests.support.corrected_figures import expected_figures
 from tests.support.databases import use_database
 from tests.support.forms import open_form
 from tests.support.imported_rows import imported_rows
+from tests.support.paper_page import PaperPage
 from tests.support.permission_walk import ADDRESSES
 from tests.support.shared_samples import SAMPLES
 from tests.support.surface import commands, keys_of, offered_to_programs
@@ -515,9 +517,10 @@ class TestModelWrittenSpeeches:
         return json.loads((ANSWERS / "stored.json").read_text(encoding="utf-8"))
 
     def test_its_draft_is_checked_anew(self, clerk: Client, stored: dict[str, Any]) -> None:
-        ((shown, _),) = clerk.get("/report/7/sign-off/").context["sentences"].errors
-        assert shown.sentence.text == stored["borrowed_number"]["sentence"]
-        assert [value.correction for value in shown.sentence.values] == ["", "17件"]
+        page = PaperPage(clerk, Report.objects.get(pk=7))
+        (error,) = (one for one in page.todos if one.kind is TodoKind.ERROR)
+        assert error.row.place.sentence.text == stored["borrowed_number"]["sentence"]
+        assert page.labels(error)[0] == "改为17件"
 
     def test_its_facts_keep_the_progress_of_their_year(self, clerk: Client) -> None:
         assert "进度为85%" not in clerk.get("/report/7/sheet/").text
@@ -666,10 +669,10 @@ class TestReviewedPapers:
     def test_its_false_number_and_second_reading_wait_for_the_signer(
         self, clerk: Client, stored: dict[str, Any]
     ) -> None:
-        page = clerk.get("/report/7/sign-off/")
-        ((shown, _),) = page.context["sentences"].errors
-        assert [value.correction for value in shown.sentence.values] == ["", "17件"]
-        assert stored["second_reading"][0] in page.text
+        page = PaperPage(clerk, Report.objects.get(pk=7))
+        (error,) = (one for one in page.todos if one.kind is TodoKind.ERROR)
+        assert page.labels(error)[0] == "改为17件"
+        assert stored["second_reading"][0] in page.part("sign-off/").text
 
     def test_its_follow_ups_keep_their_steps(self, stored: dict[str, Any]) -> None:
         for then in stored["follow_ups"]:

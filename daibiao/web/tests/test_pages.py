@@ -58,7 +58,7 @@ def test_an_empty_office_has_pages_too(clerk: Client) -> None:
     assert "—" in page(clerk, "/figures/")
     assert "没有这样的记录" in page(clerk, "/figures/training.sessions/")
     assert "还没有登记" in page(clerk, "/registers/opinions/")
-    assert "还没有报告" in page(clerk, "/report/")
+    assert "还没有文稿" in page(clerk, "/report/")
 
 
 @pytest.mark.slow

@@ -513,7 +513,7 @@ def test_a_project_finished_after_signing_marks_no_signed_text(
         last=report.last, paragraphs=report.paragraphs, figures=[],
         signed_at=timezone.now() - timedelta(days=1),
     )  # fmt: skip
-    assert not clerk.get(f"{page}side/").context["reviewed"].changed
+    assert not any(line.item.chip for line in clerk.get(f"{page}side/").context["lines"])
     assert not clerk.get(f"{page}editions/1/").context["now"]
 
 
