@@ -823,6 +823,7 @@ class TestPapersFormsAndPay:
 
     def test_each_deputy_gets_the_same_paper(self, clerk: Client, stored: dict[str, Any]) -> None:
         then = stored["for_each"]
+        clerk.post(f"/report/{then['report']}/each/", {"kind": "deputy"})
         download = clerk.get(f"/report/{then['report']}/export/zip/")
         with ZipFile(BytesIO(download.getvalue())) as files:
             assert len(files.namelist()) == then["files"]

@@ -389,8 +389,8 @@ def test_a_save_that_moves_a_signed_figure_says_so(town: Township, clerk: Client
     )
     late = submit(clerk, page, title, event__title="冬训", event__held_on="2025-12-20")
     assert "由1变为2（定稿时为1）" in text_after(clerk, late)
-    for shown in (f"/report/{report.pk}/", f"/report/{report.pk}/editions/1/"):
-        assert "定稿时为1，现在为2" in page_text(clerk, shown)
+    assert "定稿后变了1处" in page_text(clerk, f"/report/{report.pk}/side/")
+    assert "现在 2" in page_text(clerk, f"/report/{report.pk}/editions/1/")
     year = ReportYear(township=town, year=2025, first=date(2025, 1, 1), cut_off=date(2025, 12, 31))
     set_report_year(report_year=year, by=OPERATOR)
     county = page_text(logged_in(Role.COUNTY, town), "/county/?year=2025")
