@@ -71,7 +71,7 @@ class TravellingWords:
             "/binder/file/",
             f"{event}/sheet/docx/",
             f"/homes/{home.pk}/board/texts/",
-            *(f"/report/{report.pk}/export/txt/?copy=public" for report in self.reports),
+            *(f"/report/{report.pk}/export/txt/?copy=public&anyway=1" for report in self.reports),
         ):
             yield path, self._read(self.clerk.get(path))
         yield "board", self._read(self.clerk.post(f"/homes/{home.pk}/board/print/"))

@@ -31,6 +31,7 @@ from daibiao.records.events.models import Event
 from daibiao.web.desk.pasting.tests.test_news_items import TABLE, drop, open_row, town, upload
 from tests.support.builders import OPERATOR
 from tests.support.forms import open_form
+from tests.support.paper_page import PaperPage
 
 __all__ = ["town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-11"), pytest.mark.slow]
@@ -147,7 +148,8 @@ def test_what_she_withholds_of_an_item_leaves_its_topic_and_result(
 def test_usual_and_own_shortcomings_replace_the_blank(clerk: Client, town: Township) -> None:
     record(clerk, "tour", 3, "河道治理")
     report = drafted(town)
-    assert "从常见的不足里选" in clerk.get(f"/report/{report.pk}/side/").text
+    paper = PaperPage(clerk, report)
+    assert any("从常见的不足里选" in paper.labels(item) for item in paper.todos)
     page, usual = f"/report/material/?report={report.pk}", "监督的跟踪问效还不够"
     answers = {"usual_shortcomings": [usual], "year.shortcomings": "小组活动不平衡。"}
     open_form(clerk, page, "questions").send(clerk, **answers)

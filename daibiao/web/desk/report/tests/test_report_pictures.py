@@ -81,7 +81,9 @@ def test_pictures_are_served_only_to_report_readers(
     assert stranger.get(address).status_code == 302
     stranger.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
     assert stranger.get(address).status_code == 403
-    public = parse_document(clerk.get(f"/report/{report.pk}/export/docx/?copy=public").content)
+    public = parse_document(
+        clerk.get(f"/report/{report.pk}/export/docx/?copy=public&anyway=1").content
+    )
     assert "（图略）" in public.text
     assert not any(inset.picture for inset in public.insets)
     named = {paper.name: paper for paper in iter_documents(town, [2025], Author.operator())}
