@@ -143,7 +143,7 @@ def _styles_with_percent_sign(workbook: EditedWorkbook) -> set[str]:
     found = {*map(str, workbook.package.display_styles.percentages)}
     if STYLES not in workbook.package.names:
         return found
-    styles = workbook.part(STYLES)
+    styles = workbook.package.tree(STYLES)
     formats = styles.iterfind("{*}numFmts/{*}numFmt")
     signed = {one.get("numFmtId") for one in formats if "%" in one.get("formatCode", "")}
     used = enumerate(styles.iterfind("{*}cellXfs/{*}xf"))

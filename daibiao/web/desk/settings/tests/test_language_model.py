@@ -73,7 +73,7 @@ def test_model_findings_appear_in_the_report_sidebar(
     side = f"/report/{report.pk}/side/"
     assert "语义校对" not in shown(clerk, side)
     (data / MODEL_FILE).touch()
-    assert "语义校对正在进行，还有 2 段" in shown(clerk, side)
+    assert "语义校对正在进行，还有2段" in shown(clerk, side)
 
     slips = {LINE: (Typo(10, 12, "汇报", 14.0),)}
     monkeypatch.setattr(proofreader, "load_model", lambda _: None)
