@@ -27,14 +27,14 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.ops.schema_setup import make_tables
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.facts import recent
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.filling.verification import verify_paper
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.linking.request import LinkRequest
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.papers.reports.writing.facts import recent
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town
 

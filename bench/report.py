@@ -23,9 +23,9 @@ from tests.support.standalone import FOLDER
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.papers.reports.paper.exporting import export
+from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.queries import wanted
-from daibiao.papers.reports.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.text.documents import docx, html, pdf, txt
 from daibiao.text.documents.reader import read
 

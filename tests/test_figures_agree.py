@@ -14,7 +14,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.queries import wanted
-from daibiao.papers.reports.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions

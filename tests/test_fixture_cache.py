@@ -12,7 +12,7 @@ from tests.support.databases import NOT_IN_DIGEST, PROJECT, digest_of, digested_
     ("name", "matters"),
     [
         ("daibiao/office/parsing/words/headings/activities.tsv", True),
-        ("daibiao/papers/reports/sentences/opening.toml", True),
+        ("daibiao/papers/reports/writing/sentences/opening.toml", True),
         ("daibiao/demo/photo.jpg", True),
         ("daibiao/api/models.py", True),
         ("tests/samples/registers/dev/town/registers/book.xlsx", True),

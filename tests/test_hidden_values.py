@@ -13,7 +13,7 @@ from pytest_django import Settings
 
 from daibiao.api.models import Scope
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.papers.reports.sheet.request import FACTS_HEADING
+from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING
 from daibiao.records.households.models import Household, Visit
 from tests.support.builders import OPERATOR
 from tests.support.hidden_values import (

@@ -7,10 +7,10 @@ import pytest
 from daibiao.county.sheet_headings import figure_of_item
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
+from daibiao.papers.reports.figure_answers import answer_questions
+from daibiao.papers.reports.reader.figure_search import offer_figures, search_figures
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
-from daibiao.papers.reports.search.figure_answers import answer_questions
-from daibiao.papers.reports.search.figure_search import offer_figures, search_figures
 from daibiao.papers.reports.tests.test_wordings import codes_without_words
 from tests.support.builders import a_township
 

@@ -3,8 +3,8 @@
 import pytest
 
 from daibiao.papers.meetings.minutes import merge_edits
+from daibiao.papers.reports.assistant.revisions.draft_merge import merge_drafts
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.revisions.draft_merge import merge_drafts
 from daibiao.web.form_safety.merging import merge_text
 from daibiao.web.form_safety.versions import digest
 

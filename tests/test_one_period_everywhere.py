@@ -7,10 +7,10 @@ import pytest
 from daibiao.figures.codes import filters_of
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.figure_answers import answer_questions
+from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
-from daibiao.papers.reports.search.figure_answers import answer_questions
-from daibiao.papers.reports.search.figure_search import search_figures
 from daibiao.records.plans.time_windows import parse_time_window
 from daibiao.text.prose.periods import NamedPeriod, read_period
 from tests.support.builders import a_township

@@ -17,8 +17,8 @@ from daibiao.ops.backup.create import create_backup
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.assistant.second_readings import request_for_links
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms.described import described_form
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines.described import described_form
 from daibiao.records.catalogue import REGISTERS
 from tests.support.builders import OPERATOR
 from tests.support.every_column import fill_empty_tables, mark_every_text

@@ -43,6 +43,7 @@ from daibiao.news.models import NewsItem
 from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
     Edition,
@@ -52,10 +53,9 @@ from daibiao.papers.reports.models import (
     Report,
     StatedFact,
 )
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
-from daibiao.papers.reports.stories.story import story_of
+from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.congress.models import Candidate
 from daibiao.records.events.models import ON_LEAVE, Attendance, Event

@@ -11,8 +11,8 @@ from daibiao.core.people.models import ErasedName, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.core.registers.actions import save
+from daibiao.papers.reports.export.templates import save_town_template
 from daibiao.papers.reports.models import Edition, Publication, Report
-from daibiao.papers.reports.paper.templates import save_town_template
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside

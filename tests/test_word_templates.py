@@ -24,10 +24,10 @@ from daibiao.ops.commands import report as command
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.filling.value_answers import rows_of
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.word_files import read_word_file
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import parse_document, read

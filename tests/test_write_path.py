@@ -61,13 +61,19 @@ WRITERS = {
         "freezes a report as an edition, noted in the log by its seal"
     ),
     "papers/reports/creation.py": "begins a report for whoever may write it, noted in the log",
-    "papers/reports/facts/typed_values.py": "numbers of a report's text, whose write is logged",
+    "papers/reports/writing/facts/typed_values.py": (
+        "numbers of a report's text, whose write is logged"
+    ),
     "papers/reports/editing/settling.py": "keeps which findings were read, noted in the log",
     "papers/reports/editing/storage.py": (
         "takes a report's version only once; the log notes the text"
     ),
-    "papers/reports/lists/following.py": "the settings of a text's lists, whose write is logged",
-    "papers/reports/lists/stored_sheets.py": "the period of a converted form, with its logged text",
+    "papers/reports/filling/lists/following.py": (
+        "the settings of a text's lists, whose write is logged"
+    ),
+    "papers/reports/filling/lists/stored_sheets.py": (
+        "the period of a converted form, with its logged text"
+    ),
     "county/table_requests.py": "stores files of notices and returned tables, noted in the log",
     "county/township_list.py": "hands a listed township's rows to the one that joins, in that join",
     "county/circulars.py": "a notice to many townships and their receipts, noted in the log",

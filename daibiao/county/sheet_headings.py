@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from daibiao.figures.everyday import figure_with_own_name
 from daibiao.lib.sheets import Sheet
+from daibiao.papers.reports.reader.figure_search import match_figures
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.reader.tables.time_headings import period_lines
-from daibiao.papers.reports.search.figure_search import match_figures
 from daibiao.text.prose.periods import NamedPeriod
 
 HEADING_ROWS = 5

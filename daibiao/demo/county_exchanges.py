@@ -26,7 +26,7 @@ from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.paper.templates import save_county_template
+from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.records.homes.actions import save_standard
 from daibiao.records.homes.models import HomeStandard

@@ -11,9 +11,9 @@ from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTab
 from daibiao.papers.reports.actions import add_chart, dress_report, save_text
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.editing.paragraph_edits import Decision, decide
+from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.filling import sample_template
-from daibiao.papers.reports.paper.letterhead import Dress
-from daibiao.papers.reports.paper.word_files import store_upload
 from daibiao.papers.reports.queries import draft_of_report, review_of, spans
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.publishing import publish

@@ -22,8 +22,8 @@ from daibiao.news.news_items import (
 )
 from daibiao.news.unsorted_news import withdraw_material
 from daibiao.office.entries.lookups import TownLookups
+from daibiao.papers.reports.export.templates import save_town_template, without_residents
 from daibiao.papers.reports.models import Template
-from daibiao.papers.reports.paper.templates import save_town_template, without_residents
 from daibiao.papers.reports.uploads.reader import read_uploaded_report
 
 IMPORTED = "已交给“导入 Excel”，在那里核对后写入。"

@@ -22,8 +22,8 @@ from daibiao.news.source import Source, split_source
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.sign_up_chains import ChainMatch, MatchedChain
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.activities.event_types import (
     EVENT_TYPES,
     KIND_NAMES,

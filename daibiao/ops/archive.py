@@ -28,10 +28,10 @@ from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text
 from daibiao.ops.archive_sheets import changes_sheet, figures_sheet, register_sheets
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.output import meetings_held, papers_of
+from daibiao.papers.reports.export.masking import hide_in_draft
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition, Report, StatedFact, Template
-from daibiao.papers.reports.paper.masking import hide_in_draft
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.catalogue.reader import Reader

@@ -16,9 +16,12 @@ from daibiao.ops.link_options import answer_json
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.report_remarks import borrowed_json, print_borrowed
 from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, make_sheet
-from daibiao.papers.reports.borrowing.lookup import find_borrowed, sentences_from_elsewhere
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_link_answer
+from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
+from daibiao.papers.reports.assistant.linking.request import cited_keys, link_request
 from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.checking.borrowing.lookup import find_borrowed, sentences_from_elsewhere
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import Draft
@@ -26,20 +29,17 @@ from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms.composer import table_start
-from daibiao.papers.reports.forms.described import is_described
-from daibiao.papers.reports.forms.form import ReportForm
-from daibiao.papers.reports.linking.answer import LinkAnswer, read_link_answer
-from daibiao.papers.reports.linking.remarks import UNPLACED
-from daibiao.papers.reports.linking.request import cited_keys, link_request
-from daibiao.papers.reports.paper.exporting import export
-from daibiao.papers.reports.paper.pictures import read_pictures
-from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.export.exporting import export
+from daibiao.papers.reports.export.pictures import read_pictures
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.renewing.edits import UNCHECKED
-from daibiao.papers.reports.sheet.answer import AnsweredPaper
-from daibiao.papers.reports.sheet.fact_book import UNKNOWN_NUMBER
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines.composer import table_start
+from daibiao.papers.reports.writing.outlines.described import is_described
+from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper
+from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
 from daibiao.text.documents.reader import read
 
 

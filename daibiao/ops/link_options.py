@@ -9,10 +9,10 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.papers.reports.linking.answer import LinkAnswer
-from daibiao.papers.reports.linking.request import LinkRequest
-from daibiao.papers.reports.linking.typed_words import LinkChoice
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
+from daibiao.papers.reports.assistant.linking.request import LinkRequest
+from daibiao.papers.reports.assistant.linking.typed_words import LinkChoice
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.models import RequestPurpose
 from daibiao.text.documents.reader import read
 

@@ -11,14 +11,14 @@ from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.ops.output import print_line, progress
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.list_rows import split_cells
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.export.own_file import Spans
+from daibiao.papers.reports.filling.lists.choices import ShownColumn, ShownList
+from daibiao.papers.reports.filling.lists.reading import FoundList, heading_reader
+from daibiao.papers.reports.filling.lists.registers import listed_registers
+from daibiao.papers.reports.filling.lists.settings import ListSettings
 from daibiao.papers.reports.filling.opened_form import OpenedForm
-from daibiao.papers.reports.lists.choices import ShownColumn, ShownList
-from daibiao.papers.reports.lists.reading import FoundList, heading_reader
-from daibiao.papers.reports.lists.registers import listed_registers
-from daibiao.papers.reports.lists.settings import ListSettings
-from daibiao.papers.reports.paper.own_file import Spans
 from daibiao.papers.reports.values import MULTIPLES, as_json
+from daibiao.papers.reports.writing.facts.scope import Scope
 
 _NO_COLUMN = "看不出这一列填台账的哪一栏"
 

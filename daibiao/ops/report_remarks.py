@@ -10,21 +10,21 @@ from typing import Any
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.text_alignment import Alignment
 from daibiao.ops.output import print_line, progress
-from daibiao.papers.reports.borrowing.lookup import Borrowed, find_borrowed
-from daibiao.papers.reports.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.checking.borrowing.lookup import Borrowed, find_borrowed
+from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
-from daibiao.papers.reports.linking.answer import LinkAnswer
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.renewing.compose import Composed
-from daibiao.papers.reports.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.rule import Finding, Level
 from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH

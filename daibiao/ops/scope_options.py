@@ -10,7 +10,6 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.town_arguments import period_from_args
-from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
@@ -24,6 +23,7 @@ from daibiao.papers.reports.filling.paper_scope import (
 )
 from daibiao.papers.reports.periods import Span
 from daibiao.papers.reports.queries import spans
+from daibiao.papers.reports.writing.facts.scope import Scope
 from daibiao.text.prose.outline import reviewed_years
 
 TERM = "term"

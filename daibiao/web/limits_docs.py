@@ -13,8 +13,8 @@ from daibiao.lib.markdown import table
 from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.lib.sheets.zipped import MAX_CELLS
 from daibiao.office.importing.jobs.lifecycle import MAX_FILE_BYTES, MAX_FILES, MAX_UPLOAD_BYTES
-from daibiao.papers.reports.sheet.incoming import MAX_PAPER_CHARS, MAX_SENTENCES
-from daibiao.papers.reports.sheet.selection import MAX_SHEET_CHARS
+from daibiao.papers.reports.writing.sheet.incoming import MAX_PAPER_CHARS, MAX_SENTENCES
+from daibiao.papers.reports.writing.sheet.selection import MAX_SHEET_CHARS
 from daibiao.records.submissions.rules import (
     LIMIT_WITH_PROOF,
     LIMIT_WITHOUT_PROOF,

@@ -4,8 +4,8 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.word_files import TITLE, add_table, document_of
 from daibiao.text.documents.table_grid import grid_of

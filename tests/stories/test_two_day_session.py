@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.queries import wanted
-from daibiao.papers.reports.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.congress.models import Session
 from daibiao.records.congress.queries import office_holders
 from daibiao.records.events.models import Event

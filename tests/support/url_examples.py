@@ -20,8 +20,8 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.core.registers.standing import Standing
 from daibiao.office.dossier.models import Objection
+from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.models import Edition, Template
-from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.uploads.reader import UploadedReport as Past
 from daibiao.records.events.actions import Mark, call_roll

@@ -3,8 +3,8 @@
     just train
 
 Logistic regressions over `one_year.tsv` and `taught/one_year_words.txt` in `tests/samples/reading`;
-the weights are written to `reports/renewing`. `tools/evaluate/scores/renewal.py` measures them
-on other reports.
+the weights are written to `reports/uploads/renewing`. `tools/evaluate/scores/renewal.py` measures
+them on other reports.
 """
 
 import re
@@ -14,7 +14,7 @@ from pathlib import Path
 from sklearn.feature_extraction.text import CountVectorizer
 from sklearn.linear_model import LogisticRegression
 
-from daibiao.papers.reports.renewing.one_year import (
+from daibiao.papers.reports.uploads.renewing.one_year import (
     CLAUSE,
     CLAUSE_WEIGHTS,
     TENTHS,

@@ -17,11 +17,11 @@ from daibiao.figures.count import Value, count
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.reviews import check_listed_bills
 from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.reports.export.word_files import word_file_of
 from daibiao.papers.reports.filling import sample_template
-from daibiao.papers.reports.forms.composer import table_start
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.word_files import word_file_of
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.congress.models.agenda import FISCAL_TOPICS
 from daibiao.records.congress.role_checks import check_roles

@@ -13,7 +13,7 @@ from daibiao.ops.town_arguments import find_town
 from daibiao.papers.binder.evidence import Scope, gather_evidence, news_notes
 from daibiao.papers.binder.output import WRITERS, write_volume
 from daibiao.papers.binder.queries import checklists_for, items_in_force
-from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import Doubts
 from daibiao.papers.walls.queries import home_named
 
 

@@ -17,19 +17,23 @@ from daibiao.papers.reports.drafts.draft import Paragraph
 from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, split_sentences
-from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.facts.store import STATED, Facts
-from daibiao.papers.reports.forms import BY_SLUG, main_form
-from daibiao.papers.reports.forms.composer import table_start
-from daibiao.papers.reports.forms.described import OTHER, described_form, is_described
-from daibiao.papers.reports.forms.form import ReportForm
-from daibiao.papers.reports.paper.exporting import export, writer_for
-from daibiao.papers.reports.paper.pictures import read_pictures
-from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.editing.from_records.first_draft import (
+    DraftedPaper,
+    deputy_named_in,
+    draft_paper,
+)
+from daibiao.papers.reports.editing.from_records.gaps import missing_towns
+from daibiao.papers.reports.export.exporting import export, writer_for
+from daibiao.papers.reports.export.pictures import read_pictures
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.writing.drafting import DraftedPaper, deputy_named_in, draft_paper
-from daibiao.papers.reports.writing.gaps import missing_towns
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.store import STATED, Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
+from daibiao.papers.reports.writing.outlines.composer import table_start
+from daibiao.papers.reports.writing.outlines.described import OTHER, described_form, is_described
+from daibiao.papers.reports.writing.outlines.form import ReportForm
 
 MAX_KEY_DIGITS = 15
 
@@ -117,8 +121,8 @@ def run(args: argparse.Namespace) -> int:
 
 def _with_news_items(form: ReportForm, drafted: DraftedPaper, town: Township) -> DraftedPaper:
     """Quote the record's news items, and list what is masked in them without an answer."""
-    from daibiao.papers.reports.sheet.doubts import Doubts  # noqa: PLC0415 - slow to load
-    from daibiao.papers.reports.writing import stored_items  # noqa: PLC0415 - as above
+    from daibiao.papers.reports.editing.from_records import stored_items  # noqa: PLC0415 - as above
+    from daibiao.papers.reports.writing.sheet.doubts import Doubts  # noqa: PLC0415 - slow to load
 
     for line in Doubts(town, stored_items.quoted_notes(form, drafted.facts)).describe():
         progress(line)

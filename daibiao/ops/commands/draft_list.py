@@ -3,8 +3,8 @@
 import argparse
 
 from daibiao.ops.output import print_json, print_line
-from daibiao.papers.reports.forms import FORMS
-from daibiao.papers.reports.forms.described import OTHER
+from daibiao.papers.reports.writing.outlines import FORMS
+from daibiao.papers.reports.writing.outlines.described import OTHER
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -30,10 +30,20 @@ from daibiao.ops.report_lists import FilledLists
 from daibiao.ops.report_remarks import PaperRemarks
 from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.exporting import export, writer_for
+from daibiao.papers.reports.export.own_file import (
+    CannotCarry,
+    Spans,
+    fill_own_file,
+    hidden_content_notice,
+)
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.filling.lists.rows import with_own_rows
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
 from daibiao.papers.reports.filling.paper_scope import scope_of
@@ -53,28 +63,18 @@ from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
-from daibiao.papers.reports.linking.answer import LinkAnswer
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.links import NO_LINKS
-from daibiao.papers.reports.lists.rows import with_own_rows
-from daibiao.papers.reports.paper.exporting import export, writer_for
-from daibiao.papers.reports.paper.own_file import (
-    CannotCarry,
-    Spans,
-    fill_own_file,
-    hidden_content_notice,
-)
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
-from daibiao.papers.reports.renewing.compose import Composed
-from daibiao.papers.reports.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.reader import (
     UploadedReport,
     read_template,
     read_uploaded_report,
 )
+from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import as_json
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.documents.paper import Paper
 from daibiao.text.proofreading.typos.bigrams import reduced_notice

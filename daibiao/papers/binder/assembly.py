@@ -32,9 +32,9 @@ from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.sheets import build_record_sheet, describe_day
 from daibiao.papers.binder.tables import build_bound_table
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister

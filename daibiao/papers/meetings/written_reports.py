@@ -13,13 +13,13 @@ from daibiao.papers.meetings.drafts import Draft, day_or_blank
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.reports.drafts.draft import Draft as ReportText
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms import BY_SLUG
+from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.sentences.time_words import years_in_words
-from daibiao.papers.reports.totals.reporting_year import year_heard_at_session
-from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.sentences.time_words import years_in_words
+from daibiao.papers.reports.writing.totals.reporting_year import year_heard_at_session
 from daibiao.records.congress.models import AgendaItem
 from daibiao.records.congress.models.agenda import Topic
 from daibiao.records.congress.results import VoteResult

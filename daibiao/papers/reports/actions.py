@@ -49,20 +49,14 @@ from daibiao.papers.reports.editing.storage import (
     store_fields,
     store_links,
     write_draft,
+    write_keeping_links,
 )
-from daibiao.papers.reports.facts.phrase_meanings import remember_figure
-from daibiao.papers.reports.facts.queries import confirmed
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.last_year_marks import with_edits_unmarked
-from daibiao.papers.reports.linking.carrying import carry_links
-from daibiao.papers.reports.links import Link, Linker, Links, Operand, load_links
-from daibiao.papers.reports.lists.cells import TooManyRows
-from daibiao.papers.reports.lists.following import follow_lists
-from daibiao.papers.reports.lists.stored_sheets import write_stored_sheet
+from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.following import follow_lists
+from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
+from daibiao.papers.reports.links import Link, Linker, Links, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.paper.letterhead import Dress
 from daibiao.papers.reports.queries import (
     chip_values_of,
     draft_of_report,
@@ -74,10 +68,16 @@ from daibiao.papers.reports.queries import (
 )
 from daibiao.papers.reports.reader.phrases import phrase_at
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
-from daibiao.papers.reports.renewing.edits import UNCHECKED
-from daibiao.papers.reports.renewing.report_context import ReportContext
-from daibiao.papers.reports.sentences.catalogue import subjects
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue, format_for_slot
+from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
+from daibiao.papers.reports.writing.facts.queries import confirmed
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
 
 _PROGRAM = Author(name="按台账自动更新", townships=None)
 
@@ -129,17 +129,6 @@ def mend_all(*, report: Report, version: int, identities: Collection[str], by: A
         raise Gone
     write_keeping_links(report, version, draft, by, f"已改好{count}处字词")
     return count
-
-
-def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
-    """Write a change of a few words, which leaves the other values of its sentence their links."""
-    links = load_links(report.links)
-    if links:
-        reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
-        links = carry_links(reader, after, links)
-    write_draft(report, version, after, by, UndoableAction(words=did))
-    if links:
-        store_links(report, links, by, did)
 
 
 @dataclass(frozen=True)

@@ -39,10 +39,10 @@ class Total:
 class Fact:
     """One line that a sentence may rest on. `key` is the code of a figure, or cites a record.
 
-    `story` is the part of `text` that tells a case in somebody's words; `sheet/outgoing.py` says
-    what leaves the office. `source` is the text before a news item in it was cleared.
-    One that `is_unsolved` is a matter that was not carried out. `address` is the register and the
-    row of its record, and in a county's paper `town` is the code of that record's town.
+    `story` is the part of `text` that tells a case in somebody's words; `writing/sheet/outgoing.py`
+    says what leaves the office. `source` is the text before a news item in it was cleared. One that
+    `is_unsolved` is a matter that was not carried out. `address` is the register and the row of its
+    record, and in a county's paper `town` is the code of that record's town.
 
     `columns` say what else the check knows of it: a record's other values, each with its heading,
     or a total's other names. They are on no sheet.

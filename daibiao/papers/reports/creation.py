@@ -15,7 +15,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import Sheet
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
@@ -25,35 +25,39 @@ from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, follow_edit
+from daibiao.papers.reports.editing.from_records.first_draft import (
+    DraftedPaper,
+    draft_paper,
+    period_for,
+)
+from daibiao.papers.reports.editing.from_records.stored_items import with_stored_items
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_event
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.masking import hide_in_draft
+from daibiao.papers.reports.export.pictures import picture_files
+from daibiao.papers.reports.export.word_files import read_word_file, word_file_of
+from daibiao.papers.reports.filling.lists.settings import dump_lists
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form, with_period_in_title
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.carry_over import carry_over
-from daibiao.papers.reports.forms.described import OTHER, described_form
-from daibiao.papers.reports.forms.last_year_marks import with_shortcomings_marked
-from daibiao.papers.reports.forms.outline import with_current_occasion
-from daibiao.papers.reports.lists.settings import dump_lists
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.masking import hide_in_draft
-from daibiao.papers.reports.paper.pictures import picture_files
-from daibiao.papers.reports.paper.word_files import read_word_file, word_file_of
 from daibiao.papers.reports.periods import Span, custom_span
 from daibiao.papers.reports.queries import draft_of_report, earlier_of
-from daibiao.papers.reports.renewing.compose import Job, is_template
-from daibiao.papers.reports.renewing.last_years import MARK
-from daibiao.papers.reports.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.past_report import digest_of
 from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.uploads.renewing.compose import Job, is_template
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.papers.reports.writing.drafting import DraftedPaper, draft_paper, period_for
-from daibiao.papers.reports.writing.stored_items import with_stored_items
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.carry_over import carry_over
+from daibiao.papers.reports.writing.outlines.described import OTHER, described_form
+from daibiao.papers.reports.writing.outlines.last_year_marks import with_shortcomings_marked
+from daibiao.papers.reports.writing.outlines.outline import with_current_occasion
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.past_report import digest_of
 from daibiao.text.prose.cells import is_blank_cell, tables_in
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.reported_year import Basis

@@ -12,7 +12,7 @@ from daibiao.core.model_service.models import ModelRequest
 from daibiao.core.model_service.tasks import answer
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.linking.request import LinkRequest
+from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.models import Report, RequestPurpose
 from daibiao.papers.reports.tasks import answer_reading
 

@@ -155,20 +155,21 @@ class Report(SealingModel):
     name the event or deputy that it is about. `about` is the clerk's line on what a model is to
     write, which a paper without an outline must have. `requirement` is whatever else she tells it.
 
-    A form has the settings of its `lists` (`lists/settings.py`), and a `form_key` by which the next
-    paper on it finds this one's links. `sheet_cells` are the links and typed numbers of an Excel
-    form that an upgrade made a paper, until it is first opened (`lists/stored_sheets.py`).
+    A form has the settings of its `lists` (`filling/lists/settings.py`), and a `form_key` by which
+    the next paper on it finds this one's links. `sheet_cells` are the links and typed numbers of an
+    Excel form that an upgrade made a paper, until it is first opened
+    (`filling/lists/stored_sheets.py`).
 
     `version` increases with each write, for optimistic locking. `pressed` holds the last action and
     the text before it, for undo until the next write. The `held_…` fields are the editing lock.
 
-    `revision_order` is the last request for a revision (`revisions/order.py`). The `approval…`
-    fields are the last step of the chairperson's reading, and the version that it was about.
-    `links` say what values of the text mean, as the clerk or a model chose (`links.py`).
+    `revision_order` is the last request for a revision (`assistant/revisions/order.py`). The
+    `approval…` fields are the last step of the chairperson's reading, and the version that it was
+    about. `links` say what values of the text mean, as the clerk or a model chose (`links.py`).
     `places` are the template's earlier values and the blanks that stay (`template_places.py`).
     `paragraph_scopes` say which rows a paragraph counts, if not the paper's (`paragraph_scope.py`).
-    `source` remembers the text that it was started from (`borrowing/source.py`).
-    One that `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
+    `source` remembers the text that it was started from (`checking/borrowing/source.py`). One that
+    `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
     """
 
     township = models.ForeignKey(
@@ -396,7 +397,7 @@ def _other_day_in(text: str, event: Event | None) -> str:
 
 
 class RecordNote(SealingModel):
-    """The star and the story of one record (`book`, `row`); `stories/story.py` reads the story.
+    """The star and the story of one record (`book`, `row`); see `writing/stories/story.py`.
 
     `year` places a record that has no date. `material` is the text of a news item about it,
     which is printed only once a person has read it and set `is_material_bound`.
@@ -512,7 +513,7 @@ class StatedFact(SealingModel):
     `code` is a figure's code, `event.<subject>`, `speech.<detail>`, `year.<question>` or
     `deputy.<key>.<question>`. A total of other days than a year or a half, or of a narrowed
     figure, has its `first` and `last` day. So has a number that was typed into a `report`, whose
-    code is `typed.<words>` (`facts/typed_values.py`).
+    code is `typed.<words>` (`writing/facts/typed_values.py`).
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -568,10 +569,10 @@ class WordExport(SealingModel):
 class FactSheet(SealingModel):
     """The numbered facts of one paper, which is known by its place, form, period and record.
 
-    Each of the `entries` (`sheet/entries.py`) keeps its number for good. They hold no text, so a
-    record that is erased or made secret leaves nothing behind here. A paper that the clerk
+    Each of the `entries` (`writing/sheet/entries.py`) keeps its number for good. They hold no text,
+    so a record that is erased or made secret leaves nothing behind here. A paper that the clerk
     describes is also known by the `line_digest` of that line. `past_report` says which earlier
-    report goes with the facts (`sheet/past_report.py`).
+    report goes with the facts (`writing/sheet/past_report.py`).
     """
 
     township = models.ForeignKey(

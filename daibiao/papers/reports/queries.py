@@ -18,16 +18,17 @@ from daibiao.figures.count import FigureResult
 from daibiao.figures.leads import Leads
 from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.borrowing.lookup import (
+from daibiao.papers.reports.check_results import Cause, CheckedSentence, Verdict
+from daibiao.papers.reports.checking.borrowing.lookup import (
     Borrowed,
     find_borrowed,
     sentences_from_elsewhere,
 )
-from daibiao.papers.reports.borrowing.source import PaperSource
-from daibiao.papers.reports.check_results import Cause, CheckedSentence, Verdict
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, chip
+from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
@@ -37,31 +38,30 @@ from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_not
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.template_places import left_spans
-from daibiao.papers.reports.evidence.parts import all_named_parts
-from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts, is_prose
-from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
-from daibiao.papers.reports.facts.town_setting import held_sessions, town_setting
-from daibiao.papers.reports.forms.sections import outlook_start
+from daibiao.papers.reports.export.letterhead import Dress
 from daibiao.papers.reports.links import Linker, load_links
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
-from daibiao.papers.reports.paper.letterhead import Dress
 from daibiao.papers.reports.periods import Span, last_year_span, spans_of, term_span
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.paper import codes_to_count, name_figures
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.town_names import load_place_names
-from daibiao.papers.reports.renewing.names import HOMES_FIGURE, KnownNames
-from daibiao.papers.reports.renewing.prior_bindings import NONE_LISTED
-from daibiao.papers.reports.renewing.report_context import ReportContext, last_years_code
-from daibiao.papers.reports.renewing.source_town import source_town_of
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.totals.count_assessment import confirmed_in
-from daibiao.papers.reports.totals.counting import assess_counts, counts_of
+from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, KnownNames
+from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
+from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
+from daibiao.papers.reports.writing.facts.name_check import resident_names, unrecorded_names
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts, is_prose
+from daibiao.papers.reports.writing.facts.totals_to_confirm import values_of, withheld_totals
+from daibiao.papers.reports.writing.facts.town_setting import held_sessions, town_setting
+from daibiao.papers.reports.writing.outlines.sections import outlook_start
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.totals.count_assessment import confirmed_in
+from daibiao.papers.reports.writing.totals.counting import assess_counts, counts_of
 from daibiao.text.proofreading.facts import HouseStyle
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names

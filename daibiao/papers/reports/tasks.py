@@ -7,8 +7,8 @@ from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.model_service.tasks import answer
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.assistant.linking.request import LinkQuestions
 from daibiao.papers.reports.assistant.second_readings import take_answer
-from daibiao.papers.reports.linking.request import LinkQuestions
 from daibiao.papers.reports.models import Report
 
 

@@ -14,8 +14,8 @@ from daibiao.core.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.word_files import store_upload
 from daibiao.papers.reports.queries import reports_of, reports_of_other_years
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.papers.reports.uploads.structure import SourceStructure

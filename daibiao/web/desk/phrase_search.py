@@ -21,7 +21,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.office.dossier.overview import DOSSIER_GAPS, DossierGap
 from daibiao.papers.elections.catalogue import TEMPLATES
 from daibiao.papers.meetings import standing_texts
-from daibiao.papers.reports.forms import BY_SLUG as REPORT_FORMS
+from daibiao.papers.reports.writing.outlines import BY_SLUG as REPORT_FORMS
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.congress.models.agenda import Topic
 from daibiao.records.elections.models import Election

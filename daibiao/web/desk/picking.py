@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.stories.hints import Hint, HintKind
-from daibiao.papers.reports.stories.sources import Source
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.stories.hints import Hint, HintKind
+from daibiao.papers.reports.writing.stories.sources import Source
 from daibiao.text.prose.segmentation import STATEMENT
 
 HINT_TITLES = {

@@ -29,7 +29,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.pinyin import spells
 from daibiao.office.entries.resident_search import find_resident_rows
 from daibiao.office.parsing.identifiers import is_id_number
-from daibiao.papers.reports.search.figure_answers import (
+from daibiao.papers.reports.figure_answers import (
     answer_questions,
     sentence_to_copy,
     unanswered_parts,

@@ -23,15 +23,15 @@ from daibiao.figures.count import count
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Publication
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.sheet.public_text import PublicText
 from daibiao.papers.reports.signing.publishing import (
     public_name,
     published_reports,
     text_of_edition,
 )
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.papers.walls.queries import boards_of
 from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_of

@@ -19,18 +19,19 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of, stored_notes
 from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper, draft_paper
 from daibiao.papers.reports.editing.storage import store_fields
-from daibiao.papers.reports.facts.material import state_facts
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.forms import BY_SLUG, main_form
-from daibiao.papers.reports.forms.described import described_form, is_described
-from daibiao.papers.reports.forms.form import ReportForm
 from daibiao.papers.reports.models import UNSORTED_NEWS, FactSheet, RecordNote, Report
-from daibiao.papers.reports.sheet.answer import AnsweredPaper, read_answer
-from daibiao.papers.reports.sheet.cases import Case
-from daibiao.papers.reports.sheet.cleared_news import release_news
-from daibiao.papers.reports.sheet.entries import (
+from daibiao.papers.reports.writing.facts.material import state_facts
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
+from daibiao.papers.reports.writing.outlines.described import described_form, is_described
+from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper, read_answer
+from daibiao.papers.reports.writing.sheet.cases import Case
+from daibiao.papers.reports.writing.sheet.cleared_news import release_news
+from daibiao.papers.reports.writing.sheet.entries import (
     DECLINED,
     Entry,
     dump_entries,
@@ -38,19 +39,18 @@ from daibiao.papers.reports.sheet.entries import (
     renumbered,
     with_case_choices,
 )
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.left_out_items import with_items_left_out
-from daibiao.papers.reports.sheet.outgoing import Outgoing
-from daibiao.papers.reports.sheet.past_report import PastReport, find_past_report
-from daibiao.papers.reports.sheet.request import (
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.left_out_items import with_items_left_out
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.past_report import PastReport, find_past_report
+from daibiao.papers.reports.writing.sheet.request import (
     Commission,
     NumberedFact,
     day_of_speech,
     request_text,
     usual_line,
 )
-from daibiao.papers.reports.sheet.selection import Offer, offers_for
-from daibiao.papers.reports.writing.drafting import DraftedPaper, draft_paper
+from daibiao.papers.reports.writing.sheet.selection import Offer, offers_for
 
 PASTED = "大模型"  # the name of a model whose answer was pasted
 MAX_PROPOSED_CASES = 12  # of each register

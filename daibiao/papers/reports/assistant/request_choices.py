@@ -10,17 +10,17 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.hidden_names import remember_answers
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, describe_again, make_sheet
-from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
-from daibiao.papers.reports.sheet.cleared_news import (
+from daibiao.papers.reports.writing.facts.material import save_note
+from daibiao.papers.reports.writing.sheet.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
     Corrections,
     release_news,
 )
-from daibiao.papers.reports.sheet.doubts import DoubtfulWord, doubtful_words, text_mark
-from daibiao.papers.reports.sheet.fact_book import is_item_key
-from daibiao.papers.reports.sheet.selection import Offer
+from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord, doubtful_words, text_mark
+from daibiao.papers.reports.writing.sheet.fact_book import is_item_key
+from daibiao.papers.reports.writing.sheet.selection import Offer
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,27 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
 from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, form_of
 from daibiao.papers.reports.assistant.revision_orders import last_order
+from daibiao.papers.reports.assistant.revisions.chip_restore import (
+    Revision,
+    apply_revisions,
+    relink,
+)
+from daibiao.papers.reports.assistant.revisions.comparison import (
+    Change,
+    Comparison,
+    compare,
+    lines_of,
+    tie_to_conflicts,
+)
+from daibiao.papers.reports.assistant.revisions.matching import likeness
+from daibiao.papers.reports.assistant.revisions.order import RevisionOrder, fingerprints_of
+from daibiao.papers.reports.assistant.revisions.outline import spoken_length
+from daibiao.papers.reports.assistant.revisions.placeholders import Placeholders
+from daibiao.papers.reports.assistant.revisions.text_comparison import (
+    NotPlaced,
+    compare_text,
+    split_off_tables,
+)
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import link_numbers
@@ -32,38 +53,21 @@ from daibiao.papers.reports.editing.storage import (
     store_fields,
     write_draft,
 )
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.headings import kinds_within, with_headings_below_parts
-from daibiao.papers.reports.forms.last_year_marks import with_edits_unmarked
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.links import load_links
 from daibiao.papers.reports.models import Report, WordExport
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.queries import draft_of_report, dress_of
-from daibiao.papers.reports.revisions.chip_restore import Revision, apply_revisions, relink
-from daibiao.papers.reports.revisions.comparison import (
-    Change,
-    Comparison,
-    compare,
-    lines_of,
-    tie_to_conflicts,
-)
-from daibiao.papers.reports.revisions.matching import likeness
-from daibiao.papers.reports.revisions.order import RevisionOrder, fingerprints_of
-from daibiao.papers.reports.revisions.outline import spoken_length
-from daibiao.papers.reports.revisions.placeholders import Placeholders
-from daibiao.papers.reports.revisions.text_comparison import (
-    NotPlaced,
-    compare_text,
-    split_off_tables,
-)
-from daibiao.papers.reports.sheet.answer import AnsweredPaper, citation_notes
-from daibiao.papers.reports.sheet.chat_remarks import speaks_to_user
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.incoming import (
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.headings import kinds_within, with_headings_below_parts
+from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
+from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper, citation_notes
+from daibiao.papers.reports.writing.sheet.chat_remarks import speaks_to_user
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.incoming import (
     bare_words,
     cites_facts,
     doubt_about_ending,

@@ -4,11 +4,15 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.revisions.order import (
+    RevisionOrder,
+    RevisionRequest,
+    fingerprints_of,
+)
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report, draft_of_report
-from daibiao.papers.reports.revisions.order import RevisionOrder, RevisionRequest, fingerprints_of
 
 
 class OutdatedOrder(Refused):

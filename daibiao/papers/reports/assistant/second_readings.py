@@ -7,6 +7,17 @@ from django.db import transaction
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.assistant.fact_sheets import outgoing_of
+from daibiao.papers.reports.assistant.linking.answer import read_link_answer
+from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
+from daibiao.papers.reports.assistant.linking.request import (
+    LinkQuestions,
+    LinkRequest,
+    cited_keys,
+    link_request,
+    whole_paper,
+)
+from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.checking.linked_blanks import fill_from_links
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
@@ -14,23 +25,12 @@ from daibiao.papers.reports.drafts.sentence_notes import own_notes, own_spans
 from daibiao.papers.reports.drafts.sentences import DraftSentence
 from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.editing.storage import UndoableAction, store_links, write_draft
-from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.linking.answer import read_link_answer
-from daibiao.papers.reports.linking.filling import fill_from_links
-from daibiao.papers.reports.linking.remarks import UNPLACED
-from daibiao.papers.reports.linking.request import (
-    LinkQuestions,
-    LinkRequest,
-    cited_keys,
-    link_request,
-    whole_paper,
-)
-from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.links import load_links, merge_links
 from daibiao.papers.reports.models import Report, SecondReading
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
 
 
 def request_for_links(

@@ -9,4 +9,7 @@ shares and remainders.
 
 `sources.py` finds the facts of clauses without a value, and `wording.py`
 what only a reader can judge. The results are the types of `papers/reports/check_results.py`.
+
+`linked_blanks.py` writes linked values into blanks, and `kept_links.py` keeps a sentence's links
+when a word of it changes. `borrowing/` checks names and times that came from another paper.
 """

@@ -7,19 +7,23 @@ from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
-from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.links import Link
 from daibiao.papers.reports.reader.binding import Binding, link_to
 from daibiao.papers.reports.reader.paper import NONE_CHOSEN, Chosen, name_figures
 from daibiao.papers.reports.reader.selection import SESSIONS_HELD, Selection
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.renewing.doubts import CLASS_C
-from daibiao.papers.reports.renewing.names import KnownNames
-from daibiao.papers.reports.renewing.numbers import bindings_of, has_no_rows, withholding_reason
-from daibiao.papers.reports.renewing.prior_bindings import NO_PRIOR_BINDINGS
-from daibiao.papers.reports.renewing.report_context import ReportContext
-from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.uploads.renewing.doubts import CLASS_C
+from daibiao.papers.reports.uploads.renewing.names import KnownNames
+from daibiao.papers.reports.uploads.renewing.numbers import (
+    bindings_of,
+    has_no_rows,
+    withholding_reason,
+)
+from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.writing.facts.totals_to_confirm import values_of, withheld_totals
+from daibiao.papers.reports.writing.facts.town_setting import town_setting
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 MAX_TEXTS_KEPT = 4
 

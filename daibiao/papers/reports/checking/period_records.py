@@ -9,11 +9,11 @@ from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.verdicts import Records
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.sheet.contents import contents
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.period_facts import Lines, period_facts
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.contents import contents
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.period_facts import Lines, period_facts
 
 _PRIVATE_REGISTERS = frozenset({"opinions", "disputes", "visits", "households"})
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 
 BAR = "bar"
 

@@ -18,8 +18,8 @@ from daibiao.papers.reports.drafts.draft import (
 from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.rounding import following, says_truly
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
-from daibiao.papers.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import MULTIPLES, format_number
 
 _MULTIPLIERS = dict(MULTIPLES)

@@ -21,10 +21,10 @@ from daibiao.papers.reports.drafts.draft import (
     piece_text,
     read_line,
 )
-from daibiao.papers.reports.renewing.compose import Composed
-from daibiao.papers.reports.renewing.edits import TextPiece
-from daibiao.papers.reports.renewing.last_years import MARK
-from daibiao.papers.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.edits import TextPiece
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.prose.document import parse

@@ -84,7 +84,7 @@ class Chip:
 
     @property
     def cites_record(self) -> bool:
-        """Whether it quotes a record (`facts/citations.py`) instead of counting a figure."""
+        """Whether it quotes a record (`writing/facts/citations.py`), and counts no figure."""
         return self.code.startswith(RECORD_PREFIX)
 
     @property

@@ -8,7 +8,7 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.text.proofreading.rule import Finding
 
 CONTEXT_CHARS = 12
-# The kind and the codes of the findings of `borrowing/lookup.py`.
+# The kind and the codes of the findings of `checking/borrowing/lookup.py`.
 BORROWED, NOT_RECORDED, OUT_OF_DATE = "borrowed", "R011", "R012"
 
 

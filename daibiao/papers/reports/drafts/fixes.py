@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft, Piece
-from daibiao.papers.reports.renewing.captions import CAPTION
-from daibiao.papers.reports.renewing.last_years import KIND, MARK
-from daibiao.papers.reports.renewing.period_words import ANY_TIME
-from daibiao.papers.reports.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
-from daibiao.papers.reports.renewing.source_town import NOT_OURS
-from daibiao.papers.reports.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
+from daibiao.papers.reports.uploads.renewing.captions import CAPTION
+from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
+from daibiao.papers.reports.uploads.renewing.period_words import ANY_TIME
+from daibiao.papers.reports.uploads.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
+from daibiao.papers.reports.uploads.renewing.source_town import NOT_OURS
+from daibiao.papers.reports.uploads.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.prose.lexicon.times import SESSION
 

@@ -10,13 +10,13 @@ from typing import NamedTuple
 
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
-from daibiao.papers.reports.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.renewing.period_words import (
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.period_words import (
     find_stale_times,
     is_same_part_of_year,
     time_edits,
 )
-from daibiao.papers.reports.renewing.prior_bindings import ChosenFigure, PriorBindings
+from daibiao.papers.reports.uploads.renewing.prior_bindings import ChosenFigure, PriorBindings
 from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from daibiao.text.prose.document import parse
 

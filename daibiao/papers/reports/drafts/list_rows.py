@@ -10,7 +10,8 @@ from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
 from daibiao.text.documents.blanks import is_example_row
 
-# A chip of a list holds a cell of one record, or a column's sum. `lists/following.py` renews them.
+# A chip of a list holds a cell of one record, or a column's sum.
+# `filling/lists/following.py` renews them.
 LIST_PREFIX = "list."
 LIST_TOTAL = f"{LIST_PREFIX}total"
 _TO_CHECK = lazy_re(r"[\d_＿xX×。【]")

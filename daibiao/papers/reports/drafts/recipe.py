@@ -44,7 +44,7 @@ class Recipe(BaseModel):
     is_embedded: bool = False  # in the office's own text, whose 一是 and 二是 are not ours
     topics: tuple[tuple[str, str], ...] = ()  # a subject, and what its cases must be about
     is_proposal: bool = False
-    continues: bool = False  # a later part of a paragraph that was too long (`forms/breaks.py`)
+    continues: bool = False  # a later part of a paragraph that was too long to read aloud
     reader: Reader = Reader.FILE
     highlights: tuple[str, ...] = Field(default=(), max_length=MAX_SUBJECTS)
 

@@ -24,15 +24,15 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of,
 from daibiao.papers.reports.drafts.table_totals import wrong_totals
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.phrases import ChoiceSource, RememberedFigures, phrases_of
-from daibiao.papers.reports.renewing.cleanup import is_cut_out
-from daibiao.papers.reports.renewing.doubts import find_doubts
-from daibiao.papers.reports.renewing.edits import UNCHECKED
-from daibiao.papers.reports.renewing.last_years import remaining_mark_findings
-from daibiao.papers.reports.renewing.numbers import withholding_reason
-from daibiao.papers.reports.renewing.redundant_findings import drop_redundant_findings
-from daibiao.papers.reports.renewing.report_context import ReportContext
-from daibiao.papers.reports.renewing.tables.doubts import doubts_in_tables
-from daibiao.papers.reports.renewing.years import other_years
+from daibiao.papers.reports.uploads.renewing.cleanup import is_cut_out
+from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.last_years import remaining_mark_findings
+from daibiao.papers.reports.uploads.renewing.numbers import withholding_reason
+from daibiao.papers.reports.uploads.renewing.redundant_findings import drop_redundant_findings
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.tables.doubts import doubts_in_tables
+from daibiao.papers.reports.uploads.renewing.years import other_years
 from daibiao.text.documents.paper import Part
 from daibiao.text.proofreading.facts import BoundNumber
 from daibiao.text.proofreading.language_model.cache import TyposByParagraph

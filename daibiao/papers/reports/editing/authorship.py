@@ -4,8 +4,8 @@ from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.writing.outlines import BY_SLUG
 
 
 def has_sentences_by_model(report: Report) -> bool:

@@ -12,31 +12,38 @@ from daibiao.papers.reports.drafts.recipe import Length, Recipe
 from daibiao.papers.reports.drafts.rounding import with_forms_of
 from daibiao.papers.reports.drafts.sentences import opens_item
 from daibiao.papers.reports.editing.storage import Conflict, UndoableAction, write_draft
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms import BY_SLUG, outline
-from daibiao.papers.reports.forms.breaks import index_of_whole, on_whole_paragraphs
-from daibiao.papers.reports.forms.composer import (
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG, outline
+from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, on_whole_paragraphs
+from daibiao.papers.reports.writing.outlines.composer import (
     follows_outline,
     subjects_in,
     with_present_highlights,
     with_subjects,
     with_year_plan,
 )
-from daibiao.papers.reports.forms.items import without_emptied_items, without_item_paragraph
-from daibiao.papers.reports.forms.sections import place_for
-from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sentences.catalogue import offered_subjects, subjects
-from daibiao.papers.reports.sentences.paragraphs import (
+from daibiao.papers.reports.writing.outlines.items import (
+    without_emptied_items,
+    without_item_paragraph,
+)
+from daibiao.papers.reports.writing.outlines.sections import place_for
+from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
+from daibiao.papers.reports.writing.sentences.paragraphs import (
     OWN,
     new_recipe,
     rewrite_paragraph,
     slotted_sentences,
     write_paragraph,
 )
-from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR, WORDING_TURNS, plan_sentences
+from daibiao.papers.reports.writing.sentences.planning import (
+    CASE_SEPARATOR,
+    WORDING_TURNS,
+    plan_sentences,
+)
 
 NOT_THERE = "这一段已经变了，没有改动。请重新点选。"
 

@@ -13,10 +13,10 @@ from daibiao.core.registers.author import Author
 from daibiao.papers.reports.drafts.charts import end_of_section
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.pictures import picture_files
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
 
 LANDSCAPE_WIDTH_MM = 130

@@ -9,6 +9,7 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.linked_blanks import fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
@@ -31,14 +32,13 @@ from daibiao.papers.reports.editing.storage import (
     store_links,
     write_draft,
 )
-from daibiao.papers.reports.facts.phrase_meanings import remember_link
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.linking.filling import fill_as_chosen
 from daibiao.papers.reports.links import Link, load_links, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.facts.phrase_meanings import remember_link
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 MAX_OFFERED = 8
 

@@ -15,6 +15,8 @@ from daibiao.figures.codes import figure_of
 from daibiao.lib.paragraph_merge import align
 from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
+from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import is_of_table
@@ -32,12 +34,14 @@ from daibiao.papers.reports.drafts.template_places import (
     follow_edit,
     load_places,
 )
-from daibiao.papers.reports.facts.store import valid_citation
-from daibiao.papers.reports.facts.typed_values import keep_typed_values
+from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.links import Links, dump_links, load_links, merge_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.pictures import picture_files
 from daibiao.papers.reports.queries import draft_of_report, wanted_of
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import valid_citation
+from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 MAX_NAME_CHARS = 100
 
@@ -245,3 +249,14 @@ def log_report_event(report: Report, verb: str, by: Author, change: dict[str, An
         change=change,
     )
     note_in_audit(actor=by.user, actor_name=by.name, notes=[entry])
+
+
+def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
+    """Write a change of a few words, which leaves the other values of its sentence their links."""
+    links = load_links(report.links)
+    if links:
+        reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+        links = carry_links(reader, after, links)
+    write_draft(report, version, after, by, UndoableAction(words=did))
+    if links:
+        store_links(report, links, by, did)

@@ -6,10 +6,9 @@ from dataclasses import replace
 from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.linked_blanks import Filling
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.template_places import TemplatePlace
-from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
-from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
@@ -20,9 +19,10 @@ from daibiao.papers.reports.filling.template_blanks import (
     TemplateBlanks,
     counted_chip,
 )
-from daibiao.papers.reports.linking.filling import Filling
 from daibiao.papers.reports.queries import wanted_in
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
+from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, figures_countable_for
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS
 
 Choices = list[tuple[str, str]]  # links with their labels
 _NOUNS = {

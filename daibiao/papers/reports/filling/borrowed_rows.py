@@ -8,22 +8,21 @@ from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.actions import write_keeping_links
-from daibiao.papers.reports.borrowing.alternatives import Alternative, alternatives_for
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.borrowing.alternatives import Alternative, alternatives_for
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.findings import Remark
 from daibiao.papers.reports.drafts.fixes import remove_marks
 from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.editing.settling import dismiss
-from daibiao.papers.reports.editing.storage import store_fields
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
+from daibiao.papers.reports.export.templates import set_template_borrowed
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.paper.templates import set_template_borrowed
 from daibiao.papers.reports.queries import borrowed_in
-from daibiao.papers.reports.sheet.past_report import digest_of
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.sheet.past_report import digest_of
 
 KEPT = "已看过，是本单位这段时间的事"
 

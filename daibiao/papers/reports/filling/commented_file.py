@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.export.word_files import filled_file
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.paper.word_files import filled_file
 from daibiao.text.documents import docx
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 

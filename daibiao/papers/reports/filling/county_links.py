@@ -11,20 +11,25 @@ from daibiao.core.places.shared_rows import save_shared
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.town_setting import frame_of
+from daibiao.papers.reports.export.templates import words_to_fill
+from daibiao.papers.reports.filling.lists.choices import (
+    Choice,
+    ChoiceGone,
+    is_possible_link,
+    link_choices,
+)
+from daibiao.papers.reports.filling.lists.form_key import form_key
+from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_name
+from daibiao.papers.reports.filling.lists.reading import heading_reader, read_lists
+from daibiao.papers.reports.filling.lists.registers import listed_registers
+from daibiao.papers.reports.filling.lists.settings import OPEN, ListSettings, dump_lists, load_lists
 from daibiao.papers.reports.filling.opened_form import CellKey, cells_by_key
-from daibiao.papers.reports.lists.choices import Choice, ChoiceGone, is_possible_link, link_choices
-from daibiao.papers.reports.lists.form_key import form_key
-from daibiao.papers.reports.lists.headings import HeadingReader, link_name
-from daibiao.papers.reports.lists.reading import heading_reader, read_lists
-from daibiao.papers.reports.lists.registers import listed_registers
-from daibiao.papers.reports.lists.settings import OPEN, ListSettings, dump_lists, load_lists
 from daibiao.papers.reports.models import Template
-from daibiao.papers.reports.paper.templates import words_to_fill
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.reader.tables.time_headings import split_time
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.town_setting import frame_of
 
 MAX_LINKED_CELLS = 200
 

@@ -3,9 +3,9 @@
 from enum import Enum, auto
 
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
-from daibiao.papers.reports.renewing.compose import is_of_earlier_year, is_template
-from daibiao.papers.reports.renewing.source_town import source_town_of
-from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
+from daibiao.papers.reports.uploads.renewing.compose import is_of_earlier_year, is_template
+from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
+from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.cells import is_blank_cell, tables_in
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks

@@ -10,22 +10,27 @@ from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.subjects import Subject
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.town_setting import frame_of
-from daibiao.papers.reports.lists.columns import columns_for
-from daibiao.papers.reports.lists.form_key import form_key, only_letters
-from daibiao.papers.reports.lists.reading import FoundList, read_lists
-from daibiao.papers.reports.lists.registers import listed_registers
-from daibiao.papers.reports.lists.rows import WrittenList, with_own_rows, write_lists
-from daibiao.papers.reports.lists.settings import OPEN, ListSettings, column_of_link, load_lists
+from daibiao.papers.reports.filling.lists.columns import columns_for
+from daibiao.papers.reports.filling.lists.form_key import form_key, only_letters
+from daibiao.papers.reports.filling.lists.reading import FoundList, read_lists
+from daibiao.papers.reports.filling.lists.registers import listed_registers
+from daibiao.papers.reports.filling.lists.rows import WrittenList, with_own_rows, write_lists
+from daibiao.papers.reports.filling.lists.settings import (
+    OPEN,
+    ListSettings,
+    column_of_link,
+    load_lists,
+)
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.periods import Span
 from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.reader.selection import in_days
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
-from daibiao.papers.reports.renewing.prior_bindings import ChosenFigure
+from daibiao.papers.reports.uploads.renewing.prior_bindings import ChosenFigure
 from daibiao.papers.reports.uploads.structure import SourceStructure
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.cells import Cell, cells_of, is_number
 
 CellKey = tuple[str, int, int]  # the label before it, its column, and how many such came before

@@ -27,10 +27,8 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit, load_places
 from daibiao.papers.reports.editing.storage import store_fields, write_draft
-from daibiao.papers.reports.facts.own_columns import NAME
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.lists.rows import write_lists
+from daibiao.papers.reports.filling.lists.settings import ListSettings, load_lists
 from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
 from daibiao.papers.reports.filling.rescoping import links_for, rescope_report
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
@@ -43,17 +41,19 @@ from daibiao.papers.reports.filling.template_blanks import (
     counted_chip,
 )
 from daibiao.papers.reports.links import NO_LINKS, Links, load_links
-from daibiao.papers.reports.lists.rows import write_lists
-from daibiao.papers.reports.lists.settings import ListSettings, load_lists
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, wanted_in
 from daibiao.papers.reports.reader.binding import Binding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
-from daibiao.papers.reports.renewing.numbers import bindings_of, number_edit
-from daibiao.papers.reports.renewing.prior_bindings import NO_PRIOR_BINDINGS
-from daibiao.papers.reports.renewing.report_context import ReportContext
-from daibiao.papers.reports.renewing.subject_names import find_subject_blanks
+from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
+from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
+from daibiao.papers.reports.writing.facts.own_columns import NAME
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 
 SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only so many columns
 CHARS_BEFORE = 10

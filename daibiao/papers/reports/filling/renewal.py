@@ -6,20 +6,18 @@ from dataclasses import dataclass, field, replace
 from daibiao.core.places.models import County, Township
 from daibiao.lib.periods import Period
 from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.checking.linked_blanks import fill_from_links
 from daibiao.papers.reports.checking.linked_values import LinkedValue
 from daibiao.papers.reports.drafts.charts import redraw_charts
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_sentences
 from daibiao.papers.reports.drafts.template_places import replaced_values
-from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.linking.answer import LinkAnswer
-from daibiao.papers.reports.linking.filling import fill_from_links
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.queries import signed_texts, wanted_in
-from daibiao.papers.reports.renewing.compose import (
+from daibiao.papers.reports.uploads.renewing.compose import (
     ANY_TEXT,
     Composed,
     Job,
@@ -28,7 +26,9 @@ from daibiao.papers.reports.renewing.compose import (
     is_of_another_year,
     is_of_earlier_year,
 )
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.writing.facts.scope import Scope
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 

@@ -13,6 +13,12 @@ from daibiao.figures.codes import figure_of, of_subject, require_figure, subject
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.linked_blanks import (
+    fill_as_chosen,
+    fill_from_links,
+    without_fillings,
+)
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
@@ -20,30 +26,28 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
 from daibiao.papers.reports.drafts.template_places import follow_edit, load_places
 from daibiao.papers.reports.editing.storage import Conflict, store_fields, store_links, write_draft
-from daibiao.papers.reports.facts.own_columns import NAME, PHONE
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.filling.lists.following import follow_lists
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, dump_scopes, load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.filling.value_table import RowGone
-from daibiao.papers.reports.linking.carrying import carry_links
-from daibiao.papers.reports.linking.filling import fill_as_chosen, fill_from_links, without_fillings
 from daibiao.papers.reports.links import Link, Linker, Links, Operand, dump_links, load_links
-from daibiao.papers.reports.lists.following import follow_lists
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.renewing.edits import UNCHECKED
-from daibiao.papers.reports.totals.term_totals import (
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.facts.own_columns import NAME, PHONE
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.totals.term_totals import (
     NOTHING_ELSE,
     YearOfTotal,
     adds_up_by_year,
     statement_of,
     years_in,
 )
-from daibiao.papers.reports.values import format_number
 
 _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代表之家"}
 

@@ -16,10 +16,6 @@ from daibiao.papers.reports.drafts.review import Review, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, earlier_words, load_places
-from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
@@ -33,6 +29,10 @@ from daibiao.papers.reports.filling.value_table import (
 from daibiao.papers.reports.links import Linker, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, kept_of, review_of, wanted_of
+from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 
 MAX_KEPT = 4  # tables, for one town and period
 _TABLES = "tables of values"

@@ -12,8 +12,8 @@ from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, blank_for, replaced_values
 from daibiao.papers.reports.reader.tables.form_cells import FormCell, form_cells
-from daibiao.papers.reports.renewing.numbers import has_no_rows
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.numbers import has_no_rows
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import with_typed_number
 
 # What the clerk can say of a blank. A column's or a figure's name follows its prefix.

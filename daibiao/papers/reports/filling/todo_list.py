@@ -13,7 +13,7 @@ from daibiao.papers.reports.drafts.review import Review, ShownChip, UnseenCase
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
-from daibiao.papers.reports.forms.sections import is_prose
+from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.text.proofreading.rule import Level as FindingLevel
 
 Span = tuple[int, int]

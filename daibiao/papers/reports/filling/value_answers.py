@@ -8,6 +8,8 @@ from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
+from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.linked_blanks import Filling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
@@ -19,18 +21,16 @@ from daibiao.papers.reports.editing.storage import (
     store_links,
     write_draft,
 )
-from daibiao.papers.reports.facts.phrase_meanings import remember_link
-from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
-from daibiao.papers.reports.linking.carrying import carry_links
-from daibiao.papers.reports.linking.filling import Filling, fill_as_chosen
 from daibiao.papers.reports.links import Link, Linker, Operand, load_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
+from daibiao.papers.reports.writing.facts.phrase_meanings import remember_link
+from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 OPERAND = "="  # before a fact's key and its selector, in place of an offer's key
 

@@ -22,19 +22,19 @@ from daibiao.figures.register_queries.query import Query, is_query, parse_code
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.assistant.linking.queries import offers_of
 from daibiao.papers.reports.checking.fact_index import RecordedValue
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.linking.queries import offers_of
 from daibiao.papers.reports.links import Link, Linker, Operand
 from daibiao.papers.reports.periods import spans_of
 from daibiao.papers.reports.queries import places_of
-from daibiao.papers.reports.search.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.catalogue import BY_SLUG
 
 MAX_RECORDS = 6

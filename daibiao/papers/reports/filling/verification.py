@@ -9,6 +9,9 @@ from pathlib import Path
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
+from daibiao.papers.reports.assistant.linking.request import LinkQuestions
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, Verdict
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.period_records import PeriodRecords
@@ -16,14 +19,11 @@ from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.linking.answer import LinkAnswer
-from daibiao.papers.reports.linking.request import LinkQuestions
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
 from daibiao.text.documents import docx
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.facts import BoundNumber, Mismatch

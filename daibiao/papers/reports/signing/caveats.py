@@ -11,23 +11,23 @@ from daibiao.figures.codes import figure_of, require_figure
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.excerpts import excerpt
 from daibiao.office.importing.models.unwritten import OPEN, LeftBook
+from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
+from daibiao.papers.reports.assistant.revisions.outline import after_gaps, sections_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import OUT_OF_DATE
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.review import Review
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts, detail_of, valid_citation
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.form import parts_in
-from daibiao.papers.reports.linking.remarks import UNPLACED
+from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
 from daibiao.papers.reports.models import ApprovalStep, Report
-from daibiao.papers.reports.revisions.outline import after_gaps, sections_of
 from daibiao.papers.reports.signing.approval import describe_approval
-from daibiao.papers.reports.stories.hints import HintKind
-from daibiao.papers.reports.totals.count_assessment import stated_totals
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.news_piece import has_unanswered_masks
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts, detail_of, valid_citation
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.form import parts_in
+from daibiao.papers.reports.writing.stories.hints import HintKind
+from daibiao.papers.reports.writing.totals.count_assessment import stated_totals
 from daibiao.records.catalogue import REGISTERS
 from daibiao.text.prose.segmentation import SENTENCE
 

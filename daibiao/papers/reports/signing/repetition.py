@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.db.models import QuerySet
 
-from daibiao.papers.reports.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import (

@@ -19,19 +19,16 @@ from daibiao.core.places.queries import set_by
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.number_sealing import take_numbers
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
 from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import Conflict, log_report_event
-from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.own_file import CannotCarry
+from daibiao.papers.reports.export.word_files import filled_file, store_word_file
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.paper.own_file import CannotCarry
-from daibiao.papers.reports.paper.word_files import filled_file, store_word_file
 from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
 from daibiao.papers.reports.signing.caveats import Caveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
@@ -44,6 +41,9 @@ from daibiao.papers.reports.signing.editions import (
 )
 from daibiao.papers.reports.signing.signing_day import dated_on
 from daibiao.papers.reports.signing.typed_numbers import TypedNumber, numbers_needing_source
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 
 SIGNERS_LIMIT = "report.signers"
 MAX_NOTE_CHARS = 200

@@ -7,8 +7,8 @@ from daibiao.lib.date_text import format_day
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
-from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.writing.outlines import BY_SLUG
 
 _DATE_LINE = "issued_on"
 

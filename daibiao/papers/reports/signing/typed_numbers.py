@@ -3,11 +3,11 @@
 import re
 from dataclasses import dataclass
 
-from daibiao.papers.reports.borrowing.source import PaperSource
 from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.review import OpenPlace, Review
 from daibiao.papers.reports.reader.paper import name_figures
-from daibiao.papers.reports.renewing.numbers import counts_nothing
+from daibiao.papers.reports.uploads.renewing.numbers import counts_nothing
 
 _STOP = re.compile("[。！？；\n]")
 _ARTICLES = frozenset({"一个", "一项", "一条", "一份"})

@@ -2,8 +2,8 @@
 
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.papers.reports.tests.word_table_samples import NAMES, TITLE
+from daibiao.papers.reports.uploads.renewing.tables.doubts import doubts_in_tables
 
 
 def bound_figures(passage: str) -> list[str | None]:

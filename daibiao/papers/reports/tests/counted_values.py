@@ -3,8 +3,8 @@
 from dataclasses import replace
 from decimal import Decimal
 
-from daibiao.papers.reports.renewing.report_context import ReportContext
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
 

@@ -3,8 +3,8 @@
 from datetime import date
 from decimal import Decimal
 
-from daibiao.papers.reports.renewing.names import KnownNames
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.names import KnownNames
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
 

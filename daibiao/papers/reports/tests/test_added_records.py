@@ -10,9 +10,9 @@ from daibiao.core.registers.actions import save
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.period_records import PeriodRecords
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township
 

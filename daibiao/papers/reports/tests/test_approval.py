@@ -8,9 +8,9 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import take_back
 from daibiao.papers.reports.assistant.returned_texts import apply_changes
+from daibiao.papers.reports.assistant.revisions.comparison import Change
 from daibiao.papers.reports.models import ApprovalStep
 from daibiao.papers.reports.queries import review_of
-from daibiao.papers.reports.revisions.comparison import Change
 from daibiao.papers.reports.signing.approval import (
     add_remark,
     decide_on,

@@ -5,9 +5,9 @@ from itertools import pairwise
 
 import pytest
 
-from daibiao.papers.reports.renewing.compose import Composed, compose
-from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.tests.values import TOWNS, truth, wanted
+from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from tests.support.shared_samples import shared
 
 NUMBERS = ("P2", "P5", "P6", "P7", "P8", "P9", "P10", "P11", "P12", "P13")

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.renewing.cleanup import cleaning_edits
-from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.tests.renewal_helpers import renew
+from daibiao.papers.reports.uploads.renewing.cleanup import cleaning_edits
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.values import with_typed_number
 from daibiao.text.proofreading.run import proofread
 

@@ -3,8 +3,8 @@
 from dataclasses import replace
 from decimal import Decimal
 
-from daibiao.papers.reports.renewing.compose import Composed, compose
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
 from daibiao.papers.reports.values import FigureValue
 
 RECEIVED = "suggestions.received"  # 20 this year

@@ -5,9 +5,9 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.papers.reports.renewing.compose import compose
-from daibiao.papers.reports.renewing.edits import UNCHECKED
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
+from daibiao.papers.reports.uploads.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import FigureValue, format_number
 
 

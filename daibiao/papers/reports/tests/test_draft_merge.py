@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from daibiao.papers.reports.assistant.revisions.draft_merge import Clash, Keep, merge_drafts
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.revisions.draft_merge import Clash, Keep, merge_drafts
 
 BASE = "学习 视察 建议"
 

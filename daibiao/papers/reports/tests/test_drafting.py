@@ -12,16 +12,13 @@ from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import NoNumber, refresh, save_text, take_back
 from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.editing.from_records.first_draft import NoSuchRecord
+from daibiao.papers.reports.editing.from_records.gaps import missing_towns
+from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
 from daibiao.papers.reports.editing.paragraph_edits import NothingToDo
-from daibiao.papers.reports.facts.material import NamesResident, save_note
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms.outline import outdated_paragraphs
+from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.paper.masking import mask_draft
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.renewing.last_years import MARK
-from daibiao.papers.reports.sentences.paragraphs import unused_sentences
 from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import (
     LAST_YEARS_SPEECH,
@@ -33,9 +30,12 @@ from daibiao.papers.reports.tests.drafting import (
     steer,
     text_of,
 )
-from daibiao.papers.reports.writing.drafting import NoSuchRecord
-from daibiao.papers.reports.writing.gaps import missing_towns
-from daibiao.papers.reports.writing.text_suggestions import last_years_words
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.writing.facts.material import NamesResident, save_note
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
+from daibiao.papers.reports.writing.sentences.paragraphs import unused_sentences
 from daibiao.records.congress.models import ElectionResult, FiscalLine, Inquiry
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Suggestion

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.renewing.edits import Edit, apply_edits
+from daibiao.papers.reports.uploads.renewing.edits import Edit, apply_edits
 
 
 def test_a_blank_is_filled_and_its_place_is_remembered() -> None:

@@ -1,7 +1,7 @@
 """Claims of an effect are marked, with the figures nearest to them; wishes and counts are not."""
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.papers.reports.evidence.effects import _subjects, find_effects
+from daibiao.papers.reports.drafts.evidence.effects import _subjects, find_effects
 
 TEXT = """一、工作情况
 通过查摆问题、整改提高，代表工作责任感明显增强。组织培训12场次。

@@ -16,13 +16,8 @@ from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.assistant.fact_sheets import NoSheet, Sheet, clear_news, make_sheet
 from daibiao.papers.reports.assistant.returned_texts import Origin, compare_pasted
 from daibiao.papers.reports.drafts.serialization import for_page, from_page
-from daibiao.papers.reports.facts.material import state_facts
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.forms import BY_SLUG, FORMS
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.sheet import selection
-from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.cited_town import (
     SPEAKER,
@@ -42,6 +37,11 @@ from daibiao.papers.reports.tests.drafting import (
     retype,
     text_of,
 )
+from daibiao.papers.reports.writing.facts.material import state_facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
+from daibiao.papers.reports.writing.sheet import selection
+from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.models.suggestions import Fate

@@ -1,6 +1,6 @@
 import pytest
 
-from daibiao.papers.reports.search.figure_search import MAX_QUERY_CHARS, search_figures
+from daibiao.papers.reports.reader.figure_search import MAX_QUERY_CHARS, search_figures
 
 
 @pytest.mark.parametrize(

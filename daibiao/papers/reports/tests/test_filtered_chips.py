@@ -11,7 +11,7 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_lin
 from daibiao.papers.reports.drafts.serialization import NoDraft, from_lines
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.search.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.records.households.models import Visit

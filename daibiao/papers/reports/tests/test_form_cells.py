@@ -5,12 +5,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.papers.reports.drafts.conversion import draft_of
-from daibiao.papers.reports.paper.own_file import fill_own_file
+from daibiao.papers.reports.export.own_file import fill_own_file
 from daibiao.papers.reports.reader.tables.column_sums import column_sums
 from daibiao.papers.reports.reader.tables.form_cells import form_cells, kind_of
-from daibiao.papers.reports.renewing.compose import Job, compose, is_of_earlier_year
 from daibiao.papers.reports.tests.values import wanted
 from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.uploads.renewing.compose import Job, compose, is_of_earlier_year
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import Replacement
 from daibiao.text.documents.reader import MAX_TEXT_CHARS, read

@@ -14,15 +14,11 @@ from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.storage import Conflict
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.filling.county_links import CountyForm
-from daibiao.papers.reports.filling.papers_for_each import papers_of
-from daibiao.papers.reports.filling.rescoping import rescope_report
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
-from daibiao.papers.reports.lists import cells
-from daibiao.papers.reports.lists.cells import TooManyRows
-from daibiao.papers.reports.lists.choices import (
+from daibiao.papers.reports.filling.lists import cells
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.choices import (
     Change,
     ChoiceGone,
     change_list,
@@ -33,15 +29,19 @@ from daibiao.papers.reports.lists.choices import (
     set_condition,
     set_order,
 )
-from daibiao.papers.reports.lists.registers import listed_registers
-from daibiao.papers.reports.lists.titles import read_title
+from daibiao.papers.reports.filling.lists.registers import listed_registers
+from daibiao.papers.reports.filling.lists.titles import read_title
+from daibiao.papers.reports.filling.papers_for_each import papers_of
+from daibiao.papers.reports.filling.rescoping import rescope_report
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.writing.facts.scope import Scope
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 from tests.support.county_forms import ENDINGS, build_form, spare_rows

@@ -13,20 +13,20 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import Length
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms import BY_SLUG, FORMS
-from daibiao.papers.reports.forms.form import ReportForm, parts_in
-from daibiao.papers.reports.forms.sections import outlook_start
+from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.sentences.catalogue import subjects
-from daibiao.papers.reports.sentences.paragraphs import new_recipe, write_paragraph
-from daibiao.papers.reports.sentences.rendering import Renderer, parse, placeholders
-from daibiao.papers.reports.sentences.time_words import scope_words
 from daibiao.papers.reports.signing.overlap import shared_share
-from daibiao.papers.reports.writing.drafting import draft_paper, events_for
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
+from daibiao.papers.reports.writing.outlines.form import ReportForm, parts_in
+from daibiao.papers.reports.writing.outlines.sections import outlook_start
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
+from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe, write_paragraph
+from daibiao.papers.reports.writing.sentences.rendering import Renderer, parse, placeholders
+from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 
 BROKEN = re.compile(

@@ -11,11 +11,11 @@ from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.drafts.serialization import from_lines
 from daibiao.papers.reports.filling.renewal import renew_text
-from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.drafting import signed
+from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_report, a_township, a_training, some_opinions
 

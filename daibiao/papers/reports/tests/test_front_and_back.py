@@ -2,8 +2,8 @@
 
 import pytest
 
-from daibiao.papers.reports.paper.letterhead import Dress
-from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.table_text import paper_text
 from daibiao.papers.reports.tests.word_files import (
     TITLE,

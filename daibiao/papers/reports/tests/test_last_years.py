@@ -8,11 +8,11 @@ from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.fixes import apply_fix, remove_marks
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.renewing.compose import Composed, compose
-from daibiao.papers.reports.renewing.last_years import KIND, MARK
-from daibiao.papers.reports.renewing.source_town import NOT_OURS
 from daibiao.papers.reports.tests.renewal_helpers import renew
 from daibiao.papers.reports.tests.review_context import context_with_trainings
+from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
+from daibiao.papers.reports.uploads.renewing.source_town import NOT_OURS
 from daibiao.text.prose.lexicon.vocabulary import Named
 
 TITLE = "青山镇2024年人大工作总结\n"

@@ -9,15 +9,11 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh, take_back, take_in_statements
 from daibiao.papers.reports.drafts.draft import read_line
 from daibiao.papers.reports.drafts.sentences import plain_text
-from daibiao.papers.reports.facts.material import state_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms.outline import Outdated, outdated_paragraphs
-from daibiao.papers.reports.forms.sections import place_for
-from daibiao.papers.reports.forms.standing import goal_in, practice_in, standing_part
+from daibiao.papers.reports.editing.from_records.gaps import unreported_events
+from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
+from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,
@@ -26,9 +22,13 @@ from daibiao.papers.reports.tests.drafting import (
     steer,
     text_of,
 )
-from daibiao.papers.reports.writing.gaps import unreported_events
-from daibiao.papers.reports.writing.past_texts import answers_in_past_reports
-from daibiao.papers.reports.writing.text_suggestions import last_years_words
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.writing.facts.material import state_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines.outline import Outdated, outdated_paragraphs
+from daibiao.papers.reports.writing.outlines.sections import place_for
+from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in, standing_part
 from daibiao.records.events.models import Event
 from tests.support.builders import OPERATOR, a_township, a_training
 

@@ -11,10 +11,10 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.sentences.paragraphs import write_paragraph
 from daibiao.papers.reports.tests.drafting import a_suggestion
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.paragraphs import write_paragraph
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_village

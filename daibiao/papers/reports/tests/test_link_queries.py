@@ -8,11 +8,10 @@ from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import refresh
+from daibiao.papers.reports.assistant.linking.answer import MAX_LINES, AnswerFault
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.check_results import Verdict
-from daibiao.papers.reports.linking.answer import MAX_LINES, AnswerFault
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sheet.incoming import UnusableAnswer
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import town
@@ -26,6 +25,7 @@ from daibiao.papers.reports.tests.test_links import (
     stored,
     values_of,
 )
+from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of
 

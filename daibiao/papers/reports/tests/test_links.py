@@ -8,20 +8,17 @@ from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import VersionedSpan, bind_place, refresh
+from daibiao.papers.reports.assistant.linking import request as requests
+from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, Verdict
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.editing.sentence_facts import choose_link, find_place
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
-from daibiao.papers.reports.linking import request as requests
-from daibiao.papers.reports.linking.answer import AnswerFault
 from daibiao.papers.reports.links import Link, Linker, Operand, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sheet.incoming import UnusableAnswer
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     checked,
@@ -30,6 +27,9 @@ from daibiao.papers.reports.tests.cited_town import (
 )
 from daibiao.papers.reports.tests.drafting import retype, text_of
 from daibiao.papers.reports.tests.small_town import YEAR, town
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of
 

@@ -1,5 +1,5 @@
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.papers.reports.paper.masking import mask_draft
+from daibiao.papers.reports.export.masking import mask_draft
 
 NAMES = ("青山镇", "云川县", "柳湾村", "马小云", "王平")
 

@@ -8,8 +8,8 @@ from docx.shared import Mm, Twips
 
 from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.drafts.serialization import as_stored, from_page, from_stored
-from daibiao.papers.reports.paper.masking import mask_draft
-from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.export.masking import mask_draft
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.table_text import paper_text
 from daibiao.papers.reports.tests.word_files import (
     TITLE,

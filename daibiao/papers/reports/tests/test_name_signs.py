@@ -2,7 +2,7 @@
 
 import pytest
 
-from daibiao.papers.reports.stories.name_signs import reads_as_a_word
+from daibiao.papers.reports.writing.stories.name_signs import reads_as_a_word
 
 
 @pytest.mark.parametrize(

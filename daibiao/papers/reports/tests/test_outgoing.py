@@ -11,15 +11,8 @@ from daibiao.lib.periods import Period
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet, outgoing_of
 from daibiao.papers.reports.assistant.revision_orders import place_order
-from daibiao.papers.reports.facts.details import Quoting, text
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import review_of
-from daibiao.papers.reports.sheet.fact_book import NEWS, FactBook
-from daibiao.papers.reports.sheet.outgoing import Outgoing
-from daibiao.papers.reports.stories.repeats import COPY, QUOTATION, Extent, Repeats
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     answered,
@@ -36,6 +29,13 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
+from daibiao.papers.reports.writing.facts.details import Quoting, text
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.stories.repeats import COPY, QUOTATION, Extent, Repeats
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion

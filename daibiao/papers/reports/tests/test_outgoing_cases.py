@@ -6,12 +6,12 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.sheet.cases import Case
-from daibiao.papers.reports.sheet.entries import DECLINED, Entry
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.cases import Case
+from daibiao.papers.reports.writing.sheet.entries import DECLINED, Entry
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
 
 KEY, NEWS_KEY = "record.opinion.whole@id=1", "record.opinion.news@id=1"
 CASE = Case(

@@ -16,12 +16,7 @@ from daibiao.core.registers.town_texts import rows_of_town, tables_with_texts
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.outgoing import Outgoing
-from daibiao.papers.reports.sheet.period_facts import period_facts
 from daibiao.papers.reports.tests.cited_town import link_request_of
 from daibiao.papers.reports.tests.drafting import (
     drafted,
@@ -29,6 +24,11 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.tests.test_outgoing import polish
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.period_facts import period_facts
 from tests.support.builders import OPERATOR
 from tests.support.every_column import MADE_BY_STEPS, fill_empty_tables, is_typed_text
 

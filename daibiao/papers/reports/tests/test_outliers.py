@@ -5,9 +5,9 @@ from decimal import Decimal
 
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.renewing.compose import Composed, compose
-from daibiao.papers.reports.renewing.report_context import ReportContext
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
 VALUES = {

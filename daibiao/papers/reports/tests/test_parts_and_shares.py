@@ -6,14 +6,14 @@ import pytest
 
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft
+from daibiao.papers.reports.drafts.evidence.proofs import Ground, assess_sentences
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.evidence.proofs import Ground, assess_sentences
+from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.renewing.compose import compose
-from daibiao.papers.reports.renewing.report_context import ReportContext
-from daibiao.papers.reports.search.figure_search import search_figures
 from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
+from daibiao.papers.reports.uploads.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 from daibiao.text.prose.lexicon.vocabulary import Named
 

@@ -11,8 +11,8 @@ from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Inset
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.renewing.compose import compose
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from daibiao.text.documents import pdf
 from daibiao.text.documents.text_to_paper import paper_from_text

@@ -7,8 +7,8 @@ from itertools import combinations
 
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import plain_text
-from daibiao.papers.reports.sentences.catalogue import subjects
-from daibiao.papers.reports.sentences.rendering import Filled, Renderer, parse, placeholders
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
+from daibiao.papers.reports.writing.sentences.rendering import Filled, Renderer, parse, placeholders
 
 FACT = "□"
 BROKEN = re.compile(

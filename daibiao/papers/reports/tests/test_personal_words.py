@@ -9,14 +9,14 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.assistant.linking.request import LinkRequest
+from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.linking.request import LinkRequest
-from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.papers.reports.sheet.cleared_news import ClearedNews
 from daibiao.papers.reports.tests.drafting import a_suggestion
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.records.activities.models.activities import Activity, ActivityKind
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion

@@ -1,7 +1,7 @@
 """Behind each sentence stands a figure, or it is marked as what nobody counted."""
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.papers.reports.evidence.proofs import Ground, _subjects, assess_sentences
+from daibiao.papers.reports.drafts.evidence.proofs import Ground, _subjects, assess_sentences
 from daibiao.papers.reports.values import FigureValue
 
 TEXT = """一、工作情况

@@ -2,8 +2,8 @@
 
 import pytest
 
-from daibiao.papers.reports.renewing.last_years import KIND, MARK
 from daibiao.papers.reports.tests.renewal_helpers import renew
+from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
 
 TITLE = "青山镇2024年人大工作总结\n"
 WAS, NOW = "现有镇人大代表63名，收到代表建议22件。", "现有镇人大代表65名，收到代表建议20件。"

@@ -12,8 +12,6 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.editing.storage import Conflict
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
 from daibiao.papers.reports.filling.rescoping import (
     links_for,
@@ -28,6 +26,8 @@ from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, template, town
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

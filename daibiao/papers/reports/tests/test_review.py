@@ -4,10 +4,10 @@ from daibiao.papers.reports.drafts.chip_values import refresh_chips, verify_chip
 from daibiao.papers.reports.drafts.conversion import chip_and_unit, draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.review import Review, open_places, review
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.renewing.compose import compose
-from daibiao.papers.reports.renewing.edits import UNCHECKED
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.review_context import context_with_trainings
+from daibiao.papers.reports.uploads.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 
 PAST = """\
 XXX镇2024年人大工作报告

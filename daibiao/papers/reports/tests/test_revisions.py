@@ -4,9 +4,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from daibiao.papers.reports.assistant.revisions.chip_restore import (
+    Revision,
+    apply_revisions,
+    relink,
+)
+from daibiao.papers.reports.assistant.revisions.comparison import Change, compare, lines_of
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
-from daibiao.papers.reports.revisions.chip_restore import Revision, apply_revisions, relink
-from daibiao.papers.reports.revisions.comparison import Change, compare, lines_of
 
 LINES = (
     "一、主要工作",

@@ -7,22 +7,22 @@ import pytest
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.template_places import load_places
-from daibiao.papers.reports.facts.owner_codes import code_for, without_owner
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.blank_links import LinkGone
+from daibiao.papers.reports.filling.lists.choices import change_list, link_column
+from daibiao.papers.reports.filling.lists.settings import BY_HAND, load_lists
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.links import load_links
-from daibiao.papers.reports.lists.choices import change_list, link_column
-from daibiao.papers.reports.lists.settings import BY_HAND, load_lists
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
+from daibiao.papers.reports.writing.facts.owner_codes import code_for, without_owner
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village
 

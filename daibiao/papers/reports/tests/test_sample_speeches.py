@@ -6,11 +6,11 @@ import pytest
 
 from daibiao.core.places.models import ReportYear
 from daibiao.core.places.queries import period_of
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.composer import table_start
+from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.signing.overlap import shared_share
-from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.composer import table_start
 from tests.support.towns import Imported
 
 MAX_SHARED = 0.2

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import date
 
 from daibiao.papers.reports.reader.sittings import parse_sittings
-from daibiao.papers.reports.renewing.compose import Composed, compose
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
 
 TITLE = "青山镇2024年人大工作总结\n"
 HELD = (

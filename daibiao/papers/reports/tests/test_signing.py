@@ -15,7 +15,6 @@ from daibiao.papers.reports.drafts.serialization import from_lines
 from daibiao.papers.reports.editing.storage import Conflict
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, wanted
-from daibiao.papers.reports.renewing.edits import UNCHECKED
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
     find_drifts,
@@ -36,6 +35,7 @@ from daibiao.papers.reports.signing.sign_off import (
     sign_off,
 )
 from daibiao.papers.reports.tests.drafting import ticks
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.text.proofreading.run import proofread
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
 

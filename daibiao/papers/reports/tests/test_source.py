@@ -2,7 +2,7 @@
 
 import pytest
 
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
 
 TEMPLATE = "收到建议XX多条，化解纠纷XX起。\n开展夜访活动。"
 

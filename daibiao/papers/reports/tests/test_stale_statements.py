@@ -2,12 +2,12 @@
 
 import pytest
 
-from daibiao.papers.reports.renewing.compose import compose
-from daibiao.papers.reports.renewing.edits import UNCHECKED
-from daibiao.papers.reports.renewing.last_years import MARK
-from daibiao.papers.reports.renewing.years import NO_YEAR
 from daibiao.papers.reports.tests.bound_figures import bound_figures
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.compose import compose
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.years import NO_YEAR
 from daibiao.text.prose.document import parse
 
 TITLE = "青山镇2024年人大工作总结\n"

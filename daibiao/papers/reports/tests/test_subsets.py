@@ -16,13 +16,13 @@ from daibiao.figures.subsets import SUBSETS, Among
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.renewing.compose import Composed
-from daibiao.papers.reports.renewing.edits import apply_edits
-from daibiao.papers.reports.renewing.numbers import number_edit
+from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.edits import apply_edits
+from daibiao.papers.reports.uploads.renewing.numbers import number_edit
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.households.models import Household, Visit

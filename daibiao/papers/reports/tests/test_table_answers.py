@@ -6,7 +6,6 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.editing.storage import Conflict
-from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
@@ -16,6 +15,7 @@ from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
+from daibiao.papers.reports.writing.facts.scope import Scope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

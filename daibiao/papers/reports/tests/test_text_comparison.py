@@ -4,18 +4,18 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.revisions.chip_restore import apply_revisions, relink
-from daibiao.papers.reports.revisions.comparison import tie_to_conflicts
-from daibiao.papers.reports.revisions.order import RevisionOrder, fingerprints_of
-from daibiao.papers.reports.revisions.outline import parts_of
-from daibiao.papers.reports.revisions.text_comparison import (
+from daibiao.papers.reports.assistant.revisions.chip_restore import apply_revisions, relink
+from daibiao.papers.reports.assistant.revisions.comparison import tie_to_conflicts
+from daibiao.papers.reports.assistant.revisions.order import RevisionOrder, fingerprints_of
+from daibiao.papers.reports.assistant.revisions.outline import parts_of
+from daibiao.papers.reports.assistant.revisions.text_comparison import (
     NotPlaced,
     compare_text,
     split_off_tables,
 )
-from daibiao.papers.reports.sheet.chat_remarks import Voice
-from daibiao.papers.reports.sheet.incoming import parse_lines, without_citations
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
+from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
+from daibiao.papers.reports.writing.sheet.incoming import parse_lines, without_citations
 from daibiao.text.documents.outline import is_heading
 from tests.support.shared_samples import SAMPLES
 

@@ -8,12 +8,12 @@ from daibiao.core.places.models import Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import Gone, mend_all
-from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.filling.file_purpose import Purpose, purpose_of, unnamed_subject_kind
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
+from daibiao.papers.reports.writing.facts.scope import Scope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

@@ -12,11 +12,15 @@ from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind, rows_of_subject
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, town
-from daibiao.papers.reports.totals.counting import totals_of, towns_without_rows, values_by_town
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.totals.counting import (
+    totals_of,
+    towns_without_rows,
+    values_by_town,
+)
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_township

@@ -7,19 +7,19 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.assistant.revisions.placeholders import with_placeholders
 from daibiao.papers.reports.check_results import Verdict
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.renewal import renew_for, template_job, with_links
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
-from daibiao.papers.reports.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.revisions.placeholders import with_placeholders
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.outgoing import Outgoing
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town
 from daibiao.papers.reports.uploads.reader import UploadedReport
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
 from tests.support.link_answers import answer_to
 from tests.support.word_templates import parts_of
 

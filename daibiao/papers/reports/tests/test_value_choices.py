@@ -8,8 +8,6 @@ from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.value_choices import (
     ChooserContent,
     Number,
@@ -17,6 +15,8 @@ from daibiao.papers.reports.filling.value_choices import (
     find_totals,
 )
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 
 __all__ = ["recorded_town"]
 pytestmark = pytest.mark.django_db

@@ -6,8 +6,8 @@ from decimal import Decimal
 from typing import Any
 
 from daibiao.figures.codes import AND
-from daibiao.papers.reports.renewing.names import KnownNames
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.names import KnownNames
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 from daibiao.records.activities.models.trainings import SUMMARY_CATEGORIES
 from tests.support.shared_samples import shared

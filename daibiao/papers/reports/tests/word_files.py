@@ -9,7 +9,7 @@ from docx.table import Table
 
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.paper.typeset import paper_of
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.renewal_helpers import renew
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.text.documents import docx as word

@@ -1,1 +1,1 @@
-"""Uploaded files to write from: past reports (`reader.py`) and bulletins (`bulletins.py`)."""
+"""Read an uploaded file (`reader.py`), and turn its text into this year's (`renewing/`)."""

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Kind
 from daibiao.papers.reports.filling.county_links import CountyForm
-from daibiao.papers.reports.lists.choices import ChoiceGone
+from daibiao.papers.reports.filling.lists.choices import ChoiceGone
 from daibiao.papers.reports.models import towns_of
 from daibiao.papers.reports.queries import templates_given_by
 from daibiao.web.county.access import get_county_context

@@ -30,7 +30,7 @@ from daibiao.office.importing.resolve.word_meanings import (
 )
 from daibiao.office.importing.write.saved_choices import newest_plans, share_plan, unshare_plan
 from daibiao.papers.binder.queries import own_checklists
-from daibiao.papers.reports.paper.templates import save_county_template, withdraw_template
+from daibiao.papers.reports.export.templates import save_county_template, withdraw_template
 from daibiao.papers.reports.queries import templates_given_by
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.homes.actions import drop_standard, save_standard

@@ -26,8 +26,8 @@ from daibiao.papers.binder.platform import (
     title_for_file,
 )
 from daibiao.papers.binder.queries import platform_mark_of
-from daibiao.papers.reports.facts.material import note_of
-from daibiao.papers.reports.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.writing.sheet.doubts import Doubts
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.roll_call.access import get_event_row

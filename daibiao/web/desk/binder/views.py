@@ -25,8 +25,8 @@ from daibiao.papers.binder.evidence import (
 from daibiao.papers.binder.output import WRITERS
 from daibiao.papers.binder.queries import checklists_for, items_in_force
 from daibiao.papers.binder.story_names import find_naming_stories
-from daibiao.papers.reports.sheet.doubts import Doubts
-from daibiao.papers.reports.writing.news_piece import follow_account
+from daibiao.papers.reports.editing.from_records.news_piece import follow_account
+from daibiao.papers.reports.writing.sheet.doubts import Doubts
 from daibiao.web.checklist_form import ChecklistForm
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.rows.doubts import AnswersForm

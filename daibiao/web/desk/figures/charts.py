@@ -19,7 +19,7 @@ from daibiao.figures.series import by_months, by_part
 from daibiao.figures.states import by_state, is_state
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.search.figure_answers import Value
+from daibiao.papers.reports.figure_answers import Value
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 
 MAX_BARS = 12

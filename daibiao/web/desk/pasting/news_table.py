@@ -24,8 +24,8 @@ from daibiao.news.models import ItemState, NewsItem, TakenFor
 from daibiao.news.queries import RecordedEvent, recorded_events
 from daibiao.office.entries.attendance_counts import NOT_HELD
 from daibiao.office.entries.lookups import TownLookups
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField, YearField

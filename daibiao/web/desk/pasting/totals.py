@@ -4,9 +4,9 @@ from django import forms
 from django.http import QueryDict
 
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.facts.material import state_facts
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.facts.totals_to_confirm import LEFT_BLANK, open_totals
+from daibiao.papers.reports.writing.facts.material import state_facts
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.totals_to_confirm import LEFT_BLANK, open_totals
 
 MAX_COUNT = 9999
 

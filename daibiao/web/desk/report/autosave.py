@@ -16,6 +16,7 @@ from daibiao.core.people.queries import author_of
 from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import save_text
+from daibiao.papers.reports.assistant.revisions.draft_merge import Clash, MergedDraft, merge_drafts
 from daibiao.papers.reports.drafts.diff import ComparedText, compared_words
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import NoDraft, for_page, from_page
@@ -24,7 +25,6 @@ from daibiao.papers.reports.editing.editing_lock import release_lock
 from daibiao.papers.reports.editing.storage import Conflict
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.draft_merge import Clash, MergedDraft, merge_drafts
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.editor_payload import (

@@ -16,11 +16,11 @@ from django.utils.safestring import SafeString, mark_safe
 from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
 from daibiao.papers.reports.drafts.list_rows import is_of_table, table_chip_name
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.store import valid_citation
+from daibiao.papers.reports.export.insets import may_be_caption
+from daibiao.papers.reports.export.typeset import heading_length
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.insets import may_be_caption
-from daibiao.papers.reports.paper.typeset import heading_length
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.store import valid_citation
 from daibiao.web.readers import current_reader
 
 _TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}

@@ -9,10 +9,10 @@ from daibiao.figures.codes import filtered_code
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import VersionedSpan
 from daibiao.papers.reports.assistant.returned_texts import MAX_RETURNED_CHARACTERS
+from daibiao.papers.reports.assistant.revisions.comparison import Change
 from daibiao.papers.reports.editing.paragraph_edits import ACTIONS, NOT_THERE, Decision
 from daibiao.papers.reports.editing.storage import Conflict
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.revisions.comparison import Change
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused
 
 FILTER_PREFIX = "only."

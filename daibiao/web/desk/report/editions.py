@@ -23,21 +23,16 @@ from daibiao.papers.reports.drafts.draft import Draft, Placed
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.margin_notes import NoteKind, stored_notes
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts, valid_citation
-from daibiao.papers.reports.models import Edition, Publication
-from daibiao.papers.reports.paper.exporting import WRITERS
-from daibiao.papers.reports.paper.masking import hide_in_draft
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.paper.word_files import (
+from daibiao.papers.reports.export.exporting import WRITERS
+from daibiao.papers.reports.export.masking import hide_in_draft
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.export.word_files import (
     read_word_file,
     word_file_of,
 )
+from daibiao.papers.reports.models import Edition, Publication
 from daibiao.papers.reports.queries import dress_of
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.public_text import PublicText
 from daibiao.papers.reports.signing.caveats import residents_of
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
@@ -48,6 +43,11 @@ from daibiao.papers.reports.signing.editions import (
     signed_sentences,
 )
 from daibiao.papers.reports.signing.publishing import publish, text_of_edition, unpublish
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts, valid_citation
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, require_writer
 from daibiao.web.desk.report.citations import citation_context, table_cell_context

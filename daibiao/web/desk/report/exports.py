@@ -22,20 +22,17 @@ from daibiao.papers.reports.drafts.draft import Draft, Placed
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.review import open_places, unseen_cases
 from daibiao.papers.reports.drafts.template_places import held_starts, left_spans
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.export.exporting import WRITERS
+from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
+from daibiao.papers.reports.export.own_file import Spans
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.export.word_files import filled_file, own_ending, require_readable
 from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.paper.exporting import WRITERS
-from daibiao.papers.reports.paper.masking import hide_in_draft, mask_draft
-from daibiao.papers.reports.paper.own_file import Spans
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.paper.word_files import filled_file, own_ending, require_readable
 from daibiao.papers.reports.queries import (
     check_report,
     chip_values_of,
@@ -44,7 +41,10 @@ from daibiao.papers.reports.queries import (
     kept_of,
     names_of,
 )
-from daibiao.papers.reports.sheet.public_text import PublicText
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper
 from daibiao.text.documents.reader_xlsx import is_workbook

@@ -41,6 +41,8 @@ from daibiao.papers.reports.assistant.returned_texts import (
     has_own_words,
     is_as_drafted,
 )
+from daibiao.papers.reports.assistant.revisions.comparison import Comparison
+from daibiao.papers.reports.assistant.revisions.text_comparison import NotPlaced
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.model_requests import request_of, send_request
 from daibiao.papers.reports.models import (
@@ -50,13 +52,11 @@ from daibiao.papers.reports.models import (
     RequestPurpose,
     StoryPart,
 )
-from daibiao.papers.reports.revisions.comparison import Comparison
-from daibiao.papers.reports.revisions.text_comparison import NotPlaced
-from daibiao.papers.reports.sheet.answer import require_paper
-from daibiao.papers.reports.sheet.chat_remarks import Voice
-from daibiao.papers.reports.sheet.cleared_news import OMISSION
-from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS, Line, parse_lines
-from daibiao.papers.reports.sheet.selection import Offer
+from daibiao.papers.reports.writing.sheet.answer import require_paper
+from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
+from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION
+from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, Line, parse_lines
+from daibiao.papers.reports.writing.sheet.selection import Offer
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request

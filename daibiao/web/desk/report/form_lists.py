@@ -6,9 +6,9 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.lists import choices
-from daibiao.papers.reports.lists.cells import TooManyRows
-from daibiao.papers.reports.lists.registers import listed_registers
+from daibiao.papers.reports.filling.lists import choices
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.models import Report
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number

@@ -14,25 +14,26 @@ from daibiao.core.files.queries import files_of
 from daibiao.core.people.models import Person
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.borrowing.source import kind_of_paper
+from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
 from daibiao.papers.reports.creation import Start
 from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.editing.from_records.first_draft import (
+    EventChoice,
+    deputy_named_in,
+    events_for,
+    opens_new_term,
+)
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.templates import (
+    save_town_template,
+    words_to_fill,
+)
+from daibiao.papers.reports.export.word_files import store_checked_upload, word_file_of
 from daibiao.papers.reports.filling import sample_template
 from daibiao.papers.reports.filling.file_purpose import Purpose, purpose_of
 from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
 from daibiao.papers.reports.filling.verification import verify_upload
-from daibiao.papers.reports.forms import BY_SLUG, main_form
-from daibiao.papers.reports.forms.described import OTHER, READY_LINES
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.paper.templates import (
-    save_town_template,
-    words_to_fill,
-)
-from daibiao.papers.reports.paper.word_files import store_checked_upload, word_file_of
 from daibiao.papers.reports.periods import Span, custom_span
 from daibiao.papers.reports.queries import (
     draft_of_report,
@@ -46,12 +47,11 @@ from daibiao.papers.reports.uploads.reader import (
     read_uploaded_report,
 )
 from daibiao.papers.reports.uploads.structure import load_structure
-from daibiao.papers.reports.writing.drafting import (
-    EventChoice,
-    deputy_named_in,
-    events_for,
-    opens_new_term,
-)
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
+from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
 from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk

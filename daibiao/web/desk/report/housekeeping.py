@@ -9,8 +9,8 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import rename_report, set_report_deleted
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
+from daibiao.papers.reports.export.templates import set_template_deleted
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.paper.templates import set_template_deleted
 from daibiao.web.desk.access import get_reporting_desk, must_write
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.page import render_part

@@ -6,13 +6,13 @@ from django.views.decorators.http import require_safe
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.papers.reports.drafts.draft import chip
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_for
 from daibiao.papers.reports.filling.value_choices import find_totals
 from daibiao.papers.reports.queries import draft_of_report, period_of
-from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.text_suggestions import sentences_for
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.figure_subjects import SUBJECTS, subject_of
 

@@ -16,9 +16,9 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import add_chart, dress_report
 from daibiao.papers.reports.drafts.charts import CHARTS, nonzero_bars
 from daibiao.papers.reports.editing.picture_edits import Photo, add_photo
+from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.letterhead import Dress
-from daibiao.papers.reports.paper.pictures import picture_files
 from daibiao.papers.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report

@@ -11,10 +11,10 @@ from pydantic import ValidationError
 from daibiao.core.model_service.queries import configured_service
 from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.assistant.linking.request import LinkQuestions, LinkRequest
+from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.linking.request import LinkQuestions, LinkRequest
-from daibiao.papers.reports.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.papers.reports.sheet.incoming import MAX_ANSWER_CHARS
+from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS
 from daibiao.web.form_input import ListField, PresenceField
 
 MAX_KEYS_CHARS = 500_000

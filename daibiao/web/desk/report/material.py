@@ -14,15 +14,15 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import take_in_statements
 from daibiao.papers.reports.drafts.recipe import Reader
 from daibiao.papers.reports.editing.authorship import is_by_program
-from daibiao.papers.reports.facts.material import NamesResident, state_facts
-from daibiao.papers.reports.facts.phrases import full_session_name, session_numbers
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.editing.from_records.gaps import unknown_subjects
+from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sentences.catalogue import offered_subjects
-from daibiao.papers.reports.writing.gaps import unknown_subjects
-from daibiao.papers.reports.writing.text_suggestions import sentences_about
+from daibiao.papers.reports.writing.facts.material import NamesResident, state_facts
+from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.groups import CONGRESS_ONLY
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write

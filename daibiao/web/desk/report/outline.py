@@ -8,15 +8,15 @@ from django.views.decorators.http import require_safe
 
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.sentences import written_spans
-from daibiao.papers.reports.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.papers.reports.filling.todo_list import list_hints
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.form import parts_in
 from daibiao.papers.reports.queries import kept_of, review_of, wanted_of
-from daibiao.papers.reports.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.form import parts_in
 from daibiao.text.proofreading.typos.bigrams import reduced_notice
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.page import render_part

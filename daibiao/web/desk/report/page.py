@@ -14,14 +14,14 @@ from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.assistant.fact_sheets import form_of
 from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
 from daibiao.papers.reports.editing.editing_lock import holder_of
-from daibiao.papers.reports.facts.scope import Scope
+from daibiao.papers.reports.editing.from_records.case_choice import takes_cases
+from daibiao.papers.reports.editing.from_records.news_piece import account_of, has_unanswered_masks
+from daibiao.papers.reports.export.word_files import own_ending, word_file_of
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.word_files import own_ending, word_file_of
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.approval import may_approve
-from daibiao.papers.reports.writing.case_choice import takes_cases
-from daibiao.papers.reports.writing.news_piece import account_of, has_unanswered_masks
+from daibiao.papers.reports.writing.facts.scope import Scope
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report

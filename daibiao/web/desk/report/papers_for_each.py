@@ -19,13 +19,13 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import follow_records, note_export
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.export.masking import hide_in_draft
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.export.word_files import filled_file, layout_notice, require_readable
 from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
 from daibiao.papers.reports.filling.papers_for_each import PaperForOne, papers_of, set_for_each
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.paper.masking import hide_in_draft
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
-from daibiao.papers.reports.paper.word_files import filled_file, layout_notice, require_readable
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.text.documents import docx
 from daibiao.text.documents.reader_xlsx import is_workbook

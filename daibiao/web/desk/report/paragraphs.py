@@ -9,30 +9,13 @@ from daibiao.core.people.visibility import may_see
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.assistant.fact_sheets import form_of
+from daibiao.papers.reports.assistant.revisions.order import fingerprints_of
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft
 from daibiao.papers.reports.drafts.review import Review
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.authorship import is_by_program
-from daibiao.papers.reports.editing.paragraph_edits import decide
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms import BY_SLUG
-from daibiao.papers.reports.forms.breaks import index_of_whole, without_breaks
-from daibiao.papers.reports.forms.composer import follows_outline, subjects_in
-from daibiao.papers.reports.forms.form import parts_in
-from daibiao.papers.reports.forms.outline import outdated_paragraphs
-from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.order import fingerprints_of
-from daibiao.papers.reports.sentences.catalogue import offered_subjects, subjects
-from daibiao.papers.reports.sentences.paragraphs import slotted_sentences, unused_sentences
-from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR
-from daibiao.papers.reports.sentences.rendering import Renderer
-from daibiao.papers.reports.stories.questions import questions_for
-from daibiao.papers.reports.stories.story import story_of
-from daibiao.papers.reports.writing.drafting import news_body, opens_new_term
-from daibiao.papers.reports.writing.gaps import (
+from daibiao.papers.reports.editing.from_records.first_draft import news_body, opens_new_term
+from daibiao.papers.reports.editing.from_records.gaps import (
     missing_towns,
     unknown_subjects,
     unreported_events,
@@ -40,7 +23,27 @@ from daibiao.papers.reports.writing.gaps import (
     unwritten_stars,
     usual_subjects,
 )
-from daibiao.papers.reports.writing.text_suggestions import bulletin_sentences, last_years_words
+from daibiao.papers.reports.editing.from_records.text_suggestions import (
+    bulletin_sentences,
+    last_years_words,
+)
+from daibiao.papers.reports.editing.paragraph_edits import decide
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, without_breaks
+from daibiao.papers.reports.writing.outlines.composer import follows_outline, subjects_in
+from daibiao.papers.reports.writing.outlines.form import parts_in
+from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
+from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
+from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences, unused_sentences
+from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.stories.questions import questions_for
+from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (

@@ -11,8 +11,11 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.codes import figure_of, subject_of
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.editing.from_records.stored_items import sentences_that_may_answer
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
+from daibiao.papers.reports.filling.lists.choices import open_place_at
+from daibiao.papers.reports.filling.lists.settings import BY_HAND, NOTHING
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
@@ -25,15 +28,12 @@ from daibiao.papers.reports.filling.value_table import (
     ValueState,
     first_offers,
 )
-from daibiao.papers.reports.forms.outline import outdated_paragraphs
-from daibiao.papers.reports.forms.sections import is_prose
 from daibiao.papers.reports.links import Linker
-from daibiao.papers.reports.lists.choices import open_place_at
-from daibiao.papers.reports.lists.settings import BY_HAND, NOTHING
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.renewing.last_years import MARK
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
-from daibiao.papers.reports.writing.stored_items import sentences_that_may_answer
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
+from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.page import render_part

@@ -5,8 +5,8 @@ from django import forms
 from daibiao.core.people.visibility import may_see_all
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.sheet.doubts import DoubtfulWord
-from daibiao.papers.reports.sheet.public_text import PublicText
+from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord
+from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 from daibiao.web.desk.access import Desk
 from daibiao.web.form_input import ListField, describe_errors

@@ -8,8 +8,8 @@ from daibiao.figures.measure import Aggregation
 from daibiao.figures.register_queries.columns import UNTIL, DayColumn
 from daibiao.figures.register_queries.offers import RegisterOffer
 from daibiao.figures.register_queries.query import MAX_CONDITIONS, Query
+from daibiao.papers.reports.assistant.linking.queries import offers_of
 from daibiao.papers.reports.checking.paper_reader import PaperReader
-from daibiao.papers.reports.linking.queries import offers_of
 
 REGISTER = "count"  # the parameter that names the register
 

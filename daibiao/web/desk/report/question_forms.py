@@ -6,13 +6,13 @@ from typing import Any
 from django import forms
 
 from daibiao.papers.reports.drafts.sentences import plain_text
-from daibiao.papers.reports.facts.material import NamesResident, last_years_answers
-from daibiao.papers.reports.facts.store import Facts
-from daibiao.papers.reports.forms import year_plan
-from daibiao.papers.reports.sentences.answer_frames import answer_frames
-from daibiao.papers.reports.sentences.catalogue import highlight_of, subjects
-from daibiao.papers.reports.sentences.rendering import Renderer
-from daibiao.papers.reports.writing.past_texts import answers_in_past_reports
+from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
+from daibiao.papers.reports.writing.facts.material import NamesResident, last_years_answers
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import year_plan
+from daibiao.papers.reports.writing.sentences.answer_frames import answer_frames
+from daibiao.papers.reports.writing.sentences.catalogue import highlight_of, subjects
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
 from daibiao.web.office_wording import worded
 
 MAX_NAME_LENGTH = 30

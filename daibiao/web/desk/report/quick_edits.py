@@ -19,7 +19,7 @@ from daibiao.papers.reports import actions
 from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.filling.papers_for_each import reopen_changed_copies
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.renewing.last_years import KIND
+from daibiao.papers.reports.uploads.renewing.last_years import KIND
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     AnchorForm,

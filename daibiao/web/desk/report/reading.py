@@ -10,9 +10,9 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
+from daibiao.papers.reports.assistant.revisions.order import fingerprints_of
 from daibiao.papers.reports.models import ApprovalStep, Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.order import fingerprints_of
 from daibiao.papers.reports.signing import approval
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.edit_forms import FindingForm, VersionForm, hidden_number

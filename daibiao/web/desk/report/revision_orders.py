@@ -17,13 +17,13 @@ from daibiao.papers.reports.assistant.revision_orders import (
     place_order,
     request_text_of,
 )
+from daibiao.papers.reports.assistant.revisions.order import POLISH
+from daibiao.papers.reports.assistant.revisions.outline import body_indexes, describe_length
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.model_requests import request_of, send_request
 from daibiao.papers.reports.models import Report, RequestPurpose
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.order import POLISH
-from daibiao.papers.reports.revisions.outline import body_indexes, describe_length
 from daibiao.papers.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request

@@ -21,6 +21,14 @@ from daibiao.papers.reports.assistant.returned_texts import (
     compare_pasted,
 )
 from daibiao.papers.reports.assistant.revision_orders import last_order
+from daibiao.papers.reports.assistant.revisions.chip_restore import (
+    Revision,
+    apply_revisions,
+    relink,
+)
+from daibiao.papers.reports.assistant.revisions.comparison import Comparison
+from daibiao.papers.reports.assistant.revisions.order import RevisionOrder
+from daibiao.papers.reports.assistant.revisions.outline import describe_length, parts_of
 from daibiao.papers.reports.assistant.second_readings import request_for_links
 from daibiao.papers.reports.check_results import CheckedSentence, VerdictCounts
 from daibiao.papers.reports.drafts.diff import compared_words
@@ -30,10 +38,6 @@ from daibiao.papers.reports.editing.storage import add_notes
 from daibiao.papers.reports.model_requests import start_reading
 from daibiao.papers.reports.models import Report, RequestPurpose
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.revisions.chip_restore import Revision, apply_revisions, relink
-from daibiao.papers.reports.revisions.comparison import Comparison
-from daibiao.papers.reports.revisions.order import RevisionOrder
-from daibiao.papers.reports.revisions.outline import describe_length, parts_of
 from daibiao.papers.reports.signing.approval import WHOLE_PAPER, open_remarks, unsigned
 from daibiao.papers.reports.signing.caveats import missing_parts
 from daibiao.text.documents.reader import MAX_FILE_BYTES

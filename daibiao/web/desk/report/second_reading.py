@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.assistant.linking.request import LinkQuestions
 from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
-from daibiao.papers.reports.linking.request import LinkQuestions
 from daibiao.papers.reports.model_requests import request_of, start_reading
 from daibiao.papers.reports.models import Report, RequestPurpose
 from daibiao.web.desk.access import Desk

@@ -12,10 +12,10 @@ from daibiao.papers.reports.check_results import Cause, CheckedSentence, Fact, L
 from daibiao.papers.reports.drafts.findings import Remark
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
 from daibiao.papers.reports.drafts.review import Review, UnseenCase
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.sentences.paragraphs import slotted_sentences
-from daibiao.papers.reports.sentences.planning import CASE_SEPARATOR
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
+from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.text.prose.clauses import CLAUSE, character_pairs
 from daibiao.text.prose.segmentation import SENTENCE

@@ -22,14 +22,14 @@ from daibiao.papers.reports.editing.sentence_facts import (
     likely_facts,
     set_fact,
 )
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.links import Link, Linker, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report
-from daibiao.papers.reports.sheet.fact_book import SETTING, FactBook
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.desk.report.page import render_part

@@ -12,12 +12,12 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import follow_records
-from daibiao.papers.reports.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
+from daibiao.papers.reports.export.word_files import layout_notice
 from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.word_files import layout_notice
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.repetition import repetitions_of
 from daibiao.papers.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off

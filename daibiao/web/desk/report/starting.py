@@ -14,14 +14,10 @@ from daibiao.figures.subjects import KINDS_BY_SLUG
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.fact_sheets import Sheet, form_of, make_sheet
 from daibiao.papers.reports.creation import start_report
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.editing.from_records.case_choice import likely_cases, takes_cases
 from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
 from daibiao.papers.reports.filling.papers_for_each import set_for_each
 from daibiao.papers.reports.filling.verification import verify_upload
-from daibiao.papers.reports.forms import BY_SLUG, FORMS, main_form
-from daibiao.papers.reports.forms.described import OTHER
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import (
@@ -31,8 +27,12 @@ from daibiao.papers.reports.queries import (
     period_of,
     templates_of,
 )
-from daibiao.papers.reports.sheet.past_report import choice_of
-from daibiao.papers.reports.writing.case_choice import likely_cases, takes_cases
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
+from daibiao.papers.reports.writing.outlines.described import OTHER
+from daibiao.papers.reports.writing.sheet.past_report import choice_of
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.budget_review import offer_budget_review
 from daibiao.web.desk.report.exports import file_response

@@ -4,9 +4,9 @@ from typing import Any
 
 from django import forms
 
+from daibiao.papers.reports.assistant.revisions.draft_merge import Keep
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import from_lines, from_page
-from daibiao.papers.reports.revisions.draft_merge import Keep
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.form_input import PresenceField
 

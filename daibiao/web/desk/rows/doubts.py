@@ -11,9 +11,9 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.register_row import RegisterRow
-from daibiao.papers.reports.facts.material import note_of
-from daibiao.papers.reports.sheet.doubts import Answers, Doubts, text_mark
-from daibiao.papers.reports.writing.news_piece import FORM, follow_account
+from daibiao.papers.reports.editing.from_records.news_piece import FORM, follow_account
+from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.writing.sheet.doubts import Answers, Doubts, text_mark
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable, is_tagger_available
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import get_row

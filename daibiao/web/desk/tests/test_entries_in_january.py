@@ -11,7 +11,7 @@ from daibiao.core.people.models import HandlingUnit
 from daibiao.core.registers.row_creation import record
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.search.figure_answers import answer_questions
+from daibiao.papers.reports.figure_answers import answer_questions
 from daibiao.records.households.models import Visit
 from daibiao.records.matters.feedback import reopen_opinion
 from daibiao.records.matters.models import Opinion, Rework

@@ -33,12 +33,12 @@ from daibiao.office.reminders.queries import dues_on
 from daibiao.papers.binder.queries import items_in_force
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.forms import BY_SLUG, FORMS, main_form
+from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
+from daibiao.papers.reports.figure_answers import answer_questions
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.search.figure_answers import answer_questions
-from daibiao.papers.reports.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.drafting import draft_paper
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.walls.queries import boards_of
 from daibiao.records.homes.membership import members_of
 from daibiao.records.matters.models import Suggestion

@@ -9,8 +9,8 @@ from daibiao.core.files.queries import files_of
 from daibiao.core.files.tests.samples import a_photo
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import LocalValue, Township
+from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.paper.templates import save_county_template
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.records.homes.models import HomeStandard
 from daibiao.web.tests.reporting import TIMES

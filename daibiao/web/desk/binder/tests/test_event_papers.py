@@ -18,15 +18,15 @@ from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.sentences import fingerprint
 from daibiao.papers.reports.drafts.serialization import as_stored
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.pictures import pictures_of
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.pictures import pictures_of
-from daibiao.papers.reports.paper.typeset import paper_of
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.sentences.paragraphs import new_recipe
-from daibiao.papers.reports.sentences.rendering import Renderer
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
 from daibiao.records.supervision.models import Inspection
 from daibiao.text.documents.docx import write
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions

@@ -11,21 +11,21 @@ from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import Level
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.forms import BY_SLUG
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.sentences.paragraphs import (
+from daibiao.papers.reports.tests.drafting import drafted, text_of
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.sentences.paragraphs import (
     new_recipe,
     rewrite_paragraph,
     write_paragraph,
 )
-from daibiao.papers.reports.sheet.cleared_news import Corrections, release_news
-from daibiao.papers.reports.sheet.fact_book import FactBook
-from daibiao.papers.reports.sheet.outgoing import Outgoing
-from daibiao.papers.reports.sheet.selection import offers_for
-from daibiao.papers.reports.tests.drafting import drafted, text_of
+from daibiao.papers.reports.writing.sheet.cleared_news import Corrections, release_news
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.selection import offers_for
 from daibiao.records.activities.models import Bulletin
 from daibiao.records.events.models import Event
 from daibiao.web.desk.pasting.tests.test_news_items import TABLE, drop, open_row, town, upload

@@ -12,7 +12,6 @@ from daibiao.core.registers.actions import save
 from daibiao.papers.reports.actions import Gone, follow_records, take_back
 from daibiao.papers.reports.assistant.returned_texts import Origin, apply_changes, compare_file
 from daibiao.papers.reports.creation import Start, start_report
-from daibiao.papers.reports.facts.scope import Scope
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import text_of
@@ -25,6 +24,7 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
+from daibiao.papers.reports.writing.facts.scope import Scope
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account

@@ -9,8 +9,8 @@ from pytest_django import Settings
 
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.paper.pictures import pictures_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.tests.past_reports import last_years_report
 from daibiao.web.tests.reporting import TIMES

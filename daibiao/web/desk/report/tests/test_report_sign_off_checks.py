@@ -15,18 +15,15 @@ from daibiao.core.registers.row_creation import record
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.models.unwritten import LeftBook
 from daibiao.papers.reports.actions import heed_finding, refresh, save_text, settle_notes
+from daibiao.papers.reports.assistant.revisions.placeholders import tag_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
-from daibiao.papers.reports.facts.scope import Scope
-from daibiao.papers.reports.facts.store import Facts
+from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.paper.masking import mask_draft
 from daibiao.papers.reports.queries import draft_of_report, earlier_of, review_of
-from daibiao.papers.reports.revisions.placeholders import tag_of
-from daibiao.papers.reports.sentences.rendering import Renderer
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,
@@ -37,6 +34,9 @@ from daibiao.papers.reports.tests.drafting import (
     ticks,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Letter, Suggestion

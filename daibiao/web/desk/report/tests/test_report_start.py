@@ -11,7 +11,7 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import Start, start_report
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.text.documents.docx import write as as_word
 from daibiao.text.documents.paper import Block, Kind, Paper, line
 from daibiao.web.tests.reporting import PAST, TIMES

@@ -1,0 +1,58 @@
+"""Links that are queries: what a paper's town offers to count, and the link of a written query."""
+
+import re
+
+from daibiao.figures.codes import of_subject
+from daibiao.figures.register_queries.notation import QUERY, UnknownQuery, parse_query
+from daibiao.figures.register_queries.offers import RegisterOffer, find_offers
+from daibiao.figures.register_queries.query import Query
+from daibiao.papers.reports.checking.formulas import PERCENT
+from daibiao.papers.reports.links import OPERAND_NAME, Link, Linker, Operand
+from daibiao.papers.reports.writing.facts.store import Facts
+
+MAX_QUERIES_IN_A_LINE = 6
+_OFFERS = "query offers"
+_BETWEEN_QUERIES = re.compile(rf"(?:[-+*/() ]|{PERCENT}%?)*")
+SIGNS = str.maketrans("×÷−", "*/-")
+
+
+def offers_of(facts: Facts) -> list[RegisterOffer]:
+    """Return the registers in use, of which the paper's subject has rows. One event has none."""
+    if _OFFERS not in facts.derived:
+        scope = facts.scope
+        can_count = scope.town is not None and not scope.is_of_event
+        in_use = find_offers(scope.towns, scope.period) if can_count else []
+        facts.derived[_OFFERS] = [o for o in in_use if code_for(Query(o.register, {}), facts)]
+    offers: list[RegisterOffer] = facts.derived[_OFFERS]
+    return offers
+
+
+def code_for(query: Query, facts: Facts) -> str:
+    """Return the query's code for the paper's subject; "" if it cannot be narrowed to that."""
+    subject = facts.scope.subject
+    return of_subject(query.code, subject) if subject else query.code
+
+
+def query_link(words: str, facts: Facts) -> Link:
+    """Return a model's link for one query, or for the four operations on several.
+
+    Raises UnknownQuery.
+    """
+    found = [*QUERY.finditer(words)]
+    if not 0 < len(found) <= MAX_QUERIES_IN_A_LINE:
+        raise UnknownQuery(words)
+    starts, ends = [0, *(one.end() for one in found)], [*(one.start() for one in found), None]
+    signs = [words[start:end].translate(SIGNS) for start, end in zip(starts, ends, strict=True)]
+    signs[-1] = (
+        signs[-1].partition("=")[0].rstrip(" 。")
+    )  # a result that it added counts for nothing
+    if not all(map(_BETWEEN_QUERIES.fullmatch, signs)):
+        raise UnknownQuery(words)
+    queries = (parse_query(one[0], offers_of(facts), facts.scope.period) for one in found)
+    operands = tuple(Operand(code_for(query, facts)) for query in queries)
+    if not all(operand.key for operand in operands):
+        raise UnknownQuery(words)
+    names = ["", *map(OPERAND_NAME.format, range(len(found)))]
+    formula = "".join(name + sign.replace("%", "") for name, sign in zip(names, signs, strict=True))
+    formula = formula.replace(" ", "")
+    return Link(Linker.MODEL, operands, "" if formula == names[1] else formula)

@@ -1,0 +1,65 @@
+"""The typed words of a request for links: what the clerk is shown of them, and what she chooses.
+
+Her choice holds for that one request. It adds to the cases of a fact sheet, and is not stored.
+"""
+
+from dataclasses import dataclass, field
+
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.writing.sheet.cases import Case
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+
+MAX_PROPOSED = 12
+
+
+@dataclass(frozen=True)
+class LinkChoice:
+    """`cases` are the marks of the cases to send, and `left_out` the keys of unticked records."""
+
+    cases: frozenset[str] = frozenset()
+    left_out: frozenset[str] = frozenset()
+
+
+NO_CHOICE = LinkChoice()
+
+
+@dataclass(frozen=True)
+class ListedRecord:
+    """A record's line as it would be sent."""
+
+    key: str
+    text: str
+    is_sent: bool
+
+
+@dataclass
+class TypedWords:
+    """Fills as a request's records are worded, those nearest to the paper first.
+
+    `cases` are on offer, each with whether it is chosen; the `proposed` bear on the paper.
+    """
+
+    choice: LinkChoice = NO_CHOICE
+    records: list[ListedRecord] = field(default_factory=list)
+    cases: list[tuple[Case, bool]] = field(default_factory=list)
+    proposed: list[Case] = field(default_factory=list)
+
+    def line_of(self, fact: Fact, gate: Outgoing, paper: str, nearness: float) -> str | None:
+        """List the record, and return its line; None if nothing of it leaves.
+
+        `nearness` is 0 if the record shares no words with the paper.
+        """
+        if gate.is_unticked(fact.key):
+            return None
+        case = gate.case(fact)
+        with_case = case is not None and gate.is_chosen(case)
+        if case and not with_case:
+            with_case = case.mark in self.choice.cases
+            self.cases.append((case, with_case))
+            if nearness and case.is_told and len(self.proposed) < MAX_PROPOSED:
+                self.proposed.append(case)
+        line = gate.text_for_links(fact, paper, with_case=with_case)
+        is_sent = fact.key not in self.choice.left_out
+        if line:
+            self.records.append(ListedRecord(fact.key, line, is_sent))
+        return line if is_sent else None

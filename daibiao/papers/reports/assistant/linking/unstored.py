@@ -1,0 +1,38 @@
+"""Ask for the links of a paper that is not stored, and read the answer."""
+
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_link_answer
+from daibiao.papers.reports.assistant.linking.request import (
+    LinkQuestions,
+    LinkRequest,
+    link_request,
+    numbered_facts,
+    questions_about,
+    whole_paper,
+)
+from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+
+
+class UnstoredLinking:
+    """Such a paper has no fact sheet, so a case leaves only if it is chosen for the request."""
+
+    def __init__(self, draft: Draft, facts: Facts) -> None:
+        self.reader, self._sentences = reader_of(draft, facts), whole_paper(draft)
+        self._gate = Outgoing(self.reader.period.book, draft=draft)
+
+    def request(self, choice: LinkChoice = NO_CHOICE) -> LinkRequest:
+        return link_request(self.reader, self._sentences, self._gate, choice=choice)
+
+    def questions(self) -> LinkQuestions:
+        return questions_about(self.reader, self._sentences, self._gate)
+
+    def fact_numbers(self) -> dict[str, int]:
+        """Return the request's number of each fact, by its key."""
+        return {fact.key: n for n, fact in numbered_facts(self.reader, self._sentences).items()}
+
+    def read(self, answer: str, questions: LinkQuestions | None = None) -> LinkAnswer:
+        """Without `questions` the answer is to the request as it is now. Raises UnusableAnswer."""
+        return read_link_answer(answer, questions or self.questions(), self.reader)

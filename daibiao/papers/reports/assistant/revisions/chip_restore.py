@@ -1,0 +1,162 @@
+"""Put the chips back into text that was edited without them.
+
+A name is linked only where it stands untouched, and a number where its place is the same.
+All else stays text, which the check compares with the facts of the sentence.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import chain
+
+from daibiao.lib.round_numbers import QUANTITY
+from daibiao.papers.reports.assistant.revisions.comparison import Change
+from daibiao.papers.reports.assistant.revisions.diffing import Edit, edits_between
+from daibiao.papers.reports.drafts.draft import (
+    BODY,
+    KINDS,
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    Piece,
+    merge_text,
+    piece_text,
+)
+from daibiao.papers.reports.drafts.rounding import says_truly
+from daibiao.papers.reports.drafts.sentences import (
+    DraftSentence,
+    Pieces,
+    chips_of,
+    plain_text,
+    sentences_of,
+    split_sentences,
+)
+from daibiao.text.documents.outline import MAX_LEAD_CHARS, classify_heading
+
+CONTEXT_CHARS = 2  # beside a chip they must be the same, or it may stand for something else
+
+
+@dataclass(frozen=True)
+class Revision:
+    """One change, with the paragraph that it replaces and the one that it makes."""
+
+    change: Change
+    old: Paragraph | None
+    paragraph: Paragraph
+
+    @property
+    def stays(self) -> bool:
+        return bool(self.paragraph.text.strip() or self.paragraph.pictures)
+
+    @property
+    def changed(self) -> list[tuple[str, str]]:
+        """The counted numbers that have another value now, each with its old and new words."""
+        before = {chip.code: chip for chip in chips_of(self.old.pieces if self.old else ())}
+        linked = (chip for chip in chips_of(self.paragraph.pieces) if chip.code in before)
+        pairs = ((before[chip.code], chip.text) for chip in linked if chip.is_quantity)
+        return [(old.text, new) for old, new in pairs if not says_truly(new, old)]
+
+
+def relink(draft: Draft, changes: Sequence[Change]) -> list[Revision]:
+    """Return each change as a paragraph with its chips, pictures and kind."""
+    touched = {change.index for change in changes if not change.is_new}
+    sentences = [sentence for sentence in sentences_of(draft) if sentence.paragraph in touched]
+    revisions = []
+    for change in changes:
+        old = None if change.is_new else draft.paragraphs[change.index]
+        kind = change.kind if change.kind in KINDS else _kind_of(change.text, old)
+        if (
+            change.model
+            and old
+            and old.level
+            and not change.text.startswith(old.text.partition("。")[0])
+        ):
+            kind = _kind_of(change.text, None)
+        source = old
+        if old and change.model:
+            # The check links a model's numbers, and the program must not write into its paragraph.
+            source = Paragraph(
+                kind, merge_text(p.text if isinstance(p, Chip) else p for p in old.pieces)
+            )
+        untouched = _with_untouched(change.text, source) if source else (change.text,)
+        linked = (_linked(pieces, sentences) for pieces in split_sentences(untouched))
+        new = Paragraph(kind, merge_text(chain(*linked)), source.recipe if source else None)
+        revisions.append(Revision(change, old, new))
+    return revisions
+
+
+def apply_revisions(draft: Draft, revisions: Sequence[Revision]) -> Draft:
+    """Return the draft with the revisions, which are in the order of the text."""
+    for revision in reversed(revisions):
+        at, new = revision.change.index, revision.paragraph
+        draft = draft.spliced(at, at + (revision.old is not None), [new] if revision.stays else [])
+    return draft
+
+
+def _kind_of(text: str, old: Paragraph | None) -> str:
+    """The new words say whether it is a heading; a title, a row or a signature stays one."""
+    if old and old.kind != BODY and not old.level:
+        return old.kind
+    if "\t" in text:
+        return "row"
+    kind = classify_heading(text)[0].value
+    was_unnumbered = old and old.level and classify_heading(old.text)[0].value == BODY
+    if old and was_unnumbered and kind == BODY:
+        lead, old_lead = text.partition("。")[0], old.text.partition("。")[0]
+        is_no_longer = text.count("。") <= old.text.count("。") and len(lead) <= MAX_LEAD_CHARS
+        if lead == old_lead or is_no_longer:
+            return old.kind
+    return kind
+
+
+def _with_untouched(text: str, old: Paragraph) -> Pieces:
+    """Return the text with the insets of the old paragraph, and the chips that no edit touches."""
+    pieces: list[Piece] = []
+    at = 0
+    for start, piece in _untouched(text, old):
+        if start >= at:
+            pieces += [text[at:start], piece]
+            at = start + len(piece.text)
+        elif isinstance(piece, Inset):
+            pieces.append(piece)
+    return merge_text([*pieces, text[at:]])
+
+
+def _untouched(text: str, old: Paragraph) -> Iterator[tuple[int, Chip | Inset]]:
+    edits, end = edits_between(old.text, text), 0
+    for piece in old.pieces:
+        start, end = end, end + len(piece_text(piece))
+        if isinstance(piece, str):
+            continue
+        at = _shifted(start, edits)
+        if isinstance(piece, Inset):
+            yield at, piece
+            continue
+        before = old.text[max(0, start - CONTEXT_CHARS) : start]
+        after = old.text[end : end + CONTEXT_CHARS]
+        if piece.is_quantity:
+            # Between the same words even another number is that figure, and can be refreshed.
+            number = QUANTITY.match(text, at)
+            if number and text.endswith(before, 0, at) and text.startswith(after, number.end()):
+                yield at, replace(piece, text=number[0])
+        elif text.startswith(piece.text, at):
+            is_touched = any(edit.start < end and start < edit.end for edit in edits)
+            is_placed = text.endswith(before, 0, at) or text.startswith(piece.text + after, at)
+            if is_placed and not is_touched:
+                yield at, piece
+
+
+def _shifted(offset: int, edits: Sequence[Edit]) -> int:
+    inside = next((edit.start for edit in edits if edit.start < offset < edit.end), offset)
+    return inside + sum(len(e.text) - (e.end - e.start) for e in edits if e.end <= inside)
+
+
+def _linked(pieces: Pieces, old: Sequence[DraftSentence]) -> Pieces:
+    """A sentence that only moved has its chips again."""
+    text = plain_text(pieces)
+    same = [sentence for sentence in old if sentence.text == text]
+    if any(sentence.pieces == pieces for sentence in same):
+        return pieces
+    if len(same) == 1 and not any(isinstance(piece, Inset) for piece in pieces):
+        return same[0].pieces
+    return pieces

@@ -1,0 +1,269 @@
+"""Turn an incoming text, be it a whole paper or some parts, into changes to the draft."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import zip_longest
+
+from rapidfuzz import fuzz
+
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.assistant.revisions.comparison import (
+    MIN_MOVED_RATIO,
+    Change,
+    Comparison,
+)
+from daibiao.papers.reports.assistant.revisions.matching import (
+    MIN_PARAGRAPH_LIKENESS,
+    IncomingOutline,
+    OutlineMatch,
+    Replacement,
+    pair_paragraphs,
+)
+from daibiao.papers.reports.assistant.revisions.outline import body_indexes, split_sections
+from daibiao.papers.reports.drafts.draft import BODY, ROWS, Draft
+from daibiao.papers.reports.writing.sheet.chat_remarks import OMISSION, Voice
+from daibiao.papers.reports.writing.sheet.incoming import (
+    FOOT_KINDS,
+    HEAD_KINDS,
+    Line,
+    UnusableAnswer,
+    bare_words,
+)
+from daibiao.text.documents.outline import parse_numbering
+
+MIN_SHOWN_LIKENESS = 0.1  # below it, two paragraphs are shown side by side only by their order
+
+
+class NotPlaced(Refused):
+    def __init__(self) -> None:
+        super().__init__(
+            "看不出这些文字是报告的哪一部分，正文没有改动。请选择它替换哪一部分，再查看改动。"
+        )
+
+
+def split_off_tables(text: str, draft: Draft) -> tuple[str, list[str]]:
+    """Return the text without tables and the draft's annexes, and the rows that the draft lacks."""
+    body = set(body_indexes(draft))
+    others = (p for n, p in enumerate(draft.paragraphs) if n not in body)
+    known = {bare_words(p.text) for p in others if p.kind not in HEAD_KINDS | FOOT_KINDS}
+    known -= {bare_words(draft.paragraphs[n].text) for n in body}
+    kept, rows = [], []
+    for line in text.splitlines():
+        words = bare_words(line.replace("|", "")).strip("-:")
+        has_cells = "\t" in line.strip() and "。" not in line and not parse_numbering(line.strip())
+        is_row = has_cells or line.lstrip().startswith("|")
+        if words and words in known:
+            continue
+        if not is_row:
+            kept.append(line)
+        elif words:
+            rows.append(line)
+    return "\n".join(kept), rows
+
+
+def compare_text(lines: Sequence[Line], draft: Draft, part: range | None = None) -> Comparison:
+    """Return the changes. The text stands for the paragraphs `part`, or is placed by its words.
+
+    Raises NotPlaced.
+    """
+    body = body_indexes(draft)
+    if part is not None and len(part) == 1:
+        return _compare_paragraph(lines, draft, part.start)
+    lines = [*_as_in_draft(lines, draft, body)]
+    frame, framing = _frame_changes(lines, draft, body)
+    own = {n: line for n, line in enumerate(lines) if n not in framing}
+    incoming = IncomingOutline(
+        split_sections(
+            (n, one.kind, one.text) for n, one in own.items() if one.voice is Voice.PAPER
+        ),
+        has_title=any(line.kind in HEAD_KINDS for line in lines),
+        omissions={n: line.text for n, line in own.items() if line.voice is Voice.OMISSION},
+    )
+    replacements, is_whole = _replacements(incoming, draft, part)
+    placed = [*frame]
+    for replacement in replacements:
+        placed += _changes(replacement, lines, draft)
+    for number, line in own.items():
+        if line.voice in {Voice.CHAT, Voice.DOUBTFUL}:
+            placed.append((number, _remark(number, line, placed)))
+    placed.sort(key=lambda pair: (pair[1].index, not pair[1].is_new, pair[0]))
+    return Comparison([c for _, c in placed if _differs(c, draft)], is_whole=is_whole)
+
+
+def _replacements(
+    incoming: IncomingOutline, draft: Draft, part: range | None
+) -> tuple[list[Replacement], bool]:
+    """Return what replaces what, and whether the text is the whole paper. Raises NotPlaced."""
+
+    def match_to(indexes: Sequence[int]) -> OutlineMatch:
+        old = ((n, draft.paragraphs[n].kind, draft.paragraphs[n].text) for n in indexes)
+        return OutlineMatch(split_sections(old), incoming)
+
+    body = body_indexes(draft)
+    if not incoming.sections:
+        raise UnusableAnswer("这些文字不像一份文稿，正文没有改动。")
+    if not body:
+        end = max(
+            (n + 1 for n, p in enumerate(draft.paragraphs) if p.kind in HEAD_KINDS), default=0
+        )
+        return [Replacement(end, new=[n for one in incoming.sections for n in one.lines])], True
+    match = match_to(body)
+    inside = [n for n in body if part is not None and n in part]
+    if match.is_whole or (inside == body and not incoming.omissions):
+        return match.replace_all(keeps_frame=inside != body), True
+    found = match.replace_parts()
+    # A model that was asked for one part may send its neighbours too.
+    headings = {n for n in body if draft.paragraphs[n].level}
+    has_others = any(one.new and headings.intersection(one.old) - {*inside} for one in found)
+    if inside and not (incoming.omissions or (has_others and len(incoming.sections) > 1)):
+        heading = draft.paragraphs[inside[0]]
+        if (
+            heading.level
+            and "。" not in heading.text
+            and incoming.sections[0].level != heading.level
+        ):
+            inside = inside[1:] or inside
+        return match_to(inside).replace_all(keeps_frame=False), False
+    if not found:
+        raise NotPlaced
+    return found, False
+
+
+def _compare_paragraph(lines: Sequence[Line], draft: Draft, index: int) -> Comparison:
+    """The text is meant for this one paragraph, whatever it looks like."""
+    old = draft.paragraphs[index]
+    own = [line for line in lines if line.voice is not Voice.OMISSION]
+    first = next((line for line in own if line.voice is not Voice.CHAT), None)
+    changes = []
+    for line in sorted(own, key=lambda one: one is not first):
+        is_remark = line is not first and line.voice is not Voice.PAPER
+        if len(own) == 1 and fuzz.ratio(line.text, old.text) >= MIN_MOVED_RATIO:
+            first, is_remark = line, False
+        change = _change(line, index + (line is not first), is_new=line is not first)
+        changes.append(change.model_copy(update={"is_afterword": is_remark, "kind": ""}))
+    return Comparison([change for change in changes if _differs(change, draft)])
+
+
+def _as_in_draft(lines: Sequence[Line], draft: Draft, body: Sequence[int]) -> Iterator[Line]:
+    """What the draft has already is no remark of a chat, and keeps its kind and its line breaks."""
+    known = {bare_words(p.text): p for p in draft.paragraphs}
+    texts = [draft.paragraphs[n].text for n in body]
+    waiting = [*reversed(lines)]
+    while waiting:
+        line = waiting.pop()
+        is_split = waiting and bare_words(line.text + waiting[-1].text) in known
+        if is_split and (waiting[-1].voice is Voice.CHAT or not parse_numbering(line.text)):
+            rest = waiting.pop()
+            line = replace(line, text=line.text + rest.text, cited=line.cited + rest.cited)
+        omission = OMISSION.search(line.text)
+        if same := known.get(bare_words(line.text)):
+            yield replace(line, kind=same.kind, voice=Voice.PAPER)
+        elif omission and omission.start() and parse_numbering(line.text):
+            yield replace(line, text=line.text[: omission.start()])
+            yield Line(omission[0], voice=Voice.OMISSION)
+        elif (
+            line.voice is not Voice.PAPER
+            and any(fuzz.ratio(line.text, text) >= MIN_MOVED_RATIO for text in texts)
+        ) or (
+            line.voice is Voice.DOUBTFUL
+            and pair_paragraphs(texts, [line.text], MIN_PARAGRAPH_LIKENESS)
+        ):
+            yield replace(line, voice=Voice.PAPER)
+        else:
+            yield line
+
+
+def _frame_changes(
+    lines: Sequence[Line], draft: Draft, body: Sequence[int]
+) -> tuple[list[tuple[int, Change]], set[int]]:
+    """Return the changes to title, greeting, signature and annexes, and the lines that they use.
+
+    What the text lacks of these stays, and so does our signature where a model has made one up.
+    """
+    inside, is_marked = set(body), any(line.has_mark for line in lines)
+    free = {n: p for n, p in enumerate(draft.paragraphs) if n not in inside and p.kind not in ROWS}
+    changes, used = [], set()
+    for number, line in enumerate(lines):
+        is_frame = line.kind in HEAD_KINDS | FOOT_KINDS
+        if not is_frame and line.voice is not Voice.CHAT:
+            continue
+        ratios = {n: fuzz.ratio(line.text, p.text) for n, p in free.items()}
+        kin = [
+            n
+            for n, p in free.items()
+            if (p.kind == line.kind if is_frame else ratios[n] >= MIN_MOVED_RATIO)
+        ]
+        if kin:
+            index = max(kin, key=ratios.__getitem__)
+            kind = free.pop(index).kind
+            if not (is_marked and kind in FOOT_KINDS):
+                changes.append((number, _change(replace(line, kind=kind), index)))
+        elif line.kind in HEAD_KINDS:
+            at = (
+                changes[-1][1].index + (not changes[-1][1].is_new)
+                if changes
+                else min(body, default=0)
+            )
+            changes.append((number, _change(line, at, is_new=True)))
+        elif line.kind in FOOT_KINDS:
+            at = max(body, default=len(draft.paragraphs) - 1) + 1
+            changes.append((number, _change(line, at, is_new=True)))
+        else:
+            continue
+        used.add(number)
+    return changes, used
+
+
+def _changes(
+    replacement: Replacement, lines: Sequence[Line], draft: Draft
+) -> Iterator[tuple[int, Change]]:
+    """Yield each change with the number of its line, pairing paragraphs that are alike."""
+    old, new, at = replacement.old, replacement.new, replacement.at
+    texts = [draft.paragraphs[n].text for n in old]
+    if len(old) == len(new) == 1 and _repeats_lead(lines[new[0]], texts[0]):
+        yield new[0], Change(index=at, text=texts[0])
+        return
+    pairs = pair_paragraphs(texts, [lines[n].text for n in new], MIN_SHOWN_LIKENESS)
+    done_old = done_new = 0
+    for new_end, old_end in [*pairs.items(), (len(new), len(old))]:
+        couples = [*zip_longest(old[done_old:old_end], new[done_new:new_end])]
+        couples += zip(old[old_end : old_end + 1], new[new_end : new_end + 1], strict=True)
+        for index, number in couples:
+            if index is None:
+                yield number, _change(lines[number], at, is_new=True)
+                continue
+            at = index + 1
+            if number is None:
+                yield -1, Change(index=index, text="", is_guess=replacement.is_guess)
+            else:
+                yield number, _change(lines[number], index)
+        done_old, done_new = old_end + 1, new_end + 1
+
+
+def _repeats_lead(line: Line, old: str) -> bool:
+    """Whether the line is only the heading with which the old paragraph begins."""
+    return (
+        line.kind != BODY
+        and bare_words(line.text).rstrip("。") == bare_words(old).partition("。")[0]
+    )
+
+
+def _change(line: Line, index: int, *, is_new: bool = False) -> Change:
+    kind = line.kind if line.kind in HEAD_KINDS | FOOT_KINDS else ""
+    return Change(index=index, text=line.text, is_new=is_new, cited=line.cited, kind=kind)
+
+
+def _remark(number: int, line: Line, placed: Sequence[tuple[int, Change]]) -> Change:
+    """Offer the line after the one that it follows."""
+    earlier = [pair for pair in placed if 0 <= pair[0] < number]
+    at = min(change.index for _, change in placed)
+    if earlier:
+        _, before = max(earlier, key=lambda pair: pair[0])
+        at = before.index + (not before.is_new)
+    return _change(line, at, is_new=True).model_copy(update={"is_afterword": True})
+
+
+def _differs(change: Change, draft: Draft) -> bool:
+    if change.is_new or not change.text:
+        return True
+    return bare_words(change.text) != bare_words(draft.paragraphs[change.index].text)

@@ -1,0 +1,218 @@
+"""Say what can be done with a borrowed sentence: delete it, or put the town's own in its place."""
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import reduce
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
+from daibiao.papers.reports.checking.borrowing.lookup import Borrowed, TownRecords
+from daibiao.papers.reports.checking.borrowing.particulars import ParticularKind
+from daibiao.papers.reports.checking.paper_layout import PaperLayout
+from daibiao.papers.reports.drafts.draft import MARKS, CutsAChip, Draft, Piece, chip
+from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.sentences import DraftSentence, chips_of, plain_text
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines.item_subjects import OPENING, figures_of
+from daibiao.papers.reports.writing.outlines.items import without_item_paragraph
+from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS, fault_paragraphs
+from daibiao.papers.reports.writing.outlines.standing import is_frame
+from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects
+from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
+from daibiao.papers.reports.writing.sentences.planning import plan_sentences
+
+MAX_LISTED = 3
+# What a list is of, by the words around it: the kind of record, and its detail. The first counts.
+_LISTS = (
+    ("技术", "practical_training", "topic"),
+    ("培训", "other_training", "topic"),
+    ("听取|审议", "special_report", "topic"),
+    ("视察|调研|检查", "inspection", "topic"),
+    ("实事|工程|项目", "finished_project", "name"),
+    ("产业|发展", "leader", "trade"),
+)
+_COUNTY_OFFICE = lazy_re("[县旗](?:人大|委|政府|人民)")
+_ITEM = lazy_re(f"[{ONE_TO_TEN}]是")
+_CLAUSE_END = lazy_re("[，；。！？]")
+_LABEL = lazy_re(rf"（[{ONE_TO_TEN}\d]+）|[{ONE_TO_TEN}]+[是、]|\d+[.、]")
+# A clause that only says on what occasion, so that the sentence stands without it.
+_OCCASION = lazy_re(
+    "(?:尤其是?|特别是)?(?:在.*[中下]|结合|按照|根据|围绕|依托|以.*为)|(?:计划|拟|将|定|争取|力争)[在于]?[^，]*[月旬日底前]，"
+)
+
+
+@dataclass(frozen=True)
+class Alternative:
+    """A button's `label`, the `words` that it writes or deletes, and the paper afterwards."""
+
+    label: str
+    words: str
+    draft: Draft
+    is_deletion: bool = False
+    asked: str = ""  # the borrowed words of its sentence
+
+    @property
+    def key(self) -> str:
+        """Changes with the words, so that a press does only what the page showed."""
+        return identity_of(self.asked, self.label, self.words)
+
+
+def alternatives_for(found: Sequence[Borrowed], draft: Draft, facts: Facts) -> list[Alternative]:
+    """Return those for the borrowed words of one sentence, the smallest change first."""
+    sentence, layout = found[0].sentence, PaperLayout(draft)
+    offered: list[Alternative] = []
+    for one in found:
+        with suppress(CutsAChip):
+            offered += _own_words(one, draft, facts, is_review=layout.is_review(sentence))
+        with suppress(CutsAChip):
+            offered += _without_clause(one, draft)
+    if layout.is_prose(sentence):
+        if any(
+            one.particular.kind not in {ParticularKind.COUNTY, ParticularKind.TERM} for one in found
+        ):
+            offered += _own_sentence(sentence, draft, facts, is_plan=layout.is_plan(sentence))
+        offered.append(Alternative("删去这一句", "", _without(draft, sentence), is_deletion=True))
+        named = (
+            one
+            for one in found
+            if one.particular.kind in {ParticularKind.NAME, ParticularKind.CAMPAIGN}
+        )
+        if later := {s for one in named for s in one.later if layout.is_prose(s)}:
+            last_first = sorted({sentence, *later}, key=lambda one: -one.start)
+            label, shorter = f"连同后面{len(later)}句都删去", reduce(_without, last_first, draft)
+            offered.append(Alternative(label, "", shorter, is_deletion=True))
+    asked = " ".join(one.quote for one in found)
+    return [*{one.draft: replace(one, asked=asked) for one in offered}.values()]
+
+
+def _own_words(
+    one: Borrowed, draft: Draft, facts: Facts, *, is_review: bool
+) -> Iterator[Alternative]:
+    """A list is replaced where it stands; a county, a term or a town wherever it is named."""
+    kind, start, end = one.particular.kind, one.particular.start, one.particular.end
+    records, town = TownRecords.of(facts), facts.scope.town
+    if kind is ParticularKind.LIST and is_review:
+        around = draft.text[end : one.sentence.end], draft.text[one.sentence.start : start]
+        if pieces := _own_list(around, facts):
+            yield Alternative("换成自己的", plain_text(pieces), draft.changed(start, end, pieces))
+        return
+    old, new = one.quote, ""
+    if kind is ParticularKind.COUNTY:
+        old, new = old[:3], f"{records.county_kind}人大"
+    elif kind is ParticularKind.TERM:
+        new = records.term
+    elif kind is ParticularKind.PLACE and town and old.endswith(("镇", "乡", "街道")):
+        new = town.name
+    elif kind is ParticularKind.PLACE and _COUNTY_OFFICE.match(draft.text, end - 1):
+        new = records.county_name
+    elif kind is ParticularKind.WRITER and town:
+        new = re.sub("(?<=..)(?:[镇乡]|街道)$", "", town.name)
+    if not new:
+        return
+    piece: Piece = chip(TOWN_FIGURE, new) if town and new == town.name else new
+    places = [m.span() for m in re.finditer(f"(?<![{ONE_TO_TEN}、]){old}", draft.text)]
+    asked = (one.sentence, *one.later)
+    for first, last in reversed(places):
+        if kind is ParticularKind.PLACE or any(
+            sentence.start <= first < sentence.end for sentence in asked
+        ):
+            draft = draft.changed(first, last, (piece,))
+    yield Alternative("换成自己的", new, draft)
+
+
+def _own_list(around: Sequence[str], facts: Facts) -> list[Piece]:
+    """Return the town's items for a list that has these words after and before it."""
+    fitting = (row for words in around for row in _LISTS if re.search(row[0], words))
+    if (row := next(fitting, None)) is None:
+        return []
+    _, kind, detail = row
+    cited = (facts.cite(record, detail) for record in facts.candidates(kind))
+    items = [*{item.text: item for item in cited if item and item.text != "其他"}.values()]
+    pieces: list[Piece] = []
+    for item in items[:MAX_LISTED]:
+        pieces += ["、", item]
+    return pieces[1:]
+
+
+def _without_clause(one: Borrowed, draft: Draft) -> Iterator[Alternative]:
+    """Yield the paper without the word's clause, or its part up to a semicolon."""
+    sentence, at = one.sentence, one.particular
+    text = draft.text.replace(MARK, MARK.replace("，", " "))  # the mark is no two clauses
+    label = _LABEL.match(text, sentence.start)
+    first = label.end() if label else sentence.start
+    for stops in ("，；", "；"):
+        start = max(first, *(text.rfind(stop, first, at.start) + 1 for stop in stops))
+        stop = re.compile(f"[{stops}]").search(text, at.end, sentence.end)
+        words = text[start : stop.end()] if stop else ""
+        is_whole = stops == "；" and not _ITEM.match(words)
+        is_aside = words.endswith("，") and (
+            _OCCASION.match(words) or at.kind is ParticularKind.CAMPAIGN
+        )
+        if stop and (is_whole or is_aside) and words.count("“") == words.count("”"):
+            shorter, words = draft.changed(start, stop.end(), ()), draft.text[start : stop.end()]
+            yield Alternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
+            return
+    # Any other clause may go if the town's numbers would otherwise go with the sentence.
+    start = max(first, *(text.rfind(stop, first, at.start) + 1 for stop in "，；"))
+    stop = _CLAUSE_END.search(text, at.end, sentence.end)
+    end = stop.start() if stop else sentence.end
+    start, end = (start - 1, end) if start > first else (start, end + 1)
+    counts = [c.start for c in draft.chips if c.chip.is_quantity]
+    own = [place for place in counts if sentence.start <= place < sentence.end]
+    words = draft.text[start:end]
+    is_apart = own and not any(start <= place < end for place in own)
+    if is_apart and all(words.count(left) == words.count(right) for left, right in ("“”", "《》")):
+        shorter = draft.changed(start, end, ())
+        yield Alternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
+
+
+def _own_sentence(
+    sentence: DraftSentence, draft: Draft, facts: Facts, *, is_plan: bool
+) -> Iterator[Alternative]:
+    """Yield what the records say on the sentence's subject, unless the paper says it elsewhere."""
+    is_of_one_subject = "；" not in sentence.text and not is_frame(sentence.pieces)
+    if not is_of_one_subject or facts.scope.register_slug or facts.scope.town is None:
+        return
+    if sentence.paragraph in fault_paragraphs(draft):  # no record says what fell short
+        return
+    mentions = {
+        key: sum(sentence.text.count(word) for word in subject.keywords)
+        for key, subject in offered_subjects().items()
+        if subject.proposal == is_plan and key not in {OPENING, SHORTCOMINGS}
+    }
+    key = max(mentions, key=mentions.__getitem__)
+    others = (one for one in draft.chips if not sentence.start <= one.start < sentence.end)
+    said = figures_of(one.chip for one in others)
+    recipe = new_recipe([key], Length.SHORT).changed(has_lead=False, is_embedded=True)
+    for new in plan_sentences(recipe, facts) if mentions[key] else ():
+        words = plain_text(new.pieces)
+        if chips_of(new.pieces) and words not in draft.text and not figures_of(new.pieces) & said:
+            label = _LABEL.match(draft.text, sentence.start)
+            start = label.end() if label else sentence.start
+            yield Alternative(
+                "整句换成今年的", words, draft.changed(start, sentence.end, new.pieces)
+            )
+            return
+
+
+def _without(draft: Draft, sentence: DraftSentence) -> Draft:
+    """Delete a sentence. Its 二是 stays if the item goes on; otherwise the later ones move up."""
+    paragraph, text = draft.paragraphs[sentence.paragraph], draft.text
+    end = draft.starts[sentence.paragraph] + len(paragraph.text)
+    if sentence.end - sentence.start == len(paragraph.text):
+        return without_item_paragraph(draft, sentence.paragraph, paragraph)
+    label = _LABEL.match(text, sentence.start)
+    if label and sentence.end < end and not _ITEM.match(text, sentence.end):
+        return draft.without(label.end(), sentence.end)
+    if label and _ITEM.fullmatch(label[0]):
+        number = ONE_TO_TEN.index(label[0][0]) + 1
+        for later in _ITEM.finditer(text, sentence.end, end):
+            if later[0] == f"{in_chinese(number + 1)}是" and text[later.start() - 1] in "。；":
+                draft = draft.changed(*later.span(), (f"{in_chinese(number)}是",))
+                number += 1
+    return draft.without(sentence.start, sentence.end)

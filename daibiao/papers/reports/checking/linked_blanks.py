@@ -1,0 +1,282 @@
+"""Write linked values into a draft's placeholders, and rewrite a number whose link changes."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.linked_values import LinkedValue, resolve
+from daibiao.papers.reports.checking.mentions import ValueMention
+from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.drafts.conversion import chip_and_unit
+from daibiao.papers.reports.drafts.draft import CutsAChip, Draft, Piece, Placed, chip, piece_text
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
+from daibiao.papers.reports.drafts.sentence_notes import own_notes
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.table_totals import with_column_sums
+from daibiao.papers.reports.drafts.template_places import BLANK, TemplatePlace, blank_for
+from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Links, merge_links
+from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.values import MULTIPLES
+
+BLANK_DAY = "X月X日"
+IN_A_PLAN = "写在今后的打算里，大模型对应的却是台账里已有的数，请核对"
+OF_THE_TOWN = "这一句说的是全镇的数，大模型对应的却是稿子所写对象自己的，请选定"
+_PERSONS = frozenset({"名", "位"})
+_PER = {times: word for word, times in MULTIPLES}
+
+
+@dataclass(frozen=True)
+class Filling:
+    """`pieces` take the place of `start:end`. Without a `linked` value it is unfilled again."""
+
+    start: int
+    end: int
+    pieces: tuple[Piece, ...]
+    linked: LinkedValue | None = None
+    key: str = ""  # of its place
+    why: str = ""  # the reason to leave it unfilled, although a model named a fact
+
+    @property
+    def text(self) -> str:
+        return "".join(map(piece_text, self.pieces))
+
+
+@dataclass(frozen=True)
+class FilledDraft:
+    """The offsets of the `fillings` are those of the draft as it was."""
+
+    draft: Draft
+    notes: list[MarginNote]
+    fillings: list[Filling]
+
+    def marked(self, links: Links) -> dict[str, Link]:
+        """Return those of the links that filled a place, marked as such."""
+        filled = (one.key for one in self.fillings if one.linked)
+        return {key: replace(links[key], has_filled=True) for key in filled}
+
+    @property
+    def summary(self) -> str:
+        filled = sum(one.linked is not None for one in self.fillings)
+        opened = len(self.fillings) - filled
+        parts = (filled and f"照台账填上{filled}处", opened and f"{opened}处程序先前填的数改回空着")
+        return "，".join(part for part in parts if part)
+
+
+def fill_from_links(
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    links: Links,
+    guessed: Collection[int] = (),
+    template: Sequence[TemplatePlace] = (),
+) -> FilledDraft:
+    """Fill the open places that have a link. No word that somebody wrote changes.
+
+    `guessed` are the offsets of chips that the program chose by itself, which a link replaces.
+    `template` says how a blank was written, in case it is opened again.
+    """
+    places = [place for key, place in reader.places.items() if key in links]
+    fillings = _as_in_template(_fillings(reader, places, links, guessed), reader.draft, template)
+    return _filled(reader, notes, links, places, fillings)
+
+
+def fill_as_chosen(
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    earlier: Links,
+    chosen: Links,
+    typed: Sequence[Filling] = (),
+    *,
+    template: Sequence[TemplatePlace] = (),
+) -> FilledDraft:
+    """Write what the clerk `typed`, and fill only the places whose links she has just `chosen`."""
+    links = merge_links(earlier, chosen)
+    places = [reader.places[key] for key in chosen if key in links]
+    fillings = [*_fillings(reader, places, links, ()), *typed]
+    for place in places:
+        changed = _refillings(reader, notes, earlier, place, links[place.key])
+        fillings += _as_in_template(changed, reader.draft, template)
+    return _filled(reader, notes, links, places, fillings)
+
+
+def without_fillings(
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    links: Links,
+    template: Sequence[TemplatePlace],
+) -> tuple[Draft, list[MarginNote]]:
+    """Return the draft with a blank for each value that was filled in, and its notes.
+
+    A number that somebody wrote stays, and is no chip any longer.
+    """
+    before, own = reader.draft, own_notes(reader.draft, notes)
+    changes = []
+    for key, place in reader.places.items():
+        placed = _chip_in(before, *place.span_in(before))
+        is_linked = key in links and links[key].has_filled
+        if place.is_blank or not (is_linked or (placed and place.mention.amount)):
+            continue
+        if placed and place.sentence.identity in own and not is_linked:
+            changes.append(Filling(placed.start, placed.end, (placed.chip.text,)))
+        else:
+            changes += _as_blank(place, before)
+    draft = _changed(before, _as_in_template(changes, before, template))
+    return draft, carry_notes(notes, before, draft)
+
+
+def _as_in_template(
+    changes: Iterable[Filling], draft: Draft, template: Sequence[TemplatePlace]
+) -> list[Filling]:
+    """Return the changes, with each reopened blank as the template had it."""
+    return [
+        replace(one, pieces=(blank_for(draft.text, one.start, one.end, template),))
+        if one.pieces == (BLANK,)
+        else one
+        for one in changes
+    ]
+
+
+def _changed(draft: Draft, changes: Sequence[Filling]) -> Draft:
+    for change in sorted(changes, key=lambda one: -one.start):
+        with suppress(CutsAChip):
+            draft = draft.changed(change.start, change.end, change.pieces)
+    return draft
+
+
+def _as_blank(place: ValueSpan, draft: Draft) -> list[Filling]:
+    said, (start, end) = place.mention, place.span_in(draft)
+    if placed := _chip_in(draft, start, end):
+        return [Filling(placed.start, placed.end, (BLANK,))]
+    if said.amount:
+        first, last = (start + at - said.start for at in said.amount.number)
+        return [Filling(first, last, (BLANK,))]
+    return [Filling(start, end, (BLANK_DAY,))] if said.time else []
+
+
+def _filled(
+    reader: PaperReader,
+    notes: Sequence[MarginNote],
+    links: Links,
+    places: Sequence[ValueSpan],
+    fillings: list[Filling],
+) -> FilledDraft:
+    before, own = reader.draft, own_notes(reader.draft, notes)
+    unchanged = [
+        place
+        for place in places
+        if not any(one.start in range(*place.span_in(before)) for one in fillings)
+    ]
+    unlinked = _unlinked_chips(before, [p for p in unchanged if p.sentence.identity in own], links)
+    draft = with_column_sums(_changed(before, [*fillings, *unlinked]))
+    if len([*sentences_of(draft)]) != len([*sentences_of(before)]):
+        raise Refused("空里只能填数字、日期或名称，没有改动。整句的话请到正文里写。")
+    carried = carry_notes(notes, before, draft)
+    return FilledDraft(*link_numbers(draft, carried, reader.period.book, links=links), fillings)
+
+
+def _refillings(
+    reader: PaperReader, notes: Sequence[MarginNote], earlier: Links, place: ValueSpan, link: Link
+) -> list[Filling]:
+    """Return the change to a value that was filled in, now that the clerk has chosen its link.
+
+    It takes the new link's value, or is a blank again. What somebody wrote is only compared.
+    """
+    draft, said, records = reader.draft, place.mention, reader.period.records
+    start, end = place.span_in(draft)
+    is_linked = place.key in earlier and earlier[place.key].has_filled
+    is_chip = _chip_in(draft, start, end) and place.sentence.identity not in own_notes(draft, notes)
+    if place.is_blank or draft.text.startswith(UNCHECKED, end) or not (is_linked or is_chip):
+        return []
+    linked = resolve(link, said, records) if link.operands else None
+    if linked and (words := linked.words_like(said, records.period.book_year)):
+        return [Filling(start, end, _pieces(words, place, linked), linked, place.key)]
+    return _as_blank(place, draft)
+
+
+def _fillings(
+    reader: PaperReader, places: Sequence[ValueSpan], links: Links, guessed: Collection[int]
+) -> Iterator[Filling]:
+    draft, records = reader.draft, reader.period.records
+    for place in places:
+        link, said, (start, end) = links[place.key], place.mention, place.span_in(draft)
+        placed = _chip_in(draft, start, end)
+        is_marked = said.amount is not None and draft.text.startswith(UNCHECKED, end)
+        is_guess = placed is not None and placed.start in guessed and not _links_to(link, placed)
+        if not (place.is_blank or is_marked or is_guess):
+            continue
+        linked = resolve(link, said, records) if link.operands else None
+        words = linked.words_like(said, records.period.book_year) if linked else ""
+        doubt = (
+            _doubt(linked, link, place, reader) if linked and link.linker is Linker.MODEL else ""
+        )
+        if linked and link.linker is not Linker.CLERK and _counts_persons_by_visits(said, linked):
+            words = ""
+        if linked and words and not doubt:
+            end += len(UNCHECKED) if is_marked else 0
+            words += missing_percent_sign(draft.text, start, linked.value.mention.family)
+            yield Filling(start, end, _pieces(words, place, linked), linked, place.key)
+        elif placed and is_guess and (linked or _withdraws(link, placed, reader)):
+            why = UNREAD_QUERY if link.is_unread else doubt
+            yield Filling(placed.start, placed.end, (BLANK,), why=why)
+
+
+def _withdraws(link: Link, placed: Placed, reader: PaperReader) -> bool:
+    """Whether the link says "no record" of a total that the request held."""
+    return not link.operands and reader.period.book.fact(placed.chip.code) is not None
+
+
+def _doubt(linked: LinkedValue, link: Link, place: ValueSpan, reader: PaperReader) -> str:
+    """Return why a model's link waits for the clerk; nothing if it may fill the place."""
+    if reader.layout.is_plan(place.sentence):
+        return IN_A_PLAN
+    if _is_quotient_for_a_count(link, place):
+        return f"大模型对应的是“{linked.value.name}”，是相除得来的，不是一个件数，请选定"
+    figure, is_subjects = reader.figure_at(place), any("@of=" in one.key for one in linked.facts)
+    is_of_town = figure.is_likely and not any("@of=" in code for code in figure.codes[:1])
+    has_owner = reader.period.book.facts.scope.subject is not None
+    return OF_THE_TOWN if has_owner and is_subjects and is_of_town else ""
+
+
+def _is_quotient_for_a_count(link: Link, place: ValueSpan) -> bool:
+    """Whether a division would fill a blank that is no percentage, multiple or average."""
+    said = place.mention
+    clause = place.sentence.text[: said.start].rpartition("，")[2]
+    is_ratio = said.family == "%" or said.words.endswith(("倍", "成", "百分点"))
+    return "/" in link.formula and not (is_ratio or "均" in clause or "每" in clause)
+
+
+def _counts_persons_by_visits(said: ValueMention, linked: LinkedValue) -> bool:
+    """Whether a total of 人次 would become so many 名, though some came more than once."""
+    total = linked.value.fact.total
+    is_of_visits = linked.exact is None and total is not None and total.unit == "人次"
+    return is_of_visits and said.amount is not None and said.amount.unit in _PERSONS
+
+
+def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, ...]:
+    """A total becomes a chip, so that it follows the records."""
+    total, amount = linked.value.fact.total, place.mention.amount
+    is_derived = linked.exact is not None or place.mention.is_exceeded
+    if is_derived or total is None or not total.code or amount is None:
+        return (words,)
+    if words[-1].isdecimal():  # a cell, whose 万 stands in its heading
+        return (chip(total.code, words, _PER.get(int(amount.scale), "")),)
+    return chip_and_unit(total.code, words)
+
+
+def _unlinked_chips(draft: Draft, places: Sequence[ValueSpan], links: Links) -> Iterator[Filling]:
+    """Yield as plain words each chip of another figure than its link's; a recount would move it."""
+    for place in places:
+        placed = _chip_in(draft, *place.span_in(draft))
+        if placed and not _links_to(links[place.key], placed):
+            yield Filling(placed.start, placed.end, (placed.chip.text,))
+
+
+def _chip_in(draft: Draft, start: int, end: int) -> Placed | None:
+    inside = (one for one in draft.chips if start <= one.start and one.end <= end)
+    return next((one for one in inside if not one.chip.cites_record), None)
+
+
+def _links_to(link: Link, placed: Placed) -> bool:
+    return not link.formula and [operand.key for operand in link.operands] == [placed.chip.code]

@@ -1,0 +1,139 @@
+"""Classify each sentence of a report by whether the registers back it."""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+from functools import cache
+from importlib.resources import files
+from itertools import zip_longest
+
+from django.db.models import TextChoices
+
+from daibiao.figures.codes import base_of
+from daibiao.papers.reports.drafts.evidence.effects import OUTLOOK, find_effects
+from daibiao.papers.reports.drafts.evidence.parts import NARROWED_BY, named_parts
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.values import Values
+from daibiao.records.events.columns import CAMPAIGN
+from daibiao.text.prose.lexicon.vocabulary import NO_NAMES, Names
+from daibiao.text.prose.segmentation import SENTENCE
+
+_NAMED_CAMPAIGN = re.compile("”(?:创建|主题|专项)?(?:活动|行动)|代表在行动")
+MAX_FIGURES = 6
+FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
+
+
+class Ground(TextChoices):
+    """What a reader may take a sentence for."""
+
+    PROVED = "proved", "有台账数字"
+    RELATED = "related", "只有相关数字"
+    CLAIM = "claim", "台账不能证明"
+    PLAN = "plan", "问题和打算"
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """`figures` are codes: those that stand in it, then those that say something of it.
+
+    `claims` are its parts that say what no register knows: that something grew, or got better.
+    """
+
+    start: int
+    end: int
+    quote: str
+    ground: Ground
+    figures: tuple[str, ...]
+    claims: tuple[str, ...] = ()
+
+
+@cache
+def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...], bool], ...]:
+    lines = files(__package__).joinpath("proofs.tsv").read_text("utf-8").splitlines()
+    rows = (line.split("\t") for line in lines if line and not line.startswith("#"))
+    return tuple(
+        (
+            re.compile(words.lstrip(FALLBACK_PREFIX)),
+            tuple(codes.split()),
+            words.startswith(FALLBACK_PREFIX),
+        )
+        for words, codes in rows
+    )
+
+
+def assess_sentences(
+    text: str,
+    bound: Iterable[tuple[int, str]],
+    values: Values,
+    names: Names = NO_NAMES,
+    skipped: Collection[int] = (),
+) -> Iterator[Sentence]:
+    """Yield each sentence, headings aside. `bound` are the places of the text's own figures.
+
+    A sentence is proved only by figures that stand in it. Figures on its subject are related.
+    Sentences that contain one of the offsets `skipped` are left out.
+    """
+    placed = sorted(bound)
+    claimed = list(find_effects(text))
+    outlook = OUTLOOK.search(text)
+    outlook_start = outlook.start() if outlook else len(text)
+    for match in (m for m in SENTENCE.finditer(text) if re.search("[。！？]", m[0])):
+        start, end, quote = match.start(), match.end(), match[0].strip()
+        if any(start <= at < end for at in skipped):
+            continue
+        own = [code for at, code in placed if start <= at < end]
+        claims = [effect for effect in claimed if start <= effect.start < end]
+        near = (code for effect in claims for code in effect.near)
+        own_bases = {base_of(code) for code in own}
+        others = (code for code in (*near, *_related_figures(quote)) if code not in own_bases)
+        codes = dict.fromkeys([*own, *_narrow(others, quote, names)])
+        known = [code for code in codes if _is_known(code, values, own)]
+        shown = tuple(known[: max(MAX_FIGURES, len(own) + 1)])
+        if set(own) - {TOWN_FIGURE}:
+            ground = Ground.PROVED
+        elif not claims and any(values[code].value for code in shown):
+            ground = Ground.RELATED
+        else:
+            ground = Ground.CLAIM
+        yield Sentence(
+            start,
+            end,
+            quote,
+            Ground.PLAN if start > outlook_start else ground,
+            shown,
+            tuple(effect.quote for effect in claims),
+        )
+
+
+def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
+    """A count that is not the total is no evidence, unless the text itself holds it."""
+    counted = values.get(code)
+    if counted is None or counted.value is None:
+        return False
+    return code in in_text or not counted.unfilled
+
+
+def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
+    """Replace each figure by the parts named; the town's attendance says nothing of a campaign."""
+    for code in codes:
+        if parts := named_parts(code, quote, names):
+            yield from parts
+        elif not (NARROWED_BY.get(code) == CAMPAIGN.field and _NAMED_CAMPAIGN.search(quote)):
+            yield code
+
+
+def _related_figures(quote: str) -> Iterator[str]:
+    """Yield the first figure of each subject in the sentence, then their further figures."""
+    lists_of_codes = [
+        codes
+        for words, codes, is_fallback in _subjects()
+        if not is_fallback and words.search(quote)
+    ]
+    if not lists_of_codes:
+        lists_of_codes = [
+            codes
+            for words, codes, is_fallback in _subjects()
+            if is_fallback and words.search(quote)
+        ][:1]
+    for codes in zip_longest(*lists_of_codes):
+        yield from filter(None, codes)

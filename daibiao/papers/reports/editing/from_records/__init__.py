@@ -1,0 +1,1 @@
+"""Start a built-in paper from the records, and suggest the cases and sentences that it lacks."""

@@ -1,0 +1,117 @@
+"""Find what a draft omits: subjects, starred records, registers not kept and silent towns."""
+
+from collections.abc import Collection
+
+from daibiao.core.places.models import County
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import figure_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines import BY_SLUG
+from daibiao.papers.reports.writing.outlines.composer import paper_recipe, subjects_in
+from daibiao.papers.reports.writing.outlines.sections import outlook_start
+from daibiao.papers.reports.writing.sentences.catalogue import (
+    covered_by,
+    highlight_of,
+    offered_subjects,
+    subjects,
+)
+from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe, write_paragraph
+from daibiao.papers.reports.writing.totals.counting import towns_without_rows
+
+# Events that a year's report must not pass over, each with its word and its figure.
+MAJOR_EVENTS = {
+    "election": ("换届", "elections.elected"),
+    "projects": ("实事", "livelihood.completed"),
+    "homes": ("代表之家", "homes.new"),
+}
+
+
+def usual_subjects(form: str, scope: Scope) -> list[str]:
+    """Return the subjects that such a report may have; one without a form may have any."""
+    if form in BY_SLUG and BY_SLUG[form].books and not scope.register_slug:
+        return []  # it would be filled from all events of the period at once
+    if form in BY_SLUG:
+        return [key for key in BY_SLUG[form].subjects if key not in {"occasion", "speaker"}]
+    return [key for key in offered_subjects() if key != "opening"] if scope.town else []
+
+
+def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
+    """Return what the records could say of each subject that no paragraph is written on."""
+    present = subjects_in(draft)
+    present |= covered_by(present)
+    missing = [key for key in usual_subjects(form, facts.scope) if key not in present]
+    usual = paper_recipe(BY_SLUG[form]) if form in BY_SLUG else new_recipe(())
+    usual = usual.changed(highlights=tuple(filter(highlight_of, present)))
+    texts = {key: write_paragraph(usual.changed(subjects=(key,)), facts).text for key in missing}
+    return {key: text for key, text in texts.items() if text and not _has_sentence_in(text, draft)}
+
+
+def unreported_events(draft: Draft, planned: Collection[str], facts: Facts) -> dict[str, str]:
+    """Return what the records say of each major event that the office's own outline lacks.
+
+    `planned` are the subjects that wait to replace last year's paragraphs.
+    """
+    if not (facts.scope.town and facts.scope.is_year and any(p.level for p in draft.paragraphs)):
+        return {}
+    review = Draft(draft.paragraphs[: outlook_start(draft)]).text
+    told = "。".join(sentence for sentence in review.split("。") if MARK not in sentence)
+    present = {*subjects_in(draft), *planned}
+    codes = {
+        key: code
+        for key, (word, code) in MAJOR_EVENTS.items()
+        if key not in present and word not in told
+    }
+    facts.count_figures(codes.values())
+    happened = (key for key, code in codes.items() if facts.number(code))
+    texts = {key: write_paragraph(new_recipe([key], Length.SHORT), facts).text for key in happened}
+    return {key: text for key, text in texts.items() if text}
+
+
+def _has_sentence_in(text: str, draft: Draft) -> bool:
+    """Whether a sentence of it was pasted or inserted there."""
+    return any(f"{sentence}。" in draft.text for sentence in text.split("。") if sentence)
+
+
+def unwritten_stars(draft: Draft, facts: Facts) -> list[tuple[RecordNote, str]]:
+    """Return the starred records that the draft does not quote, each with the reason."""
+    stars = [note for note in facts.notes.values() if note.is_starred]
+    written = facts.cited_addresses(placed.chip for placed in draft.chips) if stars else set()
+    return [
+        (note, _why_unwritten(note, facts))
+        for note in stars
+        if (note.book, note.row) not in written
+    ]
+
+
+def _why_unwritten(note: RecordNote, facts: Facts) -> str:
+    if sentences_about(note, facts):
+        return "点“写入新登记的事”；删掉过的，在那一段的“调整本段”里加回"
+    return "记录里没有可以引用的话（如要求保密、写有群众姓名），请打开记录补写事例"
+
+
+def unknown_subjects(keys: list[str], facts: Facts) -> list[str]:
+    """Return those subjects whose main figures are neither recorded nor stated."""
+    codes_by_subject = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
+    facts.count_figures(code for codes in codes_by_subject.values() for code in codes)
+    return [
+        key
+        for key, codes in codes_by_subject.items()
+        if not any(code in facts.stated or facts.counted(code) for code in codes)
+        and not BY_CODE[codes[0]].source.rows(facts.scope.towns, facts.scope.period).exists()
+    ]
+
+
+def missing_towns(draft: Draft, scope: Scope) -> dict[str, list[str]]:
+    """Return, by register, the towns that add nothing to the totals of a county's report."""
+    if not isinstance(scope.place, County):
+        return {}
+    figures = filter(None, (figure_of(placed.chip.code) for placed in draft.chips))
+    registers = {f.source.register.slug: f.source.register for f in figures if f.source.register}
+    missing = towns_without_rows(scope.place, scope.period, registers.values())
+    return {registers[slug].name: towns for slug, towns in missing.items() if towns}

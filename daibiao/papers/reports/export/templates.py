@@ -1,0 +1,131 @@
+"""Store past reports with their pictures and Word files, as templates of a town or a county."""
+
+from collections.abc import Collection
+from contextlib import suppress
+from dataclasses import replace
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.core.files.actions import attach_picture, detach_from_county_row, link_attachment
+from daibiao.core.files.queries import files_of
+from daibiao.core.places.models import County, Township
+from daibiao.core.places.shared_rows import as_shared, save_shared
+from daibiao.core.registers.actions import delete, save
+from daibiao.core.registers.author import Author
+from daibiao.lib.personal_numbers import NumberKind
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.export.word_files import read_word_file, store_upload
+from daibiao.papers.reports.models import Template
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.uploads.structure import SourceStructure, load_structure
+from daibiao.records.catalogue.reader import OUTSIDER, Reader
+
+
+@transaction.atomic
+def save_town_template(
+    *, township: Township, name: str, past: UploadedReport, by: Author
+) -> Template:
+    """Store a template, replacing one of the same name. Raises ValidationError or NotAllowed."""
+    given = past
+    name, past = without_residents(name, past, [township.pk])
+    existing = Template.with_deleted.filter(township=township, name=name).first()
+    template = existing or Template(township=township, name=name)
+    _fill(template, past)
+    save(row=template, township=township.pk, by=by)
+    attached = {file.brought: file for file in files_of(template)}
+    old = [file for digest, file in attached.items() if digest not in past.pictures]
+    if old:
+        delete(rows=old, township=township.pk, by=by, verb="detach")
+    for digest, picture in past.pictures.items():
+        if digest not in attached:
+            attach_picture(
+                row=template, township=township.pk, brought=digest, picture=picture, by=by
+            )
+    if file := store_upload(given, given.text):
+        link_attachment(attachment=file, row=template, township=township.pk, by=by)
+    return template
+
+
+@transaction.atomic
+def save_county_template(
+    *, county: County, name: str, past: UploadedReport, by: Author
+) -> Template:
+    """Every township of the county may begin a report from it; one of the same name is replaced.
+
+    Raises ValidationError, NotAllowed; then nothing is written.
+    """
+    by.must_write_county(county.pk)
+    towns = Township.objects.filter(county=county).values_list("pk", flat=True)
+    given = past
+    name, past = without_residents(name, past, [*towns])
+    existing = Template.objects.filter(county=county, name=name).first()
+    template = existing or Template(county=county, name=name)
+    _fill(template, past)
+    save_shared(row=template, by=by)
+    attached = {file.brought: file for file in files_of(template)}
+    old = [file for digest, file in attached.items() if digest not in past.pictures]
+    detach_from_county_row(attachments=old, by=by)
+    for digest in past.pictures.keys() - attached.keys():
+        picture = past.pictures[digest]
+        attach_picture(row=template, township=None, brought=digest, picture=picture, by=by)
+    # Every town gets this file. Where it names no resident, a telephone is the county's own.
+    names_residents = Reader(OUTSIDER, [*towns]).hide_people(given.text) != given.text
+    if file := store_upload(given, past.text if names_residents else given.text):
+        link_attachment(attachment=file, row=template, township=None, by=by)
+    return template
+
+
+def without_residents(
+    name: str, past: UploadedReport, towns: Collection[int]
+) -> tuple[str, UploadedReport]:
+    """Write 某 for residents and X in mobile numbers; every reader may start from a template.
+
+    The text keeps its length, so its pictures and notes keep their places.
+    """
+    reader = Reader(OUTSIDER, towns)
+
+    def anonymize(text: str) -> str:
+        signs = list(text)
+        for at, shown in enumerate(reader.star(text, {NumberKind.MOBILE})):
+            if shown != text[at]:
+                signs[at] = "某" if text[at].isalpha() else "X"
+        return "".join(signs)
+
+    return anonymize(name), replace(past, text=anonymize(past.text))
+
+
+def set_template_borrowed(*, template: Template, is_borrowed: bool, by: Author) -> None:
+    """Store whether a town's template is another office's. Raises NotAllowed."""
+    if template.township_id and template.is_borrowed != is_borrowed:
+        template.is_borrowed = is_borrowed
+        save(row=template, township=template.township_id, by=by)
+
+
+def set_template_deleted(*, template: Template, is_deleted: bool, by: Author) -> None:
+    """Take a town's template off every list, or bring it back. Raises NotAllowed."""
+    template.deleted_at = timezone.now() if is_deleted else None
+    save(row=template, township=template.township_id or 0, by=by)
+
+
+def words_to_fill(template: Template) -> tuple[str, SourceStructure]:
+    """Return a template's text and structure. Its Word file has the words without masks."""
+    with suppress(Refused):
+        if package := read_word_file(template):
+            upload = read_template(package)
+            return upload.text, upload.carried
+    return template.text, load_structure(template.headings, template.beside)
+
+
+def _fill(template: Template, past: UploadedReport) -> None:
+    template.text, template.beside = past.text, past.carried.as_json
+    template.headings, template.is_borrowed = dict(past.carried.headings), None
+    template.deleted_at = None
+
+
+@transaction.atomic
+def withdraw_template(*, template: Template, by: Author) -> None:
+    """Withdraw a template; reports that began from it keep their words. Raises NotAllowed."""
+    by.must_write_county(template.county_id or 0)
+    whole = Template.objects.filter(pk=template.pk)  # the log keeps all of it
+    delete(rows=whole, township=0, by=as_shared(by), verb="withdraw")

@@ -1,0 +1,107 @@
+"""Keep the Word or Excel file of a template, of its reports, and of their editions."""
+
+from contextlib import suppress
+
+from django.db.models import Model
+
+from daibiao.core.files.actions import IncomingFile, store_file
+from daibiao.core.files.models import Attachment
+from daibiao.core.files.queries import content_of, files_of
+from daibiao.core.files.rules import FileKind, FileRejected
+from daibiao.lib.id_numbers import mask_id_numbers
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.export.own_file import (
+    CannotCarry,
+    Spans,
+    fill_own_file,
+    with_hidden_words,
+)
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.records.catalogue.reader import Reader
+from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.reader_docx import all_words
+from daibiao.text.documents.reader_xlsx import all_cell_words, is_workbook
+from daibiao.text.documents.word_cleaning import without_hidden_content
+
+FILE_NAME = "原文件"  # it gets its ending from its content; the uploaded name may be a person's
+
+
+class NotForThisReader(Refused):
+    """原来的文件里有您的账号不能看的内容，只能按公文版式导出。"""
+
+
+def store_upload(upload: UploadedReport, shown_text: str) -> Attachment | None:
+    """Store an uploaded .docx or .xlsx with the masks of `shown_text` and of identity numbers.
+
+    Any other file gives None, and so does one with macros.
+    """
+    if upload.is_word_file:
+        with suppress(FileRejected, NotFillable, UnreadableDocument):
+            hidden = mask_id_numbers(shown_text)
+            return store_word_file(with_hidden_words(upload.package, upload.text, hidden))
+    return None
+
+
+def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
+    """Store the .docx that a draft was read from, if writing the draft back loses none of it."""
+    with suppress(Refused, NotFillable):
+        shown = all_words(without_hidden_content(package).package)
+        if shown is not None and all_words(fill_own_file(package, draft)) == shown:
+            upload = read_template(package)
+            return store_upload(upload, upload.text)
+    return None
+
+
+def store_word_file(content: bytes) -> Attachment:
+    """Raises FileRejected."""
+    return store_file(IncomingFile(FILE_NAME, content))
+
+
+def word_file_of(row: Model) -> Attachment | None:
+    """Return the row's own file, in Word or Excel."""
+    kinds = {FileKind.WORD, FileKind.SHEET}
+    return next((file for file in files_of(row) if file.kind in kinds), None)
+
+
+def own_ending(row: Model) -> str:
+    """Return the ending of the row's own file; docx if it has none."""
+    file = word_file_of(row)
+    return "xlsx" if file and file.kind == FileKind.SHEET else "docx"
+
+
+def read_word_file(row: Model) -> bytes | None:
+    """Return the row's file, if it has one. Raises CannotCarry if its bytes are lost."""
+    file = word_file_of(row)
+    try:
+        return content_of(file) if file else None
+    except FileNotFoundError as error:
+        raise CannotCarry("存着的原文件找不到了") from error
+
+
+def filled_file(report: Report, draft: Draft, highlighted: Spans = ()) -> bytes | None:
+    """Return the report's own file with this text; None if it has none. Raises CannotCarry."""
+    package = read_word_file(report)
+    if package and any(report.dress.values()):
+        raise CannotCarry("这份报告另设了版头或版记")
+    return fill_own_file(package, draft, highlighted) if package else None
+
+
+def layout_notice(report: Report, draft: Draft) -> str:
+    """Return why the report's own file cannot carry this text; nothing if it can, or has none."""
+    try:
+        filled_file(report, draft)
+    except CannotCarry as error:
+        return str(error)
+    return ""
+
+
+def require_readable(content: bytes, reader: Reader) -> None:
+    """Raise NotForThisReader if any words of the file, even a comment's, would be hidden."""
+    if reader.sees_everything:
+        return
+    words = all_cell_words(content) if is_workbook(content) else all_words(content)
+    if words is None or reader.clear(words) != words:
+        raise NotForThisReader(NotForThisReader.__doc__)

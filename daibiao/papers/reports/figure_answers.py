@@ -1,0 +1,170 @@
+"""Answer a typed question, or the county's pasted message, with figures and a sentence to copy."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from django.utils import timezone
+
+from daibiao.core.places.models import Township
+from daibiao.core.places.queries import period_of
+from daibiao.figures.basis import Basis
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import FigureResult
+from daibiao.figures.cut_off import counted_until
+from daibiao.figures.everyday import HOW_MANY, everyday_label, figure_with_own_name, split_unit
+from daibiao.figures.figure import OWN_DEPUTIES, Figure
+from daibiao.lib.date_text import format_day
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.queries import places_of
+from daibiao.papers.reports.reader.figure_search import match_figures, search_figures
+from daibiao.papers.reports.values import format_value
+from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.text.prose.periods import NamedPeriod, read_period
+
+MAX_QUESTIONS = 20
+MAX_OFFERS = 3
+ALL_DEPUTIES = "deputies.persons"
+_PRESENT = "现有"  # asks about today, whichever year was named before
+_NOT_THE_TOTAL = re.compile("[上下]一?[次回场]|每|平均|最[多少近]|还[差要]")
+# A one-line box turns the line breaks of a pasted message into spaces.
+_BETWEEN_QUESTIONS = re.compile(
+    r"[，,；;？?。：:\n]|(?<![0-9一二三四])、|、(?![0-9一二三四]{1,2}(?:月|季度))"
+    r"|(?<=[次人名条件个项起数率）)])\s|(?<![0-9])[（(]?[0-9]{1,2}[.．）)]"
+)
+
+
+@dataclass(frozen=True)
+class Value:
+    """`text` is empty where the registers give no value; `note` explains its `basis`."""
+
+    figure: Figure
+    text: str
+    basis: Basis = Basis.COUNTED
+    note: str = ""
+
+    @classmethod
+    def of(cls, total: FigureResult) -> Value:
+        return cls(total.figure, format_value(total.value), total.basis, total.note)
+
+    @property
+    def label(self) -> str:
+        return everyday_label(self.figure)
+
+    @property
+    def amount(self) -> str:
+        if not self.text:
+            return ""
+        return self.basis.prefix + self.text + self.figure.unit.strip("—")
+
+
+@dataclass(frozen=True)
+class Answer:
+    """One figure if the question names it plainly (`is_sure`); else the likeliest, or none.
+
+    `unclear_time` holds the words of a time that was not understood; `period` is then the year.
+    """
+
+    question: str
+    period: Period
+    values: tuple[Value, ...]
+    is_sure: bool
+    unclear_time: str = ""
+
+    @property
+    def days(self) -> str:
+        last = max(self.period.first, counted_until(self.period))
+        return f"{format_day(self.period.first)}至{format_day(last)}"
+
+
+def answer_questions(text: str, town: Township, year: int) -> list[Answer]:
+    """Return an answer for each part of the text that names a figure or asks how many.
+
+    A year or a part of one holds from where it is named. Plain words get no guesses.
+    """
+    answers: list[Answer] = []
+    period, unclear_time = None, ""
+    for question in _split_questions(text):
+        named = _read_time(question)
+        if named.words:
+            period = _period_meant(named, town, year, period)
+            unclear_time = named.words if named.is_unclear else ""
+        figures = _in_context(_figures_asked_for(named.rest), answers)
+        if town.is_street:  # its deputies are those of higher congresses
+            figures = [BY_CODE[ALL_DEPUTIES] if f.code == OWN_DEPUTIES else f for f in figures]
+        is_sure = len(figures) == 1 and not unclear_time
+        if not figures and HOW_MANY.search(named.rest):
+            figures = search_figures(named.rest, places_of(town))
+        if figures or HOW_MANY.search(named.rest):
+            period = period or period_of(town, year)
+            values = tuple(count_values(figures[:MAX_OFFERS], town, period))
+            answers.append(Answer(question, period, values, is_sure, unclear_time))
+    return answers
+
+
+def unanswered_parts(text: str, answers: Sequence[Answer]) -> list[str]:
+    """Return the parts of a message of several questions that were not understood as one."""
+    answered = {answer.question for answer in answers}
+    others = (part for part in _split_questions(text) if part not in answered)
+    return [part for part in others if _read_time(part).rest.strip()] if answers else []
+
+
+def _figures_asked_for(words: str) -> list[Figure]:
+    """The vocabulary reads sentences that count something, which 下次接待日是哪天 is not."""
+    match = match_figures(words)
+    _, unit = split_unit(words)
+    if match.is_by_vocabulary and (not unit or _NOT_THE_TOTAL.search(words)):
+        return []
+    return list(match.figures)
+
+
+def _split_questions(text: str) -> list[str]:
+    if figure_with_own_name(text):  # a name may hold a comma or a colon
+        return [text]
+    questions = (question.strip() for question in _BETWEEN_QUESTIONS.split(text))
+    return [question for question in questions if question][:MAX_QUESTIONS]
+
+
+def _read_time(question: str) -> NamedPeriod:
+    if figure_with_own_name(question):  # 上年结转 names no period
+        return NamedPeriod(rest=question)
+    named = read_period(question, timezone.localdate())
+    if not named.words and _PRESENT in question:
+        return NamedPeriod(rest=question, words=_PRESENT, years_back=0)
+    return named
+
+
+def _period_meant(named: NamedPeriod, town: Township, year: int, earlier: Period | None) -> Period:
+    """去年 is spoken from today, whichever `year` is selected.
+
+    A part of a year lies in the year that was named before it.
+    """
+    if named.names_a_year:
+        year = named.year_from(timezone.localdate().year)
+    elif earlier:
+        year = earlier.book_year
+    return named.part_of(year) or period_of(town, year)
+
+
+def count_values(figures: Sequence[Figure], town: Township, period: Period) -> Iterator[Value]:
+    totals = totals_of(town, period, figures) if figures else {}
+    return map(Value.of, totals.values())
+
+
+def _in_context(figures: list[Figure], earlier: Sequence[Answer]) -> list[Figure]:
+    """After 收了多少条, 办结多少 is asked of the same register."""
+    before = earlier[-1].values[0].figure.source if earlier and earlier[-1].is_sure else None
+    same = [figure for figure in figures if figure.source == before]
+    return same if len(same) == 1 else figures
+
+
+def sentence_to_copy(answers: Sequence[Answer], town: Township) -> str:
+    """Return the sure answers as a reply, each with its days; nothing if none is sure."""
+    by_days: dict[str, list[str]] = {}
+    for answer in answers:
+        if answer.is_sure and (value := answer.values[0]).text:
+            by_days.setdefault(answer.days, []).append(town.wording(value.label) + value.amount)
+    return "".join(
+        f"{town.name}{days}：{'，'.join(dict.fromkeys(values))}。"
+        for days, values in by_days.items()
+    )

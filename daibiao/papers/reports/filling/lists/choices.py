@@ -1,0 +1,324 @@
+"""What a page shows of a paper's lists, and the choices that a person makes there."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property
+
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of
+from daibiao.figures.register_queries.columns import ChoiceColumn
+from daibiao.figures.register_queries.roster import LEVEL
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.draft import piece_text
+from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.following import store_lists
+from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_name
+from daibiao.papers.reports.filling.lists.reading import heading_reader, propose_links
+from daibiao.papers.reports.filling.lists.records import (
+    ListedRecord,
+    follows_subject,
+    selected_rows,
+)
+from daibiao.papers.reports.filling.lists.registers import (
+    DEPUTIES,
+    ListedRegister,
+    listed_registers,
+)
+from daibiao.papers.reports.filling.lists.rows import WrittenList, write_lists
+from daibiao.papers.reports.filling.lists.settings import (
+    BY_HAND,
+    COLUMN,
+    FIGURE,
+    NOTHING,
+    OPEN,
+    SERIAL,
+    TICK,
+    TOWN,
+    ListSettings,
+    load_lists,
+)
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.owner_codes import (
+    code_for,
+    figures_countable_for,
+    sample_owner,
+)
+from daibiao.papers.reports.writing.facts.scope import Scope
+
+MAX_SAMPLES = 3
+SAMPLED_RECORDS = 8
+MAX_NAMES_OFFERED = 60  # of one column's values, as conditions
+Choice = tuple[str, str]  # a value and its label
+
+
+class ChoiceGone(Refused):
+    def __init__(self) -> None:
+        super().__init__("所选的内容不能用在这张表里，没有改动。请看过现在的表再选一次。")
+
+
+@dataclass(frozen=True)
+class Offer:
+    """A link for a column, with a few of the words that it would write."""
+
+    link: str
+    name: str
+    samples: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class ShownColumn:
+    """A column with its link's `name`, or else its `offers`. `notice` says why cells are empty."""
+
+    index: int
+    heading: str
+    link: str
+    name: str
+    offers: Sequence[Offer] = ()
+    notice: str = ""
+
+
+class ShownList:
+    """One list as a person may change it: what a row is, and what each column holds."""
+
+    def __init__(self, index: int, written: WrittenList, viewer: Author) -> None:
+        self.index, self.written, self.settings = index, written, written.settings
+        self.listed, self._scope = written.cells.listed, written.cells.scope
+        self._reader = heading_reader(self.listed, self._scope, viewer, "")
+
+    @cached_property
+    def records(self) -> Sequence[ListedRecord]:
+        """Those of its rows; while these are only offered, those that they would be."""
+        return self.written.records if self.settings.is_settled else self.written.cells.selected
+
+    @property
+    def is_typed(self) -> bool:
+        return self.settings.name_column is not None
+
+    @property
+    def deleted_rows(self) -> int:
+        """How many of the selected records a person has taken out of the list."""
+        return 0 if self.is_typed else len(self.written.cells.selected) - len(self.records)
+
+    @property
+    def conditions(self) -> list[Choice]:
+        """Each condition as `key=value`, with its words."""
+        pairs = ((key, one) for key, values in self.settings.conditions.items() for one in values)
+        return [(f"{key}={one}", _condition_name(self.listed, key, one)) for key, one in pairs]
+
+    @cached_property
+    def condition_choices(self) -> list[tuple[str, list[Choice]]]:
+        """The conditions that can be added, under the headings of their columns."""
+        taken = dict(self.conditions)
+        groups = (
+            (heading, [one for one in choices if one[0] not in taken])
+            for heading, choices in _condition_choices(self.listed, self._scope)
+        )
+        return [group for group in groups if group[1]]
+
+    @cached_property
+    def columns(self) -> list[ShownColumn]:
+        """The columns that can be linked, from the left."""
+        settings = self.settings
+        own = (at for at, one in enumerate(settings.headings) if one and at != settings.name_column)
+        return [self._column(at) for at in own]
+
+    @cached_property
+    def link_choices(self) -> list[tuple[str, list[Choice]]]:
+        """Every link that a column can get, in groups."""
+        return link_choices(self._reader)
+
+    @property
+    def order_choices(self) -> list[Choice]:
+        linked = (one for one in self.columns if one.link.startswith((COLUMN, FIGURE)))
+        return [("", self.listed.default_order), *((one.link, one.heading) for one in linked)]
+
+    @property
+    def order_name(self) -> str:
+        return dict(self.order_choices).get(self.settings.order) or self._name(self.settings.order)
+
+    def offers_for(self, at: int) -> ShownColumn:
+        """Return a column as it is shown while it has no link."""
+        offers = map(self._offer, self._reader.offers(self.settings.headings[at]))
+        return ShownColumn(at, self.settings.heading(at), OPEN, "", [*offers])
+
+    def _name(self, link: str) -> str:
+        return link_name(link, self.written.cells.columns)
+
+    def _column(self, at: int) -> ShownColumn:
+        link, heading = self.settings.links[at], self.settings.heading(at)
+        if link == OPEN:
+            return self.offers_for(at)
+        return ShownColumn(at, heading, link, self._name(link), notice=self._notice(link))
+
+    def _offer(self, link: str) -> Offer:
+        cells = self.written.cells.column(link, self.records[:SAMPLED_RECORDS])
+        words = dict.fromkeys("".join(map(piece_text, cell)) for cell in cells if cell)
+        return Offer(link, self._name(link), tuple(words)[:MAX_SAMPLES])
+
+    def _notice(self, link: str) -> str:
+        if not link.startswith((COLUMN, FIGURE)):
+            return ""
+        empty = sum(not cell for cell in self.written.cells.column(link, self.records))
+        why = self.written.cells.why_unknown(link, self.records) or "台账里没有登记"
+        return f"{empty}行空着：{why}" if empty else ""
+
+
+def lists_of(report: Report, viewer: Author) -> list[ShownList]:
+    """Return the lists that the report's text has. Raises TooManyRows."""
+    lists = load_lists(report.lists)
+    _, written = write_lists(draft_of_report(report), lists, Scope.of_report(report))
+    indexes = {id(settings): index for index, settings in enumerate(lists)}
+    return [ShownList(indexes[id(one.cells.settings)], one, viewer) for one in written]
+
+
+def open_place_at(
+    report: Report, offset: int, viewer: Author
+) -> tuple[ShownList | None, ShownColumn | None]:
+    """Return the list and the unlinked column that a blank stands for; no column for all rows."""
+    draft = draft_of_report(report)
+    index = draft.paragraph_at(offset)
+    at = draft.text.count("\t", draft.starts[index], offset)
+    with suppress(TooManyRows):
+        for shown in (one for one in lists_of(report, viewer) if index in one.written.rows):
+            if not shown.settings.is_settled:
+                return shown, None
+            if at in shown.settings.open_columns:
+                return shown, shown.offers_for(at)
+    return None, None
+
+
+def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
+    """Return every link that a column of this reader's register can get, in groups."""
+    listed, columns = reader.listed, reader.columns
+    owner = sample_owner(listed.subject_kind)
+    groups = {
+        "其他": [NOTHING, BY_HAND, SERIAL, TOWN],
+        listed.name: [COLUMN + name for name in columns],
+        "每一行各自的数": [
+            FIGURE + one.code for one in (figures_countable_for(owner) if listed.has_counts else ())
+        ],
+        "符合的打√": [f"{TICK}{name}={one}" for name in columns for one in columns[name].choices],
+    }
+    return [
+        (title, [(link, link_name(link, columns)) for link in links])
+        for title, links in groups.items()
+        if links
+    ]
+
+
+def is_possible_link(link: str, reader: HeadingReader) -> bool:
+    if link.startswith(FIGURE):
+        code, listed = link.removeprefix(FIGURE), reader.listed
+        is_figure = listed.has_counts and figure_of(code) is not None
+        return is_figure and bool(code_for(sample_owner(listed.subject_kind), code))
+    return any(link in dict(choices) for _, choices in link_choices(reader))
+
+
+def _condition_name(listed: ListedRegister, key: str, value: str) -> str:
+    column = listed.conditions[key]
+    selection = column.select(value)
+    label = selection.label if selection else value
+    return f"{label}级" if (listed.slug, key) == (DEPUTIES, LEVEL) else f"{column.heading}：{label}"
+
+
+def _condition_choices(listed: ListedRegister, scope: Scope) -> Iterator[tuple[str, list[Choice]]]:
+    for key, column in listed.conditions.items():
+        if isinstance(column, ChoiceColumn):
+            labels = {value: option.label for value, option in column.options.items()}
+        else:
+            names = selected_rows(listed, {}, scope).order_by(column.path).distinct()
+            used = filter(None, names.values_list(column.path, flat=True)[:MAX_NAMES_OFFERED])
+            labels = {name: name for name in used}
+        yield column.heading, [(f"{key}={value}", label) for value, label in labels.items()]
+
+
+# Changes. Each takes a list's settings and the reader of its headings, and raises ChoiceGone.
+
+Change = Callable[[ListSettings, HeadingReader, Scope], ListSettings]
+
+
+def change_list(*, report: Report, version: int, index: int, change: Change, by: Author) -> None:
+    """Apply a change to one list and write its rows again. The next paper on the form has it too.
+
+    Raises NotAllowed, Conflict, Refused; then nothing is written.
+    """
+    report.must_be_written_by(by)
+    if report.version != version:
+        raise Conflict(report)
+    lists, scope = load_lists(report.lists), Scope.of_report(report)
+    if index not in range(len(lists)):
+        raise ChoiceGone
+    reader = heading_reader(listed_registers()[lists[index].register_slug], scope, by, "")
+    lists[index] = change(lists[index], reader, scope).changed(digest="")
+    # No undo: it would bring back the rows without their settings.
+    store_lists(report, version, lists, by, None)
+
+
+def link_column(column: int, link: str) -> Change:
+    def change(settings: ListSettings, reader: HeadingReader, _: Scope) -> ListSettings:
+        is_column = column in range(len(settings.links)) and column != settings.name_column
+        if not (is_column and is_possible_link(link, reader)):
+            raise ChoiceGone
+        chosen = tuple(sorted({*settings.chosen, column}))
+        return settings.with_link(column, link).changed(chosen=chosen)
+
+    return change
+
+
+def set_condition(condition: str, *, is_wanted: bool) -> Change:
+    """`condition` is `key=value`. Several values of one column mean any of them."""
+    key, _, value = condition.partition("=")
+
+    def change(settings: ListSettings, reader: HeadingReader, scope: Scope) -> ListSettings:
+        offered = (
+            one for _, choices in _condition_choices(reader.listed, scope) for one in choices
+        )
+        if settings.name_column is not None or (is_wanted and condition not in dict(offered)):
+            raise ChoiceGone
+        others = tuple(one for one in settings.conditions.get(key, ()) if one != value)
+        conditions = settings.conditions | {key: (*others, value) if is_wanted else others}
+        return settings.changed(conditions={k: v for k, v in conditions.items() if v}, listed=())
+
+    return change
+
+
+def set_order(link: str, *, is_descending: bool) -> Change:
+    """An empty link is the register's own order."""
+
+    def change(settings: ListSettings, reader: HeadingReader, _: Scope) -> ListSettings:
+        if link and not (link.startswith((COLUMN, FIGURE)) and is_possible_link(link, reader)):
+            raise ChoiceGone
+        return settings.changed(order=link, is_descending=is_descending)
+
+    return change
+
+
+def confirm_rows(settings: ListSettings, _reader: HeadingReader, _scope: Scope) -> ListSettings:
+    """Take the rows that were offered, and bring back any that were deleted."""
+    return settings.changed(is_settled=True, unread="", listed=())
+
+
+def choose_register(slug: str, by: Author) -> Change:
+    """Let the rows be another register's, whose columns are linked anew."""
+
+    def change(settings: ListSettings, _: HeadingReader, scope: Scope) -> ListSettings:
+        listed = listed_registers().get(slug)
+        if listed is None or settings.name_column is not None:
+            raise ChoiceGone
+        links = propose_links(heading_reader(listed, scope, by, ""), settings.headings)
+        is_settled = follows_subject(listed, scope)
+        return settings.changed(
+            register_slug=slug,
+            links=links,
+            chosen=(),
+            conditions={},
+            order="",
+            listed=(),
+            is_settled=is_settled,
+            unread="" if is_settled else scope.subject_name,
+        )
+
+    return change

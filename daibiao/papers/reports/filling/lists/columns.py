@@ -1,0 +1,196 @@
+"""The columns that a list can show of a record, and their words."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from functools import cache, partial
+from typing import Any
+
+from daibiao.core.people.models.mandates import Party
+from daibiao.core.people.visibility import may_see
+from daibiao.core.registers.author import Author
+from daibiao.core.registers.columns import Column, Kind
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.core.registers.register import Register
+from daibiao.lib.date_text import format_day
+from daibiao.lib.sheets.table import Cell
+from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter
+from daibiao.office.exports.cells import follow_path, make_text_reader, shown_columns
+from daibiao.papers.reports.filling.lists.records import ListedRecord
+from daibiao.papers.reports.filling.lists.registers import DEPUTIES, ListedRegister, wordings_of
+from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.facts.own_columns import DISTRICT_LABEL
+
+NAME = "name"
+# A reader who may not see these gets them masked in any text. Other restricted columns have no
+# mask, so they go into no paper.
+_MASKED_KINDS = frozenset({Kind.PHONE, Kind.NAMES})
+_DAY_LABELS = ("时间", "日期")
+_VILLAGE_LABELS = ("所在村", "所属村", "村", "村别", "村名", "所在村社区")
+_OF_A_SPEAKER = frozenset({"village", "home"})  # they would tell who asked for secrecy
+
+
+@dataclass(frozen=True)
+class Showing:
+    """How cells are worded: as in an export, and as of the `cut_off` day."""
+
+    formatter: CellFormatter
+    cut_off: date
+
+
+Read = Callable[[ListedRecord, Showing], Cell]
+
+
+@dataclass(frozen=True)
+class ListColumn:
+    """`labels` are the headings under which a form asks for it, its own first.
+
+    Only who may see its `personal_data` can link it. `choices` are the words that it can hold.
+    """
+
+    labels: tuple[str, ...]
+    read: Read
+    kind: Kind = Kind.TEXT
+    unit: str = ""
+    choices: tuple[str, ...] = ()
+    personal_data: PersonalData | None = None
+
+    @property
+    def is_number(self) -> bool:
+        return self.kind in {Kind.NUMBER, Kind.MONEY}
+
+    def words(self, record: ListedRecord, showing: Showing) -> str:
+        value = self.read(record, showing)
+        if isinstance(value, date):
+            return format_day(value)
+        if isinstance(value, int | Decimal):
+            return format_number(value)
+        return "" if value is None or value == NOBODY else str(value)
+
+
+@cache
+def columns_of(listed: ListedRegister) -> Mapping[str, ListColumn]:
+    """Return the columns by name. No identity number and no remark is among them."""
+    if listed.register is None:
+        return {NAME: ListColumn(("村（社区）", *wordings_of(listed.slug, NAME)), _own_name)}
+    own = dict(_register_columns(listed, listed.register))
+    return own | _FURTHER_COLUMNS.get(listed.slug, {})
+
+
+def columns_for(listed: ListedRegister, viewer: Author, town: int) -> dict[str, ListColumn]:
+    """Return those that the viewer may put into a paper."""
+    return {
+        name: column
+        for name, column in columns_of(listed).items()
+        if column.personal_data is None or may_see(viewer, column.personal_data, town)
+    }
+
+
+def naming_columns(listed: ListedRegister) -> list[str]:
+    """Return the columns by which a form may name a row: its name or title, and its number."""
+    title = listed.register.title if listed.register else NAME
+    names = (title, title.removesuffix("__name"), "number")
+    return [name for name in dict.fromkeys(names) if name in columns_of(listed)]
+
+
+def names_of(record: ListedRecord, listed: ListedRegister, words: str) -> Sequence[str]:
+    """Return what a form may call the record whose naming column has these words."""
+    if listed.slug == DEPUTIES:
+        person = record.row.person
+        return person.name, f"{person.name}（{person.village or ''}）"
+    if listed.slug == "homes":
+        place = words.removesuffix("代表之家")
+        return words, place, f"{place}联络站", f"{place}代表联络站", f"{place}人大代表联络站"
+    if listed.slug == "groups":
+        return words, words.replace("代表小组", "小组"), words.replace("小组", "代表小组")
+    return (words,)
+
+
+def _register_columns(
+    listed: ListedRegister, register: Register
+) -> Iterator[tuple[str, ListColumn]]:
+    villages = [one for one in shown_columns(register) if one.kind is Kind.VILLAGE]
+    for column in shown_columns(register):
+        is_masked = column.kind in _MASKED_KINDS
+        if column.field.endswith("remark") or (column.restricted and not is_masked):
+            continue
+        taken = {
+            label for one in _FURTHER_COLUMNS.get(listed.slug, {}).values() for label in one.labels
+        }
+        others = (*column.aliases, *wordings_of(listed.slug, column.field))
+        others += _DAY_LABELS if column.field == register.day else ()
+        others += _VILLAGE_LABELS if [column] == villages and listed.slug != "homes" else ()
+        yield (
+            column.field,
+            ListColumn(
+                labels=(column.heading, *(label for label in others if label not in taken)),
+                read=partial(_read_column, register, column),
+                kind=column.kind,
+                unit=column.unit or ("元" if column.kind is Kind.MONEY else ""),
+                choices=tuple(map(str, column.choices.labels)) if column.choices else (),
+                personal_data=register.personal_data if column.restricted else None,
+            ),
+        )
+
+
+def _read_column(
+    register: Register, column: Column, record: ListedRecord, showing: Showing
+) -> Cell:
+    row = record.row
+    if getattr(row, "secret", False) and (column.restricted or column.field in _OF_A_SPEAKER):
+        return None
+    if record.seats and column.field == "level":
+        return "、".join(dict.fromkeys(column.label(seat.level) for seat in record.seats))
+    if column.kind is Kind.NAMES and isinstance(names := follow_path(row, [column.field]), str):
+        return names
+    return make_text_reader(register, column, showing.formatter)(row)
+
+
+def _own_name(record: ListedRecord, _: Showing) -> Cell:
+    return str(record.row.name)
+
+
+def _district(record: ListedRecord, _: Showing) -> Cell:
+    """A roster without districts has its 选区 as the village."""
+    return str(record.row.district or record.row.person.village or "")
+
+
+def _age(record: ListedRecord, showing: Showing) -> Cell:
+    born = [int(part) for part in record.row.person.birth.split("-") if part]
+    day = showing.cut_off
+    return day.year - born[0] - ([day.month, day.day] < born[1:]) if born else None
+
+
+def _is_party_member(record: ListedRecord, _: Showing) -> Cell:
+    party = record.row.person.party
+    return None if not party else "是" if party == Party.CPC else "否"
+
+
+def _has_day(field: str, record: ListedRecord, _: Showing) -> Cell:
+    """Without the day it may have happened unrecorded, if a later step is there."""
+    row = record.row
+    is_unclear = field != "concluded_on" and (row.result_class or row.concluded_on)
+    return "是" if getattr(row, field) else None if is_unclear else "否"
+
+
+def _of_lead(field: str, record: ListedRecord, _: Showing) -> Cell:
+    value: Any = follow_path(record.row, ["lead", field])
+    return str(value) if value else None
+
+
+_FURTHER_COLUMNS = {
+    DEPUTIES: {
+        "district": ListColumn(
+            (DISTRICT_LABEL, "选区", "所在选区", "所属选区", "选区名称", "当选选区"), _district
+        ),
+        "age": ListColumn(("年龄",), _age, Kind.NUMBER, "岁"),
+        "is_party_member": ListColumn(("是否党员", "是否中共党员"), _is_party_member),
+    },
+    "suggestions": {
+        "is_handed_over": ListColumn(("是否交办",), partial(_has_day, "handed_over_on")),
+        "is_replied": ListColumn(("是否答复",), partial(_has_day, "replied_on")),
+        "is_concluded": ListColumn(("是否办结",), partial(_has_day, "concluded_on")),
+        "lead_village": ListColumn(("代表所在村",), partial(_of_lead, "village")),
+    },
+}

@@ -1,0 +1,51 @@
+"""Keep the lists of a stored paper equal to the records."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
+from daibiao.papers.reports.filling.lists.settings import ListSettings, dump_lists, load_lists
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.scope import Scope
+
+_FOLLOWED = UndoableAction(words="已按台账更新了表里的各行", is_automatic=True)
+
+
+def follow_lists(report: Report, by: Author) -> None:
+    """Write the lists again if their records have changed. Raises Conflict, TooManyRows."""
+    if report.lists:
+        store_lists(report, report.version, load_lists(report.lists), by, _FOLLOWED)
+
+
+def store_lists(
+    report: Report,
+    version: int,
+    lists: Sequence[ListSettings],
+    by: Author,
+    action: UndoableAction | None,
+) -> None:
+    """Store these settings, and the text that they give. Raises Conflict, TooManyRows.
+
+    Without an `action` to undo, it raises Refused rather than drop a row with typed words.
+    """
+    old = draft_of_report(report)
+    with snapshot():
+        draft, written = write_lists(old, lists, Scope.of_report(report))
+    if action is None and (lost := len(typed_rows(old) - typed_rows(draft))):
+        raise Refused(f"这样会删去{lost}行手填的内容，没有改动。不要了的，请先在表里删去那几行。")
+    # A list whose headings were deleted keeps its settings, since an undo may bring them back.
+    new = {id(one.cells.settings): one.settings for one in written}
+    stored = dump_lists(new.get(id(one), one) for one in lists)
+    if draft == old and stored == report.lists:
+        return
+    with transaction.atomic():
+        if draft != old or action is None:
+            write_draft(report, version, draft, by, action, is_verified=True)
+        if Report.objects.filter(pk=report.pk, version=report.version).update(lists=stored):
+            report.lists = stored

@@ -1,0 +1,178 @@
+"""Say what a list's heading asks for: a link where every word is accounted for, else offers."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from daibiao.figures.codes import require_figure
+from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
+from daibiao.figures.subjects import SubjectKind
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.filling.lists.columns import ListColumn
+from daibiao.papers.reports.filling.lists.registers import ListedRegister, figures_worded
+from daibiao.papers.reports.filling.lists.settings import (
+    BY_HAND,
+    COLUMN,
+    FIGURE,
+    NOTHING,
+    OPEN,
+    SERIAL,
+    TICK,
+    TOWN,
+)
+from daibiao.papers.reports.filling.lists.titles import measure_in_title
+from daibiao.papers.reports.reader.label_counts import BlankContext, likely_labels, links_of_label
+from daibiao.papers.reports.reader.selection import OF_A_DEPUTY
+from daibiao.papers.reports.reader.setting import Frame
+from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
+from daibiao.papers.reports.reader.tables.headings import figure_for_headings, without_item_mark
+from daibiao.papers.reports.reader.tables.time_headings import split_time
+from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, sample_owner
+
+MAX_OFFERS = 3
+MIN_SHARED_CHARS = 0.5  # of the shorter of a heading and a column's name
+_SERIAL = lazy_re("序号?|序列|[Nn][Oo]\\.?")
+_TOWN = lazy_re("(?:所[在属])?(?:乡镇街道|乡镇|镇街|街道|镇|乡)(?:名称|别)?|填报单位")
+# People write these by hand, and an identity number is never written.
+_NOT_FILLED = lazy_re("备注|说明|.*(?:签[字名章到]|盖章|照片|身份证|银行|[卡账]号).*")
+_BRACKETS = lazy_re("[（(]([^（()）]*)[）)]")
+# What brackets may hold without narrowing their column: a unit, or how to fill it in.
+_HARMLESS = lazy_re(
+    "万?元|[人户场]次|[人名个次件条起户期份项票岁天%％㎡]|平方米|m2|m²|周岁|社区|村|居|街道|手机"
+    "|年月日?|.*[/／、填].*|[A-D]{3,4}类?"
+)
+_GROUP_OF_COLUMNS = lazy_re(".*(?:情况|信息)")
+_WITH_UNIT = lazy_re(
+    r"(?P<words>.+?)(?:(?P<trailing>[人户场]次|[次件条户])?数?)(?:[（(](?P<bracketed>\w{1,2})[）)])?"
+)
+_COUNTS = lazy_re("[（(](?:[人户场]次|[个次件条起户期份项])[）)]")
+
+
+@dataclass(frozen=True)
+class HeadingReader:
+    """Reads the headings of a list of one register, whose reader may see these `columns`."""
+
+    listed: ListedRegister
+    columns: Mapping[str, ListColumn]
+    frame: Frame
+    title: str = ""
+    only_offered: frozenset[str] = frozenset()
+
+    def own_link(self, headings: Sequence[str]) -> str:
+        """Return the link of a heading that is wholly a column's name, or one of its choices."""
+        if not headings or not all(map(_HARMLESS.fullmatch, _BRACKETS.findall("".join(headings)))):
+            return OPEN
+        *upper, last = map(bare_label, headings)
+        is_grouped = all(map(_GROUP_OF_COLUMNS.fullmatch, upper))
+        name = self._column_called("".join((*upper, last)))
+        name = name or (self._column_called(last) if is_grouped else "")
+        if name and (self.columns[name].is_number or not _COUNTS.search(headings[-1])):
+            return COLUMN + name
+        return self._tick(self._column_called("".join(upper[-1:])), last, is_grouped=is_grouped)
+
+    def link(self, headings: Sequence[str]) -> str:
+        """Return the link that the headings settle, or OPEN."""
+        last = bare_label("".join(headings[-1:]))
+        if not headings or _NOT_FILLED.fullmatch(last):
+            return NOTHING
+        if _SERIAL.fullmatch(last):
+            return SERIAL
+        if own := self.own_link(headings):
+            return OPEN if own.removeprefix(COLUMN) in self.only_offered else own
+        if _TOWN.fullmatch(last):
+            return TOWN
+        return SERIAL if last == "编号" else self._count(headings)
+
+    def offers(self, headings: Sequence[str]) -> list[str]:
+        """Return the links that the heading may mean, the likeliest first."""
+        words = "".join(map(bare_label, headings)).replace("是否", "")
+        scores = {name: _likeness(words, one.labels) for name, one in self.columns.items()}
+        ranked = sorted(scores, key=lambda name: -scores[name])
+        columns = [COLUMN + name for name in ranked if scores[name] >= MIN_SHARED_CHARS]
+        is_count = kind_of(headings[-1]) is CellKind.NUMBER if headings else False
+        counts = [*self._likely_counts(headings)] if is_count else []
+        return [*dict.fromkeys([*counts[:2], *columns, *counts])][:MAX_OFFERS]
+
+    @property
+    def _owner(self) -> Owner | None:
+        return sample_owner(self.listed.subject_kind) if self.listed.has_counts else None
+
+    def _column_called(self, words: str) -> str:
+        """建议类别 is the 类别 of a list of suggestions."""
+        bare = (words.removeprefix(noun) for noun in self.listed.nouns)
+        for wording in filter(None, dict.fromkeys([words, *bare])):
+            for name, column in self.columns.items():
+                if wording in column.labels:
+                    return name
+        return ""
+
+    def _tick(self, upper: str, words: str, *, is_grouped: bool) -> str:
+        """Return the link of a column that is ticked for one choice: A类 under 办理结果."""
+        names = [upper] if upper else [*self.columns] if is_grouped else []
+        fitting = [
+            f"{TICK}{name}={choice}"
+            for name in names
+            for choice in self.columns[name].choices
+            if words in {choice, bare_label(choice), bare_label(choice).removesuffix("类")}
+        ]
+        return fitting[0] if len(fitting) == 1 else OPEN
+
+    def _count(self, headings: Sequence[str]) -> str:
+        if self._owner is None or kind_of(headings[-1]) is not CellKind.NUMBER:
+            return OPEN
+        labels, time = split_time([*map(without_item_mark, headings)], self.frame)
+        # Where the columns are only periods, the title says what is counted.
+        labels = [label.replace("万元", "元") for label in labels or [self._measure_in_title]]
+        readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(labels[0]) else [labels]
+        for code in (self._worded("".join(one)) or figure_for_headings(one)[0] for one in readings):
+            if code and (timed := time.narrow(self._own(code))) and code_for(self._owner, timed):
+                return FIGURE + timed
+        return OPEN
+
+    @property
+    def _measure_in_title(self) -> str:
+        return measure_in_title(self.title, self.listed)
+
+    def _own(self, code: str) -> str:
+        is_deputy = self.listed.subject_kind is SubjectKind.DEPUTY
+        return OF_A_DEPUTY.get(code, code) if is_deputy else code
+
+    def _worded(self, heading: str) -> str:
+        """Return the figure of a known wording, unless the heading asks for another unit."""
+        match = _WITH_UNIT.fullmatch(heading)
+        links = figures_worded(self.listed.slug, match["words"]) if match else []
+        unit = (match["bracketed"] or match["trailing"] or "") if match else ""
+        codes = (link.removeprefix(FIGURE) for link in links)
+        units = {"人": "名", "次": "场次"}
+        return next(
+            (c for c in codes if not unit or require_figure(c).unit in {unit, units.get(unit)}), ""
+        )
+
+    def _likely_counts(self, headings: Sequence[str]) -> Iterator[str]:
+        labels, time = split_time(headings, self.frame)
+        labels = labels or [self._measure_in_title]
+        words = "".join(map(bare_label, labels))
+        if self._owner is None or not words:
+            return
+        unit = "".join(_BRACKETS.findall("".join(labels))[-1:])
+        for label, _ in likely_labels(words, unit, "", self.title, FIRST_IN_PARAGRAPH):
+            for link in links_of_label(label, BlankContext(words, unit)):
+                code = "" if link.formula else time.narrow(self._own(link.operands[0].key))
+                if code and code_for(self._owner, code):
+                    yield FIGURE + code
+
+
+def _likeness(heading: str, labels: Sequence[str]) -> float:
+    """The share of characters in common with the nearest label, and a little for their number."""
+    shared = ((len({*heading} & {*label}), min(len(heading), len(label))) for label in labels)
+    return max((size / length + size / 100 for size, length in shared if size > 1), default=0)
+
+
+def link_name(link: str, columns: Mapping[str, ListColumn]) -> str:
+    """Return what a person calls a link; "" for OPEN."""
+    name, _, choice = link.partition(":")[2].partition("=")
+    if link.startswith(FIGURE):
+        figure = require_figure(link.removeprefix(FIGURE))
+        return f"{figure.name}（{figure.unit}）"
+    if link.startswith((COLUMN, TICK)) and name in columns:
+        return columns[name].labels[0] + (f"为{choice}的打√" if choice else "")
+    return {SERIAL: "序号", TOWN: "乡镇名称", NOTHING: "不填", BY_HAND: "各行自己填"}.get(link, "")

@@ -1,0 +1,200 @@
+"""Find the lists of a form, and say what their rows and columns are."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.drafts.draft import Inset, Paragraph
+from daibiao.papers.reports.drafts.list_rows import join_cells
+from daibiao.papers.reports.filling.lists.cells import ListCells
+from daibiao.papers.reports.filling.lists.columns import columns_for, naming_columns
+from daibiao.papers.reports.filling.lists.headings import HeadingReader
+from daibiao.papers.reports.filling.lists.records import bare_name, follows_subject
+from daibiao.papers.reports.filling.lists.registers import (
+    DEPUTIES,
+    ListedRegister,
+    listed_registers,
+)
+from daibiao.papers.reports.filling.lists.settings import (
+    COLUMN,
+    NOTHING,
+    OPEN,
+    SERIAL,
+    ListSettings,
+)
+from daibiao.papers.reports.filling.lists.titles import read_title, title_among
+from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
+from daibiao.papers.reports.uploads.structure import SourceStructure
+from daibiao.papers.reports.writing.facts.own_columns import only_offered_columns
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.town_setting import frame_of
+from daibiao.text.prose.cells import is_blank_cell, is_number
+from daibiao.text.prose.normalization.tidy import tidy_text
+
+MIN_OWN_COLUMNS = 2
+MAX_REGISTERS_TRIED = 3  # for typed names, besides those that have counts
+
+
+@dataclass(frozen=True)
+class FoundList:
+    """`own_rows` are those that the form has named, and its total, as a paper words them."""
+
+    shape: ListShape
+    settings: ListSettings
+    own_rows: Sequence[Paragraph] = ()
+
+
+@dataclass(frozen=True)
+class FormLists:
+    """The lists of a form, and its `text` and `structure` without their rows, at the same offsets.
+
+    The rest of the form is filled like any template, and does not have to read those rows.
+    """
+
+    text: str
+    structure: SourceStructure
+    found: Sequence[FoundList] = ()
+
+
+def read_lists(text: str, structure: SourceStructure, scope: Scope, by: Author) -> FormLists:
+    """Return the lists of a text that was read with its blanks. A county's paper has none."""
+    town, found = scope.town, list[FoundList]()
+    joins = {one.at: one.joins for one in structure.held if one.joins}
+    for shape in find_list_shapes(text) if town and not scope.is_of_event else ():
+        if town and (settings := _ShapeReader(shape, scope, town, by).settings()):
+            sides = _joins_in(shape.rows[0], joins).items()
+            settings = settings.changed(merged=tuple(at for at, side in sides if side == "left"))
+            found.append(FoundList(shape, settings, [*_own_rows(shape, text, joins)]))
+    for shape in (one.shape for one in found):
+        lines = text[shape.start : shape.end].split("\n")
+        emptied = "\n".join(" " * len(line) for line in lines)
+        text = text[: shape.start] + emptied + text[shape.end :]
+        held = (one for one in structure.held if not shape.start <= one.at <= shape.end)
+        structure = replace(structure, held=tuple(held))
+    return FormLists(text, structure, found)
+
+
+def heading_reader(listed: ListedRegister, scope: Scope, by: Author, title: str) -> HeadingReader:
+    columns = columns_for(listed, by, scope.key_origin)
+    only_offered = only_offered_columns(scope) if listed.slug == DEPUTIES else frozenset()
+    return HeadingReader(listed, columns, frame_of(scope), title, only_offered)
+
+
+def propose_links(reader: HeadingReader, headings: Sequence[Sequence[str]]) -> tuple[str, ...]:
+    """Return each column's link. Two headings that seem to ask for the same are not both right."""
+    links = [*map(reader.link, headings)]
+    return tuple(
+        OPEN if link.startswith(COLUMN) and link in links[:at] else link
+        for at, link in enumerate(links)
+    )
+
+
+class _ShapeReader:
+    def __init__(self, shape: ListShape, scope: Scope, town: Township, by: Author) -> None:
+        self.shape, self.scope, self.town, self.by = shape, scope, town, by
+        self.title = title_among(shape.above)
+
+    def settings(self) -> ListSettings | None:
+        """Return None for a table that lists no records."""
+        if self.shape.is_typed:
+            return next(self._of_typed_names(), None)
+        return next(self._of_spare_rows(), None)
+
+    def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:
+        """Return each register, how many headings are its own, and if the title names it."""
+        ranked = []
+        for listed in listed_registers().values():
+            reader = heading_reader(listed, self.scope, self.by, self.title)
+            own = {*map(reader.own_link, self.shape.headings)} - {OPEN}
+            named = max((len(noun) for noun in listed.nouns if noun in self.title), default=0)
+            has_name = any(COLUMN + name in own for name in naming_columns(listed)[:1])
+            ranked.append(
+                ((len(own) + bool(named) + has_name, named), (reader, len(own), bool(named)))
+            )
+        return [one for _, one in sorted(ranked, key=lambda pair: pair[0], reverse=True)]
+
+    def _of_spare_rows(self) -> Iterator[ListSettings]:
+        reader, own, is_named = self._ranked()[0]
+        listed, settings = reader.listed, self._settings(reader)
+        has_name = any(COLUMN + name in settings.links for name in naming_columns(listed))
+        is_list = own >= MIN_OWN_COLUMNS or (has_name and (is_named or listed.has_counts))
+        # The only row of a paper on one deputy is that deputy's.
+        is_subject = self.scope.subject and self.scope.subject.kind is listed.subject_kind
+        # A town's row of totals has counts under headings that some register has as columns.
+        is_one_row = len(self.shape.rows) == 1 and not (has_name or SERIAL in settings.links)
+        if is_list and not (is_subject or is_one_row):
+            county = self.town.county.name if self.town.county else ""
+            names = (self.town.name, county, self.scope.subject_name)
+            title = read_title(self.title, listed, names)
+            unread = title.unread if follows_subject(listed, self.scope) else names[-1]
+            yield settings.changed(
+                conditions=title.conditions,
+                is_settled=not unread,
+                unread=unread,
+                spare_rows=len(self.shape.rows),
+            )
+
+    def _of_typed_names(self) -> Iterator[ListSettings]:
+        ranked = self._ranked()
+        likely = [reader for reader, own, _ in ranked[:MAX_REGISTERS_TRIED] if own]
+        counted = [reader for reader, *_ in ranked if reader.listed.has_counts]
+        for reader in {one.listed: one for one in (*likely, *counted)}.values():
+            settings = self._settings(reader)
+            for column in self._typed_columns(settings):
+                named = settings.with_link(column, NOTHING).changed(name_column=column)
+                if self._has_only_names(named) and self._names_records(named):
+                    yield named
+
+    def _typed_columns(self, settings: ListSettings) -> list[int]:
+        first = enumerate(self.shape.rows[0][: len(settings.links)])
+        typed = (at for at, cell in first if cell.text and not is_blank_cell(cell.text))
+        return [at for at in typed if settings.links[at] != SERIAL]
+
+    def _has_only_names(self, settings: ListSettings) -> bool:
+        """A table with written counts is checked or renewed cell by cell instead."""
+        return not any(
+            is_number(cell.text) and not is_blank_cell(cell.text)
+            for row in self.shape.rows
+            for at, (cell, link) in enumerate(zip(row, settings.links, strict=False))
+            if at != settings.name_column and not link.startswith((SERIAL, COLUMN, NOTHING))
+        )
+
+    def _names_records(self, settings: ListSettings) -> bool:
+        """Whether at least half of the rows name a record, and none names one twice."""
+        column = settings.name_column or 0
+        names = [bare_name(row[column].text) for row in self.shape.rows if row[column:]]
+        if len({*names}) < len(self.shape.rows) / 2 + 0.5:
+            return False
+        known = ListCells(settings, self.scope, self.town).by_name
+        return 2 * sum(name in known for name in names) >= len(self.shape.rows)
+
+    def _settings(self, reader: HeadingReader) -> ListSettings:
+        """A column without any blank holds a formula or the form's own words."""
+        links, rows = propose_links(reader, self.shape.headings), self.shape.rows
+        asked = {at for row in rows for at, cell in enumerate(row) if is_blank_cell(cell.text)}
+        return ListSettings(
+            header=self.shape.header,
+            headings=self.shape.headings,
+            register_slug=reader.listed.slug,
+            links=tuple(
+                link or (OPEN if at in asked else NOTHING) for at, link in enumerate(links)
+            ),
+        )
+
+
+def _joins_in(row: Row, joins: Mapping[int, str]) -> dict[int, str]:
+    """Return the side to which each merged cell of a row is joined, by column."""
+    return {at: joins[cell.start] for at, cell in enumerate(row) if cell.start in joins}
+
+
+def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator[Paragraph]:
+    tidy = tidy_text(text)
+    numbered = (row for row in shape.spare_below if any(cell.text.strip("_") for cell in row))
+    for row in filter(None, (*(shape.rows if shape.is_typed else ()), *numbered, shape.total)):
+        merged = _joins_in(row, joins)
+        spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
+        yield join_cells(
+            (Inset(joins=merged[at]) if at in merged else tidy.text[start:end],)
+            for at, (start, end) in enumerate(spans)
+        )

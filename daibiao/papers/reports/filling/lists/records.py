@@ -1,0 +1,105 @@
+"""Select the records that a list shows, as they stood on the paper's cut-off day."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import QuerySet
+
+from daibiao.core.people.models.mandates import Level
+from daibiao.core.places.models import Township
+from daibiao.core.registers.past_view import rewind
+from daibiao.figures.subjects import Subject, rows_of_subject
+from daibiao.office.exports.rows import rows_of
+from daibiao.papers.reports.filling.lists.registers import DEPUTIES, ListedRegister
+from daibiao.papers.reports.writing.facts.owner_codes import Owner
+from daibiao.papers.reports.writing.facts.scope import Scope
+
+MAX_LISTED_ROWS = 2000
+Conditions = Mapping[str, Sequence[str]]
+
+
+@dataclass(frozen=True)
+class ListedRecord:
+    """`key` is counted from the town's. `owner` is whom figures are counted for in its row.
+
+    For a deputy, `row` is a seat, and `seats` are all that the person holds.
+    """
+
+    key: int
+    row: Any
+    owner: Owner | None = None
+    seats: tuple[Any, ...] = ()
+
+
+def selected_rows(listed: ListedRegister, conditions: Conditions, scope: Scope) -> QuerySet[Any]:
+    """Return the rows of the paper's period and subject that meet the conditions."""
+    rows = listed.source.rows(scope.towns, scope.period).filter(listed.where(scope.period))
+    if not listed.source.day and any(
+        one.name == "year" for one in rows.model._meta.concrete_fields
+    ):
+        rows = rows.filter(year=scope.year)
+    for key, values in conditions.items():
+        column = listed.conditions.get(key)
+        selections = [*filter(None, map(column.select, values))] if column else []
+        if not selections:
+            return rows.none()
+        rows = rows.filter(reduce(or_, (one.where for one in selections))(scope.period))
+    if scope.subject and (own := rows_of_subject(listed.source, scope.subject)):
+        rows = rows.filter(own(scope.period))
+    return rows
+
+
+def follows_subject(listed: ListedRegister, scope: Scope) -> bool:
+    """Whether the rows can be narrowed to the paper's subject, if it has one."""
+    return scope.subject is None or rows_of_subject(listed.source, scope.subject) is not None
+
+
+def load_records(
+    listed: ListedRegister, conditions: Conditions, scope: Scope, town: Township
+) -> list[ListedRecord]:
+    """Return them in their register's order; one more than MAX_LISTED_ROWS at the most."""
+    selected, register = selected_rows(listed, conditions, scope), listed.register
+    if register is None:
+        return [ListedRecord(one.pk - town.pk, one, one.name) for one in selected.order_by("pk")]
+    rows = rows_of(register, town, None).filter(pk__in=selected.values("pk"))
+    view = register.volume_view or register.past_view
+    if listed.slug == DEPUTIES:
+        seats = rows_of(register, town, None).filter(listed.where(scope.period))
+        seats = seats.filter(person__in=selected.values("person")).select_related("district")
+        return _deputies(rewind(view, seats, scope.cut_off), listed, town)
+    kind = listed.subject_kind
+    return [
+        ListedRecord(row.pk - town.pk, row, Subject(kind, row.pk - town.pk) if kind else None)
+        for row in rewind(view, rows[: MAX_LISTED_ROWS + 1], scope.cut_off)
+    ]
+
+
+def _deputies(seats: Iterable[Any], listed: ListedRegister, town: Township) -> list[ListedRecord]:
+    """Return each person once, by the town's own seat if any, in the order of districts."""
+    by_person: dict[int, list[Any]] = {}
+    for seat in sorted(seats, key=lambda one: (one.level != Level.TOWNSHIP, one.pk)):
+        by_person.setdefault(seat.person_id - town.pk, []).append(seat)
+    kind = listed.subject_kind
+    records = (
+        ListedRecord(key, own[0], Subject(kind, key) if kind else None, tuple(own))
+        for key, own in by_person.items()
+    )
+    return sorted(records, key=lambda one: getattr(one.row.district, "number", MAX_LISTED_ROWS))
+
+
+def bare_name(words: str) -> str:
+    """Return a typed name, number or title as it is compared: 王　芳 is 王芳, and 第03号 is 3."""
+    bare = "".join(sign for sign in words if sign.isalnum())
+    number = bare.removeprefix("第").removesuffix("号")
+    return str(int(number)) if number.isdecimal() else bare
+
+
+def index_by_name(named: Iterable[tuple[ListedRecord, Iterable[str]]]) -> dict[str, ListedRecord]:
+    """Return the records by each of their names. A name that two bear is nobody's."""
+    pairs = [(name, record) for record, names in named for name in {*map(bare_name, names)} - {""}]
+    bearers = Counter(name for name, _ in pairs)
+    return {name: record for name, record in pairs if bearers[name] == 1}

@@ -1,0 +1,99 @@
+"""Write the text of a paper that an upgrade made from a stored Excel form.
+
+A backup's files are restored after its migrations, so those could not read the workbook.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from django.db import transaction
+
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import figure_of
+from daibiao.lib.cell_names import cell_name
+from daibiao.lib.refusal import Refused
+from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.drafts.chip_values import number_of
+from daibiao.papers.reports.drafts.conversion import draft_as_written
+from daibiao.papers.reports.drafts.draft import Draft, Piece, chip
+from daibiao.papers.reports.drafts.table_totals import with_column_sums
+from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.export.word_files import read_word_file
+from daibiao.papers.reports.filling.lists.form_key import form_key
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign, unfilled_offices
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form
+from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.text.documents.reader_xlsx import workbook_lines
+
+_READ = UndoableAction(words="已读入原来的表，按台账填好", is_automatic=True)
+Address = tuple[str, str]  # sheet and place
+
+
+def write_stored_sheet(report: Report, by: Author) -> None:
+    """Fill the workbook's cells from `sheet_cells`, which is then emptied. Raises Conflict.
+
+    A workbook that is lost or unreadable leaves the paper as it is, to be tried again.
+    """
+    try:
+        package = read_word_file(report) if report.sheet_cells else None
+        upload = read_template(package) if package else None
+    except Refused:
+        return
+    if package is None or upload is None:
+        return
+    if not report.sheet_cells["typed"]:
+        _take_period_of_title(report, upload.text)
+    draft = draft_as_written(upload.text, upload.carried, str)
+    alignment = Alignment(upload.text, draft.text)
+    spans = {address: alignment.span(*span) for address, span in _cell_spans(package)}
+    filled = sorted(_fillings(report, spans, draft), key=lambda one: one[0], reverse=True)
+    for (start, end), pieces in filled:
+        draft = draft.changed(start, end, pieces)
+    name = report.name
+    with transaction.atomic():
+        write_draft(report, report.version, with_column_sums(draft), by, _READ, is_verified=True)
+        report.sheet_cells, report.form_key = {}, form_key(upload.text)
+        fields = ("sheet_cells", "form_key", "year", "first", "last", "name")
+        report.name = name  # a new title would have renamed it
+        Report.objects.filter(pk=report.pk).update(**{one: getattr(report, one) for one in fields})
+
+
+def _take_period_of_title(report: Report, text: str) -> None:
+    """Without typed numbers a form had no period of its own, and was filled for its title's."""
+    named = period_of_form(text)
+    year = named.year or report.year
+    period = named.part_of(year) or (report.township and period_of(report.township, year))
+    if period:
+        report.year, report.first, report.last = year, period.first, period.last
+
+
+def _cell_spans(package: bytes) -> Iterator[tuple[Address, tuple[int, int]]]:
+    at = 0
+    for line in workbook_lines(package):
+        for column, cell in zip(line.columns, line.cells, strict=True):
+            if cell:
+                yield (line.sheet, cell_name(line.row + 1, column)), (at, at + len(cell))
+            at += len(cell) + 1
+
+
+def _fillings(
+    report: Report, spans: Mapping[Address, tuple[int, int]], draft: Draft
+) -> Iterator[tuple[tuple[int, int], Sequence[Piece]]]:
+    """A typed number stands above a link, and a total that is not known stays a blank."""
+    typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
+    linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
+    codes = [code for code in linked.values() if figure_of(code)]
+    context = wanted_in(Scope.of_report(report), report.year, codes)
+    for end in unfilled_offices(draft.text):
+        yield (end, end), (chip(TOWN_FIGURE, report.place.name), "人大")
+    for address, span in spans.items():
+        counted = context.values.get(linked.get(address, ""))
+        if address in typed:
+            yield span, (typed[address],)
+        elif counted and not counted.unfilled and (words := number_of(counted.code, "", context)):
+            sign = missing_percent_sign(draft.text, span[0], counted.unit)
+            yield span, (chip(counted.code, words), sign)

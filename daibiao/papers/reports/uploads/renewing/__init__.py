@@ -1,0 +1,16 @@
+"""Turn a past report into this year's; what cannot be bound stays open. Start at `compose.py`.
+
+`reader/` names the figure of each number.
+
+The modules take the counted values (`report_context.py`) and apply all edits at once (`edits.py`).
+
+Replaced: `numbers.py`, `names.py`, `source_town.py`, `years.py`, `sessions.py`
+and `front_matter.py` (speaker and date). `doubts.py` holds back numbers, such as
+those of `outliers.py` and `tables/`. `cleanup.py` removes debris.
+
+Marked for review: `captions.py`, `rough_shares.py`, and the dated sentences of `last_years.py`,
+found with `dated_rows.py`, `unconfirmed_names.py` and the weights of `one_year.py`.
+
+Text written here keeps its figures (`prior_bindings.py`), also for another period
+(`period_words.py`).
+"""

@@ -1,0 +1,44 @@
+"""Remove the debris of a copied text where there is only one correction."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.text.proofreading.rule import (
+    AUTO_DELETED_KINDS,
+    DELETE_AFTER_REVIEW,
+    SAFE_TO_DELETE,
+    Finding,
+)
+
+SEPARATORS = "mixed_separator"
+_WRONG_SEPARATOR = re.compile(r"[＼\\]")
+
+
+def is_cleaned(finding: Finding) -> bool:
+    """Whether renewal fixes the finding automatically."""
+    return is_cut_out(finding) or (
+        finding.kind == SEPARATORS and bool(_WRONG_SEPARATOR.search(finding.quote))
+    )
+
+
+def cleaning_edits(findings: Iterable[Finding], other_edits: Sequence[Edit]) -> Iterator[Edit]:
+    """Markers cut out, ＼ between names set to 、 — not where another edit writes already."""
+    for finding in findings:
+        if is_cut_out(finding):
+            yield Edit(start=finding.start, end=finding.end, text="")
+        elif is_cleaned(finding):
+            yield from _separators(finding, other_edits)
+
+
+def is_cut_out(finding: Finding) -> bool:
+    """Whether the finding is safe to delete; an uncertain one may span real text."""
+    is_sure = finding.kind in AUTO_DELETED_KINDS and finding.suggestion != DELETE_AFTER_REVIEW
+    return is_sure or finding.suggestion == SAFE_TO_DELETE
+
+
+def _separators(finding: Finding, other_edits: Sequence[Edit]) -> Iterator[Edit]:
+    for match in _WRONG_SEPARATOR.finditer(finding.quote):
+        start = finding.start + match.start()
+        if not any(edit.start <= start < edit.end for edit in other_edits):
+            yield Edit(start=start, end=start + 1, text="、")

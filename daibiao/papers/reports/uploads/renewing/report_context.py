@@ -1,0 +1,102 @@
+"""Everything that renewing and reviewing a report need from the database."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+
+from daibiao.figures.comparisons import AGAINST, LAST_YEAR
+from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.paper import name_figures
+from daibiao.papers.reports.reader.phrases import RememberedFigures
+from daibiao.papers.reports.reader.setting import NO_TOWN, Frame, TownSetting
+from daibiao.papers.reports.uploads.renewing.names import KnownNames
+from daibiao.papers.reports.values import Number, Values, factor_of
+from daibiao.text.proofreading.facts import BoundNumber, Facts, HouseStyle
+from daibiao.text.proofreading.rule import Finding
+from daibiao.text.prose.lexicon.vocabulary import Names
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportContext:
+    """A report's year, names and counted values.
+
+    Stocks are taken on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
+    lists of names or days. `town` is what its text is read with.
+
+    Of a draft's chips, `prose` are the codes of those that quote somebody's wording, and `unseen`
+    of those whose words nobody has confirmed. `checked` are the sentences that a person or a model
+    wrote, with their facts and problems. `left` are the spans of the blanks that are to stay, and
+    `agreeing` those of the values that the check found in the records. A paper on one record
+    `has_masks`: its 王某某 is the program's own, and no blank.
+    """
+
+    known: KnownNames
+    year: int
+    cut_off: date
+    values: Values
+    last_year: str = ""
+    lists: Mapping[str, str] = field(default_factory=dict)
+    town: TownSetting = NO_TOWN
+    bindings: Mapping[str, Sequence[Binding]] = field(default_factory=dict)  # of the text read
+    unrecorded: tuple[Finding, ...] = ()  # words in the draft that the records contradict
+    prose: frozenset[str] = frozenset()
+    confirmed: frozenset[str] = frozenset()  # the figures whose totals the clerk has stated
+    unseen: frozenset[str] = frozenset()
+    checked: tuple[CheckedSentence, ...] = ()
+    left: frozenset[tuple[int, int]] = frozenset()
+    agreeing: frozenset[tuple[int, int]] = frozenset()
+    has_masks: bool = False
+    style: HouseStyle = field(default_factory=HouseStyle)
+
+    @property
+    def counted(self) -> dict[str, Number]:
+        """The values that are numbers, by figure."""
+        return {code: c.value for code, c in self.values.items() if c.value is not None}
+
+    @property
+    def names(self) -> Names:
+        return self.town.names
+
+    @property
+    def frame(self) -> Frame:
+        return self.town.frame
+
+    @property
+    def meant(self) -> RememberedFigures:
+        return self.town.remembered
+
+    def figures_in(self, text: str) -> list[Binding]:
+        """Return the text's bindings, with those settled whose old number proves their figure."""
+        named = self.bindings.get(text) or name_figures(text, self.town)
+        return [self._with_last_years_proof(binding) for binding in named]
+
+    def _with_last_years_proof(self, binding: Binding) -> Binding:
+        code, slot = last_years_code(binding), binding.slot
+        before = self.values.get(code) if self.frame.year is None else None
+        if before is None or before.unfilled or not isinstance(slot.value, int | float):
+            return binding
+        is_equal = before.value == Decimal(str(slot.value)) * factor_of(slot)
+        return replace(binding, figure=binding.best) if is_equal else binding
+
+    def facts(self, numbers: Iterable[BoundNumber]) -> Facts:
+        """Return the proofreading facts for a text with these numbers."""
+        exact = {code: n for code, n in self.counted.items() if not self.values[code].unfilled}
+        return Facts(
+            numbers=tuple(numbers),
+            counted=exact,
+            confirmed=self.confirmed,
+            town=self.known.town,
+            year=self.year,
+            last_year=self.last_year,
+            cut_off=self.cut_off,
+            style=self.style,
+        )
+
+
+def last_years_code(binding: Binding) -> str:
+    """Return the code of last year's value of a written number's first offer; "" if none."""
+    is_offered = binding.best and not (binding.figure or binding.why or binding.slot.is_placeholder)
+    is_plain = is_offered and binding.may_be_recorded and AGAINST not in binding.best
+    return f"{binding.best}{AGAINST}{LAST_YEAR}" if is_plain else ""

@@ -1,0 +1,664 @@
+"""Load and cache the figures and records of one paper on first use."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from decimal import Decimal
+from functools import cached_property
+from typing import Any
+
+from django.db.models import F, Q
+from django.utils import timezone
+
+from daibiao.core.places.models import ReportYear, Village
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.certainty import assess
+from daibiao.figures.codes import figure_of, require_figure
+from daibiao.figures.count import Counts, FigureResult
+from daibiao.figures.needs import Cause
+from daibiao.figures.register_queries.query import is_query
+from daibiao.figures.source import register_source
+from daibiao.figures.subjects import SubjectKind, rows_of_subject
+from daibiao.figures.written_up import WrittenUp, find_written_up
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.draft import Chip, chip
+from daibiao.papers.reports.models import RecordNote, StatedFact
+from daibiao.papers.reports.reader.town_names import load_place_names
+from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
+from daibiao.papers.reports.writing.facts.details import Detail, Quoting
+from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.facts.queries import Rows
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.typed_values import TypedFacts, stated_rows, typed_facts
+from daibiao.papers.reports.writing.stories.achievements import is_only_answered, is_shown_done
+from daibiao.papers.reports.writing.stories.hints import Hint, HintKind, hints_in
+from daibiao.papers.reports.writing.stories.repeats import Repeats
+from daibiao.papers.reports.writing.stories.sources import Source, is_result_in_doubt, sources_of
+from daibiao.papers.reports.writing.stories.story import (
+    MATTERS,
+    WHOLE,
+    Story,
+    is_read,
+    speaks_in_person,
+    story_of,
+)
+from daibiao.papers.reports.writing.totals.count_assessment import KnownTotals, is_overtaken
+from daibiao.papers.reports.writing.totals.counting import counts_of
+from daibiao.papers.reports.writing.totals.term_totals import YearOfTotal
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.catalogue.reader import OUTSIDER, Reader
+from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models.secrecy import NO_SUMMARY
+from daibiao.records.matters.topics import propose_topic
+from daibiao.text.prose.lexicon.vocabulary import Names
+
+MAX_CANDIDATES = 60  # the weightiest of a kind; cases are chosen among them
+MAX_MATTERS_READ = 1000  # whether a matter was solved is read from its texts, not in a query
+MAX_CASES_OF_A_THIN_YEAR = 12
+QUERIES_AT_ONCE = 25  # each may take dozens of columns, and a statement can have 1,664
+NOTE = "note"
+STATED = "stated"
+RESTRICTED_STORIES = frozenset({"disputes"})  # not every reader of a draft may see their columns
+# The clerk wrote a note or a statement for the paper. The others stand in the paragraphs on
+# shortcomings and tasks, which have to be accepted one by one.
+READ_ELSEWHERE = frozenset(
+    {NOTE, STATED, "open_finding", *(k for k in KINDS if KINDS[k].register_slug == "plan-items")}
+)
+FIRST_MONTHS = timedelta(days=120)
+
+
+@dataclass(frozen=True)
+class Record:
+    """A row as a member of a kind."""
+
+    kind: str
+    row: Any
+
+    @property
+    def address(self) -> tuple[str, int]:
+        """The register's slug, empty where the row has no register, and the row's key there."""
+        if self.kind == NOTE:
+            return self.row.book, self.row.row
+        kind = KINDS[self.kind]
+        return kind.register_slug, getattr(self.row, kind.parent)
+
+
+def valid_citation(code: str) -> Citation | None:
+    """Return the citation in a chip's code if its kind and detail exist."""
+    citation = Citation.parse(code)
+    if citation is None or citation.kind not in KINDS:
+        return None
+    return citation if citation.detail in {COUNT, *KINDS[citation.kind].details} else None
+
+
+def detail_of(code: str) -> Detail | None:
+    """Return the detail that a chip quotes; None for a figure or a count of records."""
+    citation = valid_citation(code)
+    return KINDS[citation.kind].details.get(citation.detail) if citation else None
+
+
+def names_person(code: str) -> bool:
+    """Whether a chip quotes somebody's name, who need not be in the roster."""
+    detail = detail_of(code)
+    return detail is not None and detail.is_person
+
+
+def is_prose(code: str) -> bool:
+    """Whether a chip quotes somebody's wording, and not a number, date or name."""
+    detail = detail_of(code)
+    return detail is not None and detail.is_prose
+
+
+def quoting_of(code: str) -> Quoting:
+    """Return what kind of words a chip has; a figure or a count of records is a value."""
+    detail = detail_of(code)
+    return detail.quoting if detail else Quoting.VALUE
+
+
+class Facts:
+    """It does not notice later changes to the registers; `recent_facts` gives a current one."""
+
+    def __init__(self, scope: Scope, *, only_confirmed: bool = False) -> None:
+        self.only_confirmed = only_confirmed
+        self.scope = replace(scope)  # without what the given one has cached
+        self._counts: Counts = {}
+        self._totals: Counts = {}
+        self.derived: dict[str, Any] = {}  # what higher layers have built from these facts
+        self.worded: Any = None  # what of that still holds after records were only added
+        self._rows: dict[str, Rows] = {}
+        self._candidates: dict[str, list[Record]] = {}
+        self._cited: dict[tuple[str, int], Record | None] = {}
+        self._words: dict[tuple[Record, str], str] = {}
+        self.withheld: dict[Record, list[str]] = {}  # details that were left out for a name
+        self._fields: dict[str, str] = {}
+        self._stories: dict[Record, Story] = {}
+        self._done: dict[Record, bool] = {}
+        self._open: dict[tuple[str, ...], set[tuple[str, ...]]] = {}
+
+    @cached_property
+    def typed(self) -> TypedFacts:
+        """The numbers that were typed into papers of this period. An outsider gets none."""
+        return {} if self.only_confirmed else typed_facts(self.scope, stated_rows(self.scope))
+
+    @cached_property
+    def residents(self) -> ResidentNames:
+        return ResidentNames(self.scope.towns)
+
+    @cached_property
+    def outsider(self) -> Reader:
+        """Whoever reads a text that has left the office."""
+        return Reader(OUTSIDER, [*self.scope.towns.values_list("pk", flat=True)])
+
+    @cached_property
+    def confidential_texts(self) -> frozenset[str]:
+        """The own words and the summaries of the confidential opinions of any year."""
+        opinions = Opinion.objects.filter(township__in=self.scope.towns, secret=True).order_by()
+        texts = opinions.values_list("content", "hidden_content")
+        return frozenset(text for pair in texts for text in pair) - {"", NO_SUMMARY}
+
+    @cached_property
+    def confidential(self) -> Repeats:
+        return Repeats(self.confidential_texts)
+
+    def is_confidential(self, record: Record, text: str) -> bool:
+        """Whether a text of the record is a copy of a confidential opinion's words.
+
+        An opinion of somebody else who said the same is no copy.
+        """
+        return record.address[0] != "opinions" and self.confidential.found_in(text)
+
+    @cached_property
+    def notes(self) -> dict[tuple[str, int], RecordNote]:
+        return {(note.book, note.row): note for note in self.rows(NOTE)}
+
+    @cached_property
+    def deputy_name(self) -> str:
+        """Whom a deputy's paper is about; empty in any other."""
+        own = self.candidates("deputy") if self.scope.register_slug == DEPUTY else []
+        return str(own[0].row.name) if own else ""
+
+    @cached_property
+    def items_on_deputy(self) -> list[RecordNote]:
+        """The notes whose news item names the paper's deputy, whether or not a roll has them."""
+        name = self.deputy_name
+        return [note for note in self.notes.values() if name and name in note.material]
+
+    @cached_property
+    def stated(self) -> dict[str, StatedFact]:
+        return {fact.code: fact for fact in self.rows(STATED) if self._applies(fact)}
+
+    @cached_property
+    def confirmed_totals(self) -> set[str]:
+        """The figures stated for just this period. Any other is only the clerk's statement."""
+        return {fact.code for fact in self._known.stated}
+
+    def cites_total(self, code: str) -> bool:
+        """Whether a chip quotes the statement of a total, which is refreshed like its figure."""
+        citation = valid_citation(code)
+        if citation is None or citation.kind != STATED:
+            return False
+        return any(record.row.code in BY_CODE for record in self.cited_records(citation))
+
+    def _applies(self, fact: StatedFact) -> bool:
+        if fact.code in BY_CODE and not self.scope.takes_total(timezone.localdate(fact.stated_at)):
+            return False
+        return not self._is_overtaken(fact)
+
+    def _is_overtaken(self, fact: StatedFact) -> bool:
+        if fact.code not in BY_CODE:
+            return False
+        self.count_figures([fact.code])
+        return is_overtaken(Decimal(fact.value), self._counts[fact.code], self.written_up)
+
+    @cached_property
+    def _known(self) -> KnownTotals:
+        return KnownTotals(self.scope.towns, self.scope.period)
+
+    @cached_property
+    def written_up(self) -> WrittenUp:
+        """A paper on one record or one deputy counts only what is its own."""
+        scope = self.scope
+        if scope.register_slug:
+            return WrittenUp()
+        if scope.town:
+            return self._known.written_up(scope.town.pk)
+        return find_written_up(scope.towns, scope.period)
+
+    def assessed(self, code: str) -> FigureResult:
+        """Return the figure as exact, confirmed, a lower bound or unknown."""
+        if code not in self._totals:
+            self.count_figures([code])
+            counted, town = self._counts[code], self.scope.town
+            if code in self.stated:
+                self._totals[code] = assess(counted, Decimal(self.stated[code].value))
+            elif town and not self.scope.is_of_event:
+                self._totals |= self._known.of_town(town.pk, {code: counted})
+            else:
+                self._totals[code] = assess(counted)
+        return self._totals[code]
+
+    def years_of(self, code: str) -> list[YearOfTotal]:
+        """Return the years of a town's term that a total lacks, or takes as stated."""
+        term, town = self._known.term, self.scope.town
+        return term.years_of(town.pk, require_figure(code)) if term and town else []
+
+    def is_floor(self, code: str) -> bool:
+        """Whether more was done than is recorded, and the clerk has not said the total."""
+        return self.assessed(code).has_gap(Cause.PARTLY_RECORDED)
+
+    def is_news(self, record: Record) -> bool:
+        """Whether a town's report tells the event by its topic or passage, not by its title."""
+        event = getattr(record.row, "event", None)
+        if event is None or self.scope.town is None or self.scope.register_slug:
+            return False
+        return bool(
+            event.is_from_news or self.passage_of(record) or self.cite_note(record, "topic")
+        )
+
+    def cite_note(self, record: Record, detail: str) -> Chip | None:
+        """Return a detail of the note on a record."""
+        note = self.notes.get(record.address)
+        return self.cite(Record(NOTE, note), detail) if note else None
+
+    def passage_of(self, record: Record) -> Chip | None:
+        """A passage names no year, so a review of several years cannot use it."""
+        note = self.notes.get(record.address)
+        if note is None or not note.passage or self.scope.is_several_years:
+            return None
+        if not note.passage_for(getattr(record.row, "event", None)):
+            return None
+        return self.cite(Record(NOTE, note), "passage")
+
+    @cached_property
+    def villages(self) -> list[str]:
+        return [
+            *Village.objects.filter(township__in=self.scope.towns).values_list("name", flat=True)
+        ]
+
+    @cached_property
+    def town_names(self) -> Names:
+        """The places and people by which a typed number may narrow a figure."""
+        return load_place_names(self.scope.place, self.scope.period)
+
+    @cached_property
+    def public_names(self) -> dict[str, str]:
+        """The names of deputies, villages and units, each with what it names."""
+        named = self.residents.people
+        return (
+            dict.fromkeys(sorted(named.units), "unit")
+            | dict.fromkeys(sorted(named.villages), "village")
+            | dict.fromkeys(sorted(named.deputies), "person")
+        )
+
+    def hints_in(self, text: str) -> list[Hint]:
+        people = self.residents.people
+        known = {*self.public_names, *people.places, *people.shown_words}
+        return hints_in(text, self.residents.recorded(text), known)
+
+    @cached_property
+    def has_chosen_cases(self) -> bool:
+        """Whether the clerk has said which matters this paper tells."""
+        return self.scope.choice_code in self.stated
+
+    @cached_property
+    def is_thin(self) -> bool:
+        """Whether the period has so few cases that a paper has room for all of them."""
+        if self.scope.town is None or self.scope.register_slug:
+            return False
+        kinds = ("inspection", "activity", "solved_suggestion", "closed_opinion")
+        cases = sum(self.may_tell(record) for kind in kinds for record in self.candidates(kind))
+        return cases <= MAX_CASES_OF_A_THIN_YEAR
+
+    @cached_property
+    def has_last_year(self) -> bool:
+        scope = self.scope
+        years = ReportYear.objects.filter(township=scope.town, year=scope.year - 1)
+        return not scope.is_several_years and years.exists()
+
+    def answer(self, code: str) -> str:
+        return self.stated[code].value if code in self.stated else ""
+
+    def is_comparable(self, code: str) -> bool:
+        """Whether last year's figure is whole: its register was already kept in that spring."""
+        if not self.has_last_year or code in self.stated:
+            return False
+        first = self.scope.period.a_year_earlier.first
+        spring = Period(first, first + FIRST_MONTHS)
+        return require_figure(code).source.rows(self.scope.towns, spring).exists()
+
+    def count_figures(self, codes: Iterable[str]) -> None:
+        """Count these together: one query for each table instead of one for each figure."""
+        figures = [require_figure(code) for code in sorted(set(codes) - self._counts.keys())]
+        queries = [figure for figure in figures if is_query(figure.code)]
+        batches = [[figure for figure in figures if not is_query(figure.code)]]
+        batches += (
+            queries[n : n + QUERIES_AT_ONCE] for n in range(0, len(queries), QUERIES_AT_ONCE)
+        )
+        for batch in filter(None, batches):
+            self._counts |= counts_of(self.scope.place, self.scope.period, batch)
+
+    def counted(self, code: str) -> Decimal | None:
+        """Return what the registers count, whatever the clerk has stated."""
+        self.count_figures([code])
+        value = self._counts[code].value
+        return Decimal(value) if isinstance(value, int | Decimal) else None
+
+    def number(self, code: str) -> Decimal | None:
+        """Return a figure as stated or else as counted; None where it is not known.
+
+        A town's paper sets no count beside a stated total of the same register, and tells no
+        total that only news items give; a county's tells that as a lower bound.
+        """
+        if code in self.stated:
+            return Decimal(self.stated[code].value)
+        figure = figure_of(code)
+        stated = (other for other in self.stated if other in BY_CODE and self.number(other))
+        if figure is None or figure.source in {BY_CODE[other].source for other in stated}:
+            return None
+        if self.scope.town and self.is_floor(code):
+            return None
+        value = self.assessed(code).value
+        return Decimal(value) if isinstance(value, int | Decimal) else None
+
+    def rows(self, name: str) -> Rows:
+        """Return all rows of a kind within the scope, the weightiest first."""
+        if name not in self._rows:
+            self._rows[name] = self._query(name)
+        return self._rows[name].all()
+
+    def _query(self, name: str) -> Rows:
+        kind, scope = KINDS[name], self.scope
+        rows = kind.rows(scope)
+        if scope.register_slug == DEPUTY and scope.row:
+            rows = rows.filter(kind.of_deputy(scope.row)) if kind.of_deputy else rows
+        elif scope.subject and kind.register_slug in BY_SLUG:
+            source = register_source(BY_SLUG[kind.register_slug])
+            theirs = rows_of_subject(source, scope.subject) if kind.parent == "pk" else None
+            if theirs:
+                rows = rows.filter(theirs(scope.period))
+            elif scope.subject.kind is not SubjectKind.SESSION:  # which hears of all the work
+                rows = rows.none()
+        elif scope.register_slug and kind.register_slug and not kind.is_related:
+            is_own = kind.register_slug == scope.register_slug
+            rows = rows.filter(**{kind.parent: scope.row}) if is_own else rows.none()
+        links = {detail.path.rpartition("__")[0] for detail in kind.details.values()} - {""}
+        order = (
+            F(path[1:]).desc(nulls_last=True) if path[0] == "-" else F(path).asc(nulls_last=True)
+            for path in kind.order
+        )
+        rows = rows.select_related(*links) if links else rows
+        return rows.prefetch_related(*kind.prefetched).order_by(*order, "pk")
+
+    def candidates(self, name: str) -> list[Record]:
+        """Return the weightiest records of a kind, and all that the clerk has a note on."""
+        if name not in self._candidates:
+            is_read = KINDS[name].is_achievement and self.scope.town is not None
+            records = self.first_records(name, MAX_MATTERS_READ if is_read else MAX_CANDIDATES)
+            if is_read:
+                records.sort(key=lambda record: not self.is_shown_done(record))
+                noted = [r for r in records[MAX_CANDIDATES:] if r.address in self.notes]
+                records = records[:MAX_CANDIDATES] + noted
+            self._candidates[name] = records
+        return self._candidates[name]
+
+    def first_records(self, name: str, limit: int) -> list[Record]:
+        """Return so many of the weightiest records of a kind, and all that have a note."""
+        kind, rows = KINDS[name], self.rows(name)[:limit]
+        if noted := [row for slug, row in self.notes if slug == kind.register_slug]:
+            is_noted = Q(**{f"{kind.parent}__in": noted})
+            rows = self.rows(name).filter(Q(pk__in=rows.values("pk")) | is_noted)
+        return [Record(name, row) for row in dict.fromkeys(rows)]
+
+    def total(self, name: str) -> int:
+        found = len(self.candidates(name))
+        return found if found < MAX_CANDIDATES else self.rows(name).count()
+
+    def is_starred(self, record: Record) -> bool:
+        """Whether the paper must tell the record. A deputy's own choice replaces the stars."""
+        if self.scope.register_slug == DEPUTY and self.has_chosen_cases:
+            return self.case_key(record) in self.answer(self.scope.choice_code).split()
+        note = self.notes.get(record.address)
+        return note is not None and note.is_starred
+
+    def has_follow_ups(self, record: Record) -> bool:
+        """Whether the record is the source of something that was handed over in the period."""
+        return "handed" in KINDS[record.kind].details and bool(self.words(record, "handed"))
+
+    def case_key(self, record: Record) -> str:
+        """Return a name for the record that stays the same when its town joins a county."""
+        slug, key = record.address
+        return f"{slug}:{key - self.scope.key_origin}"
+
+    def is_shown_done(self, record: Record) -> bool:
+        if record not in self._done:
+            self._done[record] = is_shown_done(record.row, self.scope.cut_off)
+        return self._done[record]
+
+    def may_tell(self, record: Record) -> bool:
+        """Whether the program may take the record as a case by itself."""
+        if self.is_starred(record):
+            return True
+        if self._is_open_again(record):
+            return False
+        if not KINDS[record.kind].is_achievement:
+            return True
+        if self.has_chosen_cases or is_only_answered(record.row, self.scope.cut_off):
+            return False
+        # The figure of solved suggestions has counted their class as it was on the cut-off day.
+        if record.kind == "solved_suggestion" or self.is_shown_done(record):
+            return True
+        return record.address in self.notes and bool(self.story(record).confirmed["result"])
+
+    def identity(self, record: Record) -> tuple[str, ...]:
+        """Return the words that records of one matter share; nothing if they are not known."""
+        words = tuple(self.words(record, detail) for detail in KINDS[record.kind].identity)
+        if not (words and words[0]):
+            return ()
+        is_of_county = self.scope.town is None and "town" in KINDS[record.kind].details
+        return (*words, self.words(record, "town")) if is_of_county else words
+
+    def _is_open_again(self, record: Record) -> bool:
+        kinds = KINDS[record.kind].open_as
+        if kinds not in self._open:
+            still_open = (other for kind in kinds for other in self.candidates(kind))
+            self._open[kinds] = {*filter(None, map(self.identity, still_open))}
+        return bool(self._open[kinds]) and self.identity(record) in self._open[kinds]
+
+    def field_of(self, record: Record) -> str:
+        """Return the field (roads, water) that a record has, or else that its title names."""
+        kind = KINDS[record.kind]
+        if not kind.field_detail:
+            return ""
+        if kind.register_slug in {"opinions", "suggestions"} and record.row.topic:
+            return str(record.row.topic)
+        title = self.words(record, kind.field_detail)
+        if title not in self._fields:
+            self._fields[title] = propose_topic(title, self.villages) or ""
+        return self._fields[title]
+
+    def story(self, record: Record) -> Story:
+        """Return what a paper may tell of a record: confirmed words, and some short cells."""
+        if record not in self._stories:
+            row = None if record.kind == NOTE else record.row
+            story = story_of(row, self.notes.get(record.address), self.scope.cut_off)
+            self._stories[record] = self.tellable(record, self.in_own_voice(record, story))
+        return self._stories[record]
+
+    def sources(self, record: Record) -> list[Source]:
+        """Return the record's own texts from which a case may be taken."""
+        sources = sources_of(record.row, self.scope.cut_off)
+        return [source for source in sources if not self.is_confidential(record, source.text)]
+
+    def offered_story(self, record: Record) -> Story:
+        """Return the story with all that may be proposed for it, confirmed or not."""
+        story = story_of(record.row, self.notes.get(record.address), self.scope.cut_off)
+        return self._without_confidential(record, story)
+
+    def _without_confidential(self, record: Record, story: Story) -> Story:
+        copied = [part for part, text in story.parts.items() if self.is_confidential(record, text)]
+        return story.without(copied)
+
+    def in_own_voice(self, record: Record, story: Story) -> Story:
+        """A matter's whole sentence is its case, and a deputy (我) has another than the office."""
+        if record.address[0] not in MATTERS:
+            return story
+        if record.kind == NOTE:
+            return story.without({WHOLE})
+        if self.scope.register_slug == DEPUTY:
+            return story.with_whole(self.answer(self.scope.sentence_code(self.case_key(record))))
+        return story
+
+    def tellable(self, record: Record, story: Story) -> Story:
+        """Return a story without the parts that no paper may tell as they are."""
+        story = self._without_confidential(record, story)
+        if is_result_in_doubt(record.row, self.scope.cut_off):
+            story = story.without({"result", WHOLE})
+        if record.kind == NOTE and record.row.corrections:
+            cleared = {part: record.row.without_withheld(story[part]) for part in story.parts}
+            struck = [part for part, text in cleared.items() if not text]
+            story = replace(story, parts=cleared).without(struck)
+        unseen = {part: story[part] for part in story.proposed}
+        if not unseen or not self._takes_unseen_words(record):
+            return story.confirmed
+        hints = (hint for text in unseen.values() for hint in self.hints_in(text))
+        if any(hint.kind is not HintKind.DOUBTFUL for hint in hints):
+            return story.confirmed
+        return story.without([part for part, text in unseen.items() if speaks_in_person(text)])
+
+    def _takes_unseen_words(self, record: Record) -> bool:
+        """A county's paper gets only what its towns have confirmed."""
+        if self.only_confirmed or self.scope.town is None:
+            return False
+        if record.address[0] in RESTRICTED_STORIES:
+            return False
+        if record.kind == NOTE or self.is_starred(record):
+            return True
+        return not self.has_chosen_cases and self.is_shown_done(record)
+
+    def assume_story(self, record: Record, story: Story) -> None:
+        """Let the record be told with this story, to show a sentence before it is saved."""
+        self._stories[record] = story
+        self._words = {key: words for key, words in self._words.items() if key[0] != record}
+
+    def unconfirmed_parts(self, chips: Iterable[Chip]) -> list[tuple[Record, str]]:
+        """Return the records and parts of the stories that the chips quote unconfirmed."""
+        citations = filter(None, (valid_citation(chip.code) for chip in chips))
+        return [
+            (record, part)
+            for citation in citations
+            if citation.key is not None
+            and (part := KINDS[citation.kind].details[citation.detail].part)
+            for record in self.cited_records(citation)
+            if part in self.story(record).proposed
+        ]
+
+    def unread_pieces(self, chips: Iterable[Chip]) -> list[tuple[Record, str]]:
+        """Return the records and details whose running text the chips quote, and nobody has read.
+
+        A story has its own verdicts (`unconfirmed_parts`).
+        """
+        citations = filter(None, (valid_citation(chip.code) for chip in chips))
+        return [
+            (record, citation.detail)
+            for citation in citations
+            if citation.key is not None and self.scope.town is not None
+            for record in self.cited_records(citation)
+            if self._is_unread(record, citation.detail, self.words(record, citation.detail))
+        ]
+
+    def _is_unread(self, record: Record, name: str, words: str) -> bool:
+        detail = KINDS[record.kind].details[name]
+        if not words or detail.quoting is not Quoting.CASE or detail.part:
+            return False
+        if record.kind in READ_ELSEWHERE or record.kind in OWN_RECORDS:
+            return False
+        return not is_read(self.notes.get(record.address), name, words)
+
+    def unseen_codes(self, chips: Iterable[Chip]) -> frozenset[str]:
+        """Return the codes of those chips that quote words which nobody has confirmed."""
+        quoting = [chip for chip in chips if is_prose(chip.code)]
+        self.load_cited([*filter(None, (valid_citation(chip.code) for chip in quoting))])
+        return frozenset(
+            chip.code
+            for chip in quoting
+            if self.unconfirmed_parts([chip]) or self.unread_pieces([chip])
+        )
+
+    def key(self, record: Record) -> int:
+        return int(record.row.pk) - self.scope.key_origin
+
+    def words(self, record: Record, name: str) -> str:
+        """Return a detail of a record; empty if it is unknown, confidential or names a resident."""
+        if (record, name) not in self._words:
+            if name not in KINDS[record.kind].details:
+                raise KeyError(
+                    f"{record.kind} has no detail {name} in papers/reports/writing/facts/kinds.py"
+                )
+            detail = KINDS[record.kind].details[name]
+            source = self.story(record) if detail.part else record.row
+            words = chip("", detail.write(source, self.scope)).text
+            if self.is_confidential(record, words):
+                words = ""
+            is_private = not detail.is_person and bool(self.residents.find(words))
+            if self._is_unread(record, name, words):
+                is_private |= any(hint.kind is HintKind.NAME for hint in self.hints_in(words))
+            if is_private and not detail.part:
+                self.withheld.setdefault(record, []).append(words)
+            is_said = detail.unless_in and words in self.story(record)[detail.unless_in]
+            self._words[record, name] = "" if is_private or is_said else words
+        return self._words[record, name]
+
+    def cite(self, record: Record, detail: str) -> Chip | None:
+        words = self.words(record, detail)
+        return Chip(Citation(record.kind, detail, self.key(record)).code, words) if words else None
+
+    def cited_records(self, citation: Citation) -> list[Record]:
+        """Return the records behind a citation; none if the record has left its kind."""
+        kind = citation.kind
+        if citation.key is None:
+            return [Record(kind, row) for row in self.rows(kind)]
+        self._load(kind, {citation.key})
+        record = self._cited[kind, citation.key]
+        return [record] if record else []
+
+    def cited_addresses(self, chips: Iterable[Chip]) -> set[tuple[str, int]]:
+        """Return the addresses of the single records that the chips quote."""
+        citations = [c for chip in chips if (c := valid_citation(chip.code)) and c.key is not None]
+        self.load_cited(citations)
+        return {record.address for c in citations for record in self.cited_records(c)}
+
+    def load_cited(self, citations: Sequence[Citation]) -> None:
+        """Read the records of these citations together: one query for each kind."""
+        for kind in {citation.kind for citation in citations}:
+            self._load(kind, {c.key for c in citations if c.kind == kind and c.key is not None})
+
+    def remember(self, records: Iterable[Record]) -> None:
+        """Let citations find these records without a query."""
+        self._cited |= {(record.kind, self.key(record)): record for record in records}
+
+    def _load(self, kind: str, keys: set[int]) -> None:
+        if all((kind, key) in self._cited for key in keys):
+            return
+        self._cited |= {
+            (kind, self.key(record)): record for record in self._candidates.get(kind, ())
+        }
+        if missing := [key for key in keys if (kind, key) not in self._cited]:
+            rows = self.rows(kind).in_bulk([key + self.scope.key_origin for key in missing])
+            for key in missing:
+                row = rows.get(key + self.scope.key_origin)
+                self._cited[kind, key] = row and Record(kind, row)
+
+    def current_words(self, codes: Iterable[str]) -> dict[str, str]:
+        """Return what each citation among the codes says now; unbacked ones are left out."""
+        citations = [*filter(None, map(valid_citation, dict.fromkeys(codes)))]
+        self.load_cited(citations)
+        return {c.code: words for c in citations if (words := self._current(c))}
+
+    def _current(self, citation: Citation) -> str:
+        if citation.detail == COUNT:
+            return str(self.rows(citation.kind).count() or "")
+        records = self.cited_records(citation)
+        if citation.kind == STATED and records and self._is_overtaken(records[0].row):
+            return str(self.counted(records[0].row.code))
+        return "".join(self.words(record, citation.detail) for record in records)

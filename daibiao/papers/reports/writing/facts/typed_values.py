@@ -1,0 +1,88 @@
+"""Keep each number that was typed into a paper's blank as a stated total, under its words.
+
+The next paper of that period is offered it, and is compared with it. It follows the paper that it
+was typed into: when she corrects it there it changes, and when she deletes it there it goes.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+from typing import Any
+
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.check_results import Fact, Total
+from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.reader.phrases import phrases_of
+from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.quantities.amounts import Bound, find_amounts
+
+TYPED = "typed."  # before the words around the number, which have □ in its place
+_NAME = "人工填报：#{unit}"
+StatedRow = tuple[Any, ...]
+TypedFacts = dict[str, tuple[Fact, str]]
+
+
+def keep_typed_values(report: Report, text: str, by: Author, new: Collection[str] = ()) -> None:
+    """Store the numbers of the `new` phrases, and update those that were typed into it before.
+
+    The report's own entry in the log covers these writes.
+    """
+    if report.township_id is None:
+        return
+    own, scope = StatedFact.objects.filter(report=report), Scope.of_report(report)
+    stored = {row.code.removeprefix(TYPED): row for row in own}
+    if not (stored or new):
+        return
+    numbers = {} if report.book else _numbers_by_phrase(text)
+    for phrase in {*stored, *new}:
+        row, number = stored.get(phrase), numbers.get(phrase)
+        if row and (row.value, row.first, row.last) == (number, report.first, report.last):
+            continue
+        own.filter(code=TYPED + phrase).delete()
+        if number:
+            StatedFact.objects.update_or_create(
+                township_id=report.township_id,
+                code=TYPED + phrase,
+                year=scope.year,
+                first=report.first,
+                last=report.last,
+                defaults={"value": number, "report": report, "stated_by": by.name},
+            )
+
+
+def _numbers_by_phrase(text: str) -> dict[str, str]:
+    """Return 硬化道路□公里 → 8.5公里. Words that stand beside two numbers name neither."""
+    slots = parse(text).slots
+    phrases = phrases_of(text, slots)
+    times = Counter(phrases)
+    return {
+        phrase: slot.text
+        for slot, phrase in zip(slots, phrases, strict=True)
+        if phrase and times[phrase] == 1 and not slot.is_placeholder
+    }
+
+
+def stated_rows(scope: Scope) -> list[StatedRow]:
+    """Return all that the scope's towns have stated."""
+    rows = StatedFact.objects.filter(township__in=scope.towns, report__deleted_at=None).order_by(
+        "pk"
+    )
+    fields = ("code", "first", "last", "value", "report__name", "pk", "stated_at")
+    return [*rows.values_list(*fields)]
+
+
+def typed_facts(scope: Scope, rows: Iterable[StatedRow]) -> TypedFacts:
+    """Return by key each exact number that was typed for the period, and its paper's name.
+
+    The words stay out of the fact's text: they are hers, and may name somebody.
+    """
+    facts = {}
+    for code, first, last, words, paper, *_ in rows if scope.town and not scope.row else ():
+        if not code.startswith(TYPED) or (first, last) != (scope.period.first, scope.period.last):
+            continue
+        for amount in (one for one in find_amounts(words)[:1] if one.bound is Bound.EXACT):
+            said, name = format_number(amount.value), _NAME.format(unit=amount.unit)
+            total = Total(code="", name=name, value=amount.value, unit=amount.unit, said=said)
+            facts[code] = Fact(key=code, text=f"以前人工填报过：{words}", total=total), paper
+    return facts

@@ -1,0 +1,206 @@
+"""Write a whole paper from its outline, and add subjects that it lacks."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
+from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.sentences import chips_of
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.outlines.breaks import (
+    on_whole_paragraphs,
+    with_breaks,
+    without_breaks,
+)
+from daibiao.papers.reports.writing.outlines.form import TABLE_HEADER, OutlineLine, ReportForm
+from daibiao.papers.reports.writing.outlines.headings import (
+    FIRST_LABELS,
+    heading_words,
+    renumber_headings,
+    without_paragraph,
+)
+from daibiao.papers.reports.writing.outlines.year_plan import is_chosen_yearly, planned_form
+from daibiao.papers.reports.writing.sentences.catalogue import (
+    covered_by,
+    figures_in,
+    highlight_of,
+    subjects,
+)
+from daibiao.papers.reports.writing.sentences.paragraphs import (
+    OWN,
+    new_recipe,
+    slotted_sentences,
+    write_paragraph,
+)
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
+
+MIN_ATTACHED_FIGURES = 8  # fewer are no table; the text has room for them
+
+
+def compose_paper(
+    form: ReportForm, facts: Facts, length: Length = Length.USUAL, photo: Sequence[Paragraph] = ()
+) -> Draft:
+    """Return the paper as the records give it. What they know nothing of is left out."""
+    fixed = figures_in(line.text for line in form.lines)
+    facts.count_figures(fixed.union(*(subjects()[key].figures for key in form.subjects)))
+    form = planned_form(form, facts)
+    usual = paper_recipe(form, length + facts.scope.is_several_years)
+    text = _paragraphs([line for line in form.lines if not line.is_of_table], facts, usual, photo)
+    return with_breaks(renumber_headings((*text, *_table(form, facts))).paragraphs)
+
+
+def _table(form: ReportForm, facts: Facts) -> list[Paragraph]:
+    """The attached table of the figures that are known."""
+    lines = (line for line in form.lines if line.is_of_table)
+    written = (Paragraph(line.kind, Renderer(facts).render(line.text)) for line in lines)
+    table = [paragraph for paragraph in written if paragraph.pieces]
+    return table if sum(bool(chips_of(row.pieces)) for row in table) >= MIN_ATTACHED_FIGURES else []
+
+
+def table_start(draft: Draft) -> int:
+    """Return where the attached table of figures begins; the paper's end if it has none."""
+    kinds, end = [paragraph.kind for paragraph in draft.paragraphs], len(draft.paragraphs)
+    start = kinds.index("annex") if "annex" in kinds else end
+    is_table = kinds[start + 1 : start + 2] == ["annex_title"] and {*kinds[start + 2 :]} == {"row"}
+    return start if is_table and draft.paragraphs[start + 2].text == TABLE_HEADER else end
+
+
+def with_table(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+    """Return the draft with its attached table made anew: another year knows other figures."""
+    start = table_start(draft)
+    if start == len(draft.paragraphs) or not any(line.is_of_table for line in form.lines):
+        return draft
+    return draft.spliced(start, len(draft.paragraphs), _table(form, facts))
+
+
+def paper_recipe(form: ReportForm, length: int = Length.USUAL) -> Recipe:
+    """Return what all paragraphs of a planned form share. The county gets the second wordings."""
+    is_file_copy = form.reader is Reader.FILE
+    return Recipe(
+        subjects=(),
+        length=Length(length),
+        wording=int(form.reader is Reader.COUNTY),
+        has_lead=is_file_copy,
+        reader=form.reader,
+        highlights=() if is_file_copy else tuple(filter(highlight_of, form.subjects)),
+    )
+
+
+def _paragraphs(
+    lines: Sequence[OutlineLine], facts: Facts, usual: Recipe, photo: Sequence[Paragraph]
+) -> Iterator[Paragraph]:
+    waiting: list[Paragraph] = []  # headings under which nothing stands yet
+    for line in lines:
+        paragraph = _write_line(line, facts, usual)
+        if line.closing or not (line.kind == BODY or paragraph.level):
+            waiting = []
+        if paragraph.level:
+            waiting = [above for above in waiting if (above.level or 0) < paragraph.level]
+        if paragraph.level and not line.subjects:
+            waiting.append(paragraph)
+        elif paragraph.pieces:
+            yield from (*waiting, paragraph)
+            waiting = []
+        if line.photo:
+            yield from photo
+
+
+def _write_line(line: OutlineLine, facts: Facts, usual: Recipe) -> Paragraph:
+    fixed = merge_text((FIRST_LABELS.get(line.kind, ""), *Renderer(facts).render(line.text)))
+    if not line.subjects:
+        return Paragraph(line.kind, fixed)
+    is_shorter = line.shorter and not facts.is_thin
+    length = Length(min(Length.FULL, max(Length.SHORT, usual.length + line.longer - is_shorter)))
+    is_proposal = new_recipe(line.subjects).is_proposal
+    recipe = usual.changed(subjects=line.subjects, length=length, is_proposal=is_proposal)
+    written = write_paragraph(recipe, facts, line.kind)
+    return (
+        replace(written, pieces=merge_text((*fixed, *written.pieces)))
+        if written.pieces
+        else written
+    )
+
+
+def subjects_in(draft: Draft) -> set[str]:
+    return {key for p in draft.paragraphs if p.recipe for key in p.recipe.subjects}
+
+
+def follows_outline(draft: Draft, form: ReportForm) -> bool:
+    """False for a report that an earlier release began from a form of the same name."""
+    openings = (p.recipe for p in draft.paragraphs if p.recipe and "opening" in p.recipe.subjects)
+    return "opening" not in form.subjects or any(r.reader is form.reader for r in openings)
+
+
+def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: Facts) -> Draft:
+    """Return the draft with the form's paragraphs on these subjects, in their places.
+
+    A new paragraph goes before the next one of the form that the draft has, and brings the
+    headings that are missing above it.
+    """
+    return on_whole_paragraphs(draft, lambda whole: _with_subjects(whole, form, keys, facts))
+
+
+def _with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: Facts) -> Draft:
+    present = subjects_in(draft)
+    paragraphs = list(draft.paragraphs)
+    at, depth = len(paragraphs), 0  # headings up to this depth are needed above
+    for fresh in reversed(without_breaks(compose_paper(form, facts)).paragraphs):
+        if fresh.kind in {"row", "annex_title"}:  # an attached table is found by its label
+            continue
+        own = set(fresh.recipe.subjects) if fresh.recipe else set()
+        is_needed = not own and 0 < (fresh.level or 0) <= depth
+        if (found := _find(fresh, paragraphs)) is not None:
+            at, depth = found, 0
+        elif is_needed or (own - present) & set(keys):
+            paragraphs.insert(at, fresh)
+            depth = (fresh.level or len(FIRST_LABELS) + 1) - 1
+    return renumber_headings(paragraphs) if len(paragraphs) > len(draft.paragraphs) else draft
+
+
+def with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+    """Return the draft with today's choice of highlights and directions.
+
+    One that is no longer chosen goes, unless the clerk has written in it. The other paragraphs
+    take back or give up its matter when they are next written.
+    """
+    return on_whole_paragraphs(draft, lambda whole: _with_year_plan(whole, form, facts))
+
+
+def _with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+    planned = planned_form(form, facts)
+    if planned is form:
+        return draft
+    freed: set[str] = set()
+    for index, paragraph in reversed([*enumerate(draft.paragraphs)]):
+        keys = {*paragraph.recipe.subjects} if paragraph.recipe else set()
+        is_dropped = any(map(is_chosen_yearly, keys)) and not keys & {*planned.subjects}
+        own = [s for slot, s in slotted_sentences(paragraph)[1:] if slot == OWN]  # but its heading
+        if is_dropped and not own:
+            draft, freed = without_paragraph(draft, index), freed | covered_by(keys)
+    wanted = {*filter(is_chosen_yearly, planned.subjects), *freed}
+    return with_present_highlights(_with_subjects(draft, form, wanted, facts))
+
+
+def with_present_highlights(draft: Draft) -> Draft:
+    """Tell each paragraph of a speech or briefing which highlights the paper has now."""
+    present = (key for p in draft.paragraphs if p.recipe for key in p.recipe.subjects)
+    keys = tuple(filter(highlight_of, present))
+    return Draft(
+        tuple(
+            replace(p, recipe=p.recipe.changed(highlights=keys))
+            if p.recipe and p.recipe.reader is not Reader.FILE
+            else p
+            for p in draft.paragraphs
+        )
+    )
+
+
+def _find(fresh: Paragraph, paragraphs: Sequence[Paragraph]) -> int | None:
+    def is_same(other: Paragraph) -> bool:
+        if fresh.recipe:
+            return bool(other.recipe and {*other.recipe.subjects} & {*fresh.recipe.subjects})
+        if fresh.level or fresh.kind == BODY:
+            return heading_words(other) == heading_words(fresh)
+        return other.kind == fresh.kind
+
+    return next((index for index, other in enumerate(paragraphs) if is_same(other)), None)

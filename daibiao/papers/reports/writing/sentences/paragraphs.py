@@ -1,0 +1,121 @@
+"""Write a paragraph from its recipe, and write it again without touching the clerk's words."""
+
+from collections.abc import Iterable
+from itertools import chain
+
+from daibiao.papers.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
+from daibiao.papers.reports.drafts.recipe import Length, Recipe
+from daibiao.papers.reports.drafts.sentences import (
+    Pieces,
+    fingerprint,
+    opens_item,
+    split_sentences,
+)
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
+from daibiao.papers.reports.writing.sentences.planning import ITEM_SUFFIX, Sentence, plan_sentences
+
+OWN = ""  # the slot of a sentence that the clerk wrote or changed
+
+
+def new_recipe(keys: Iterable[str], length: Length = Length.USUAL) -> Recipe:
+    known = tuple(key for key in keys if key in subjects())
+    return Recipe(
+        subjects=known, length=length, is_proposal=any(subjects()[k].proposal for k in known)
+    )
+
+
+def write_paragraph(recipe: Recipe, facts: Facts, kind: str = BODY) -> Paragraph:
+    """Return a new paragraph; it has no pieces where the records have nothing to tell."""
+    return rewrite_paragraph(Paragraph(kind, ()), recipe, facts)
+
+
+def slotted_sentences(paragraph: Paragraph) -> list[tuple[str, Pieces]]:
+    """Return each sentence with the slot that wrote it, or with OWN."""
+    slots = {mark: slot for slot, mark in paragraph.recipe.written} if paragraph.recipe else {}
+    return [(slots.pop(fingerprint(s), OWN), s) for s in split_sentences(paragraph.pieces)]
+
+
+def subject_of(slot: str) -> str:
+    return slot.partition(".")[0]
+
+
+def sentences_by_subject(paragraph: Paragraph) -> dict[str, list[Pieces]]:
+    """Return the sentences of a paragraph that was just written, by their subjects."""
+    found: dict[str, list[Pieces]] = {}
+    key = paragraph.recipe.subjects[0] if paragraph.recipe and paragraph.recipe.subjects else OWN
+    for slot, sentence in slotted_sentences(paragraph):
+        key = subject_of(slot) or key
+        found.setdefault(key, []).append(sentence)
+    return found
+
+
+def own_sentences(paragraph: Paragraph) -> list[Pieces]:
+    """Return what the clerk wrote or changed, without a run-in heading."""
+    sentences = slotted_sentences(paragraph)[bool(paragraph.level) :]
+    return [pieces for slot, pieces in sentences if slot == OWN]
+
+
+def rewrite_paragraph(
+    paragraph: Paragraph, recipe: Recipe, facts: Facts, *, may_grow: bool = True
+) -> Paragraph:
+    """Return the paragraph as `recipe` and today's records give it.
+
+    The clerk's sentences stay where they are. What she changed or deleted is not written again.
+    Unless it `may_grow`, only the sentences that it has are written again.
+    """
+    current = slotted_sentences(paragraph)
+    present = {slot for slot, _ in current}
+    overruled = {slot: mark for slot, mark in recipe.written if slot not in present}
+    new = {s.slot: s.pieces for s in plan_sentences(recipe, facts) if s.slot not in overruled}
+    # One that `continues` was parted from its beginning, which takes what is new.
+    if recipe.continues or not may_grow:
+        new = {slot: pieces for slot, pieces in new.items() if slot in present}
+    merged = [(slot, old if slot == OWN else new.get(slot, ())) for slot, old in current]
+    at = len(merged)
+    for slot in reversed(new):
+        at = _within_item(merged, subject_of(slot), at)
+        if slot in present:
+            at = [other for other, _ in merged].index(slot)
+        else:
+            merged.insert(at, (slot, new[slot]))
+    merged = [(slot, pieces) for slot, pieces in merged if pieces]
+    written = {slot: fingerprint(pieces) for slot, pieces in new.items()} | overruled
+    sentences = [*(_closed(pieces) for _, pieces in merged[:-1]), *(p for _, p in merged[-1:])]
+    pieces = merge_text(chain(*sentences))
+    return Paragraph(paragraph.kind, pieces, recipe.changed(written=tuple(written.items())))
+
+
+def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> int:
+    """Return `at`, or if that is in another of the clerk's items, the end of the subject's own."""
+    own = [n for n, (slot, _) in enumerate(sentences) if subject_of(slot) == subject]
+    leads = [n for n, (slot, pieces) in enumerate(sentences) if slot == OWN and opens_item(pieces)]
+    if not own:
+        return at
+    start = max((n for n in leads if n < own[0]), default=-1)
+    end = min((n for n in leads if n > own[-1]), default=len(sentences))
+    return at if start < at <= end else end
+
+
+def _closed(sentence: Pieces) -> Pieces:
+    """Without its full stop a sentence runs into the next, and both count as the clerk's own."""
+    return sentence if len(split_sentences((*sentence, "…"))) > 1 else (*sentence, "。")
+
+
+def unused_sentences(paragraph: Paragraph, facts: Facts) -> list[Sentence]:
+    """Return what else the records could say on the paragraph's subjects, cases first."""
+    if paragraph.recipe is None:
+        return []
+    fullest = plan_sentences(paragraph.recipe.changed(length=Length.FULL), facts)
+    present = {slot for slot, _ in slotted_sentences(paragraph)}
+    own = {piece for sentence in own_sentences(paragraph) for piece in sentence}
+    unused = [
+        sentence
+        for sentence in fullest
+        if sentence.slot not in present
+        and RECORD_PREFIX not in sentence.slot  # a note comes with its case
+        and not sentence.is_lead
+        and not sentence.slot.endswith(ITEM_SUFFIX)
+        and not any(piece in own for piece in sentence.pieces if not isinstance(piece, str))
+    ]
+    return sorted(unused, key=lambda sentence: sentence.case is None)

@@ -1,0 +1,444 @@
+"""Decide which sentences a paragraph has for its reader: totals, chosen cases, their stories."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from itertools import chain, islice
+
+from daibiao.lib.numerals import in_chinese
+from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.scope import DEPUTY
+from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
+from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record, valid_citation
+from daibiao.papers.reports.writing.sentences.catalogue import (
+    SentencePattern,
+    covered_by,
+    highlight_of,
+    subject_of_register,
+    subjects,
+)
+from daibiao.papers.reports.writing.sentences.grouping import KEY_SEPARATOR, group_events
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS, WHOLE
+from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
+from daibiao.text.prose.quantities.values import find_quantities
+
+MIN_SENTENCES_AFTER_LEAD = 2
+MIN_NUMBERED_ITEMS = 2
+WORDING_TURNS = 3  # after so many changes of wording a speech has its spoken ones again
+CASE_SEPARATOR = "#"
+ITEM_SUFFIX = ".item"
+STORY = "story"  # the subject that words the story after a case
+FOLLOW_UPS = "follow_up_course"  # the same for its follow-ups
+NEWS_STORY = "news_story"  # the subject and the kind of the stories that are no event
+RESULTS_OF_A_GROUP = {Length.SHORT: 2, Length.USUAL: 3, Length.LONG: 5}
+MAX_SOURCES_TOLD = 2  # of one kind, where a paper would otherwise tell fewer cases
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """`slot` is `subject.pattern`, for a case `subject.pattern#key`, for a group `…#key+key`."""
+
+    slot: str
+    pieces: Pieces
+    case: Record | None = None
+    is_lead: bool = False
+
+
+@dataclass(frozen=True)
+class _Item:
+    """The sentences of a subject from one pattern with an `item` up to the next."""
+
+    slot: str
+    label: str
+    sentences: list[Sentence]
+
+
+def plan_sentences(recipe: Recipe, facts: Facts) -> list[Sentence]:
+    """Return the paragraph's sentences in order; none where the records have nothing to tell."""
+    elsewhere = [key for key in recipe.highlights if key not in recipe.subjects]
+    known = [key for key in dict.fromkeys(recipe.subjects) if key in subjects()]
+    known = [key for key in known if key not in covered_by(elsewhere)]
+    facts.count_figures(code for key in known for code in subjects()[key].figures)
+    planner = _Planner(recipe, facts, elsewhere)
+    return [sentence for key in known for sentence in planner.subject(key)]
+
+
+class _Planner:
+    def __init__(self, recipe: Recipe, facts: Facts, elsewhere: list[str]) -> None:
+        self.recipe, self.facts = recipe, facts
+        self.cited: set[tuple[str, int]] = set()
+        self.declined: set[tuple[str, int]] = set()
+        self.fields_elsewhere = {h.field for h in map(highlight_of, elsewhere) if h and h.field}
+        # The town's own practice has a heading, but is no area of work.
+        self.emphases = [
+            subjects()[key].name
+            for key in recipe.highlights
+            if (found := highlight_of(key)) and (found.field or found.covers)
+        ]
+        self.field = self.topic = ""
+        self.problems: list[str] = []  # of the cases told so far
+        self.is_spoken = False
+        self.field_keys = [k for k in recipe.highlights if (h := highlight_of(k)) and h.field]
+        # Each field of a speech begins with another wording, and what follows them with the next.
+        self.first_turn = 0
+
+    def subject(self, key: str) -> list[Sentence]:
+        subject = subjects()[key]
+        own = [key, *(subject.highlight.covers if subject.highlight else ())]
+        self.field = subject.highlight.field if subject.highlight else ""
+        self.topic = dict(self.recipe.topics).get(key, "")
+        # A figure that was typed for the speech must be in it.
+        is_stated = any(code in self.facts.stated for k in own for code in subjects()[k].asks)
+        is_full = self.recipe.length is Length.FULL
+        self.is_spoken = self.recipe.reader is Reader.HALL and not (is_stated or is_full)
+        is_field = key in self.field_keys
+        self.first_turn = self.field_keys.index(key) if is_field else len(self.field_keys)
+        items = [_Item("", "", [])]
+        for name, pattern in subject.sentences.items():
+            if pattern.item:
+                label, *_ = _rotated(pattern.item, self.first_turn)
+                items.append(_Item(f"{key}.{name}", label, []))
+            has_body = any(not one.is_lead for item in items for one in item.sentences)
+            is_needless = pattern.alone and has_body
+            if self.recipe.reader in pattern.readers and not is_needless:
+                write = self._cases if pattern.each else self._single
+                items[-1].sentences.extend(write(f"{key}.{name}", pattern))
+        sentences = [*_numbered(items, has_labels=not self.recipe.is_embedded)]
+        for other in own[1:]:
+            for name, pattern in subjects()[other].sentences.items():
+                if pattern.news:
+                    sentences += self._cases(f"{other}.{name}", pattern)
+        for other in own:
+            sentences += self._news_stories(key, other)
+            sentences += self._clerks_additions(key, other, is_first=not sentences)
+        body = [sentence for sentence in sentences if not sentence.is_lead]
+        has_lead = len(body) >= MIN_SENTENCES_AFTER_LEAD and key == self.recipe.subjects[0]
+        return sentences if has_lead and self.recipe.has_lead else body
+
+    def _renderer(self, case: Record | None) -> Renderer:
+        renderer = Renderer(
+            self.facts, self.recipe.length, case, self.cited, self.field, self.emphases
+        )
+        if case and self.facts.is_news(case):
+            # The result that the clerk chose follows, and would say the same number again.
+            result = self.facts.story(case)["result"]
+            said = {str(one.value) for one in find_quantities(result) if one.is_count}
+            renderer.screen = lambda chip: None if chip.is_number and chip.text in said else chip
+        return renderer
+
+    def render(self, pattern: SentencePattern, case: Record | None = None, turn: int = 0) -> Pieces:
+        """Consecutive cases take turns among the wordings."""
+        is_spoken = self.is_spoken and self.recipe.wording % WORDING_TURNS == 0
+        spoken = _rotated(pattern.spoken or (), self.first_turn + turn) if is_spoken else ()
+        usual = _rotated(pattern.wordings, self.recipe.wording + turn)
+        wordings = (pattern.own_words, *spoken, *usual)
+        needs_fact = not (pattern.lead or pattern.frame)
+        filled = filter(None, map(self._renderer(case).render, (*wordings, pattern.fallback)))
+        return next((pieces for pieces in filled if chips_of(pieces) or not needs_fact), ())
+
+    def _is_left_to_table(self, pattern: SentencePattern) -> bool:
+        return self.is_spoken and pattern.spoken == ()
+
+    def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
+        is_wanted = pattern.from_length <= self.recipe.length and not self.topic
+        is_wanted &= not self._is_left_to_table(pattern)
+        if (is_wanted or slot in self.recipe.pinned) and (pieces := self.render(pattern)):
+            yield Sentence(slot, pieces, is_lead=pattern.lead)
+
+    def _cases(self, name: str, pattern: SentencePattern) -> Iterator[Sentence]:
+        slots = {
+            record: f"{name}{CASE_SEPARATOR}{self.facts.key(record)}"
+            for record in self.facts.candidates(pattern.each)
+            if record.address not in self.cited
+            and record.address not in self.declined
+            and self._is_told_by(pattern, record)
+            and (not self.topic or _touches(self.render(pattern, record), self.topic))
+        }
+        chosen = sorted(self._choose(pattern, slots), key=lambda r: (day_of(r), r.row.pk))
+        if pattern.news and pattern.together:
+            yield from self._events(name, pattern, chosen)
+        else:
+            alike = self._like_matters(pattern, chosen)
+            joined = self._bare_groups(name, pattern, chosen)
+            grouped = [*alike, *chain(*joined.values())]
+            for turn, record in enumerate(r for r in chosen if r not in grouped):
+                yield from self._case(slots[record], pattern, record, turn)
+            for turn, (slot, group) in enumerate(joined.items(), self.first_turn + bool(alike)):
+                yield Sentence(slot, self._together(pattern.joined, group, turn))
+            if alike:
+                pieces = self._together(pattern.together, alike, self.first_turn)
+                yield Sentence(f"{name}.together", pieces)
+            for turn, record in enumerate(alike):
+                yield Sentence(slots[record], self._brief(pattern, record, turn), record)
+        skipped = set(_single_slots(self.recipe.skipped))
+        self.declined |= {record.address for record, slot in slots.items() if slot in skipped}
+
+    def _case(
+        self, slot: str, pattern: SentencePattern, record: Record, turn: int
+    ) -> Iterator[Sentence]:
+        subject = slot.partition(".")[0]
+        self._mark_told(record)
+        pieces = self.render(pattern, record, self._turn_of(pattern, record, turn))
+        yield Sentence(slot, pieces, record)
+        if self._has_room_for_story(record) and not _quotes_story(pieces):
+            yield from self._story(subject, record.address, turn=turn)
+        if not self.facts.scope.register_slug and self.facts.has_follow_ups(record):
+            yield from self._follow_ups(subject, record, pieces)
+
+    def _turn_of(self, pattern: SentencePattern, record: Record, position: int) -> int:
+        """A matter that the clerk chose keeps its wording, so it is read as she saw it.
+
+        The other matters of a speech go on where those of the field before them left off.
+        """
+        if KINDS[record.kind].register_slug not in MATTERS:
+            return position
+        if self.is_spoken and not self.facts.is_starred(record):
+            return self.first_turn * pattern.cases_at(self.recipe.length) + position
+        return _own_turn(record)
+
+    def _mark_told(self, record: Record) -> None:
+        self.cited.add(record.address)
+        self.problems.append(self.facts.story(record)["problem"])
+
+    def _events(
+        self, name: str, pattern: SentencePattern, events: list[Record]
+    ) -> Iterator[Sentence]:
+        """Events of a kind in one sentence, followed by a few of their results."""
+        prefix = name + CASE_SEPARATOR
+        known = (*self.recipe.slots, *self.recipe.pinned)
+        written = [slot.removeprefix(prefix) for slot in known if slot.startswith(prefix)]
+        for turn, (keys, group) in enumerate(group_events(events, written, self.facts).items()):
+            if len(group) == 1:
+                yield from self._case(prefix + keys, pattern, group[0], turn)
+                continue
+            yield Sentence(prefix + keys, self._together(pattern.together, group, turn))
+            results = [event for event in group if self._brief(pattern, event)]
+            most = RESULTS_OF_A_GROUP.get(self.recipe.length, len(results))
+            for number, event in enumerate(results):
+                slot = f"{name}.result{CASE_SEPARATOR}{self.facts.key(event)}"
+                if number < most or slot in self.recipe.pinned:
+                    yield Sentence(slot, self._brief(pattern, event, number), event)
+
+    def _like_matters(
+        self, pattern: SentencePattern, chosen: list[Record], *, is_bare: bool = False
+    ) -> list[Record]:
+        """Return the cases that a speech tells under one opening; none if there is only one.
+
+        With `is_bare`, those of which only the name is known, so that they share one sentence.
+        A case that the clerk chose keeps the sentence that she saw.
+        """
+        if not (self.is_spoken and (pattern.joined if is_bare else pattern.together)):
+            return []
+        free = (r for r in chosen if not (self.facts.is_starred(r) or self.facts.story(r)[WHOLE]))
+        alike = [record for record in free if bool(self._brief(pattern, record)) != is_bare]
+        if is_bare:
+            alike = [one for one in alike if _first_filled(self._of_group([one]), pattern.joined)]
+        return alike if len(alike) > 1 else []
+
+    def _bare_groups(
+        self, name: str, pattern: SentencePattern, chosen: list[Record]
+    ) -> dict[str, list[Record]]:
+        """Return the matters that share one sentence, by its slot. As with events, a sentence
+        that is written takes no further one.
+        """
+        prefix = name + CASE_SEPARATOR
+        written = [slot.removeprefix(prefix) for slot in self.recipe.slots if prefix in slot]
+        groups = group_events(
+            self._like_matters(pattern, chosen, is_bare=True), written, self.facts
+        )
+        return {prefix + keys: group for keys, group in groups.items() if len(group) > 1}
+
+    def _of_group(self, group: list[Record]) -> Renderer:
+        return replace(self._renderer(group[0]), group=group)
+
+    def _together(self, wordings: tuple[str, ...], group: list[Record], turn: int) -> Pieces:
+        for record in group:
+            self._mark_told(record)
+        return _first_filled(self._of_group(group), _rotated(wordings, self.recipe.wording + turn))
+
+    def _brief(self, pattern: SentencePattern, case: Record, turn: int = 0) -> Pieces:
+        return _first_filled(self._renderer(case), _rotated(pattern.brief, turn))
+
+    def _news_stories(self, key: str, about: str) -> Iterator[Sentence]:
+        """The stories without an event that the clerk filed under the subject `about`."""
+        facts = self.facts
+        if facts.scope.town is None or facts.scope.register_slug:
+            return
+        filed = {address for address, note in facts.notes.items() if note.part == about}
+        if not filed:
+            return
+        pattern = subjects()[NEWS_STORY].sentences[about]
+        stories = (story for story in facts.candidates(NEWS_STORY) if story.address in filed)
+        for turn, story in enumerate(stories):
+            pieces = self.render(pattern, story, turn)
+            if pieces and (not self.topic or _touches(pieces, self.topic)):
+                yield Sentence(f"{key}.story{CASE_SEPARATOR}{facts.key(story)}", pieces, story)
+
+    def _follow_ups(self, subject: str, source: Record, case: Pieces) -> Iterator[Sentence]:
+        """What was handed over and what came of it, unless the `case` itself has said so."""
+        for pattern in subjects()[FOLLOW_UPS].sentences.values():
+            if (pieces := self.render(pattern, source)) and chips_of(pieces)[0] not in case:
+                yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", pieces)
+
+    def _has_room_for_story(self, record: Record) -> bool:
+        """A paper on one event has paragraphs for it, and an event's story is no deputy's own."""
+        about = self.facts.scope.register_slug
+        return not about or (about == DEPUTY and not hasattr(record.row, "event"))
+
+    def _is_told_by(self, pattern: SentencePattern, record: Record) -> bool:
+        if not self.facts.is_news(record):
+            return not pattern.news and self._belongs_here(record)
+        if not pattern.news:
+            return False
+        if record.kind == "activity" and record.row.event.title == REPORT_MEETING:
+            return False
+        activity = getattr(record.row.event, "activity", None)
+        kind = activity.local_kind if activity else ""
+        if pattern.named:
+            return kind in pattern.named
+        if record.kind == "inspection":
+            return kind != NamedKind.LIVELIHOOD
+        return record.kind != "activity" or kind not in set(NamedKind)
+
+    def _belongs_here(self, record: Record) -> bool:
+        """A case of a highlighted field is told in that highlight, and 述职 in its own sentence."""
+        is_meeting = record.kind == "activity" and record.row.event.title == REPORT_MEETING
+        if is_meeting and not self.facts.is_starred(record):
+            self.cited.add(record.address)
+            return False
+        if self.field:
+            return self.facts.field_of(record) == self.field
+        if self.fields_elsewhere and self.facts.field_of(record) in self.fields_elsewhere:
+            self.cited.add(record.address)
+            return False
+        return True
+
+    def _choose(self, pattern: SentencePattern, slots: dict[Record, str]) -> list[Record]:
+        """Pinned and starred cases first; then those already written, fresh ones, skipped ones."""
+        recipe = self.recipe
+        by_slot = {slot: record for record, slot in slots.items() if self.facts.may_tell(record)}
+        pinned, skipped, written = (
+            [by_slot[slot] for slot in dict.fromkeys(_single_slots(listed)) if slot in by_slot]
+            for listed in (recipe.pinned, recipe.skipped, recipe.slots)
+        )
+        free = [r for r in by_slot.values() if r not in pinned and r not in skipped]
+        starred = [r for r in free if self.facts.is_starred(r) and self.render(pattern, r)]
+        retained = [record for record in written if record in free and record not in starred]
+        fresh = [record for record in free if record not in starred and record not in retained]
+        ranked: Iterable[Record] = chain(
+            starred,
+            retained,
+            rank_by_story(fresh, self.facts, starred + retained, self.problems),
+            skipped,
+        )
+        usual = 0 if self._is_left_to_table(pattern) else pattern.cases_at(recipe.length)
+        if usual and self._tells_all():
+            usual = max(usual, len(free))
+        if recipe.length >= Length.USUAL and not self.facts.scope.register_slug:
+            usual = max(usual, min(sum(map(self.facts.has_follow_ups, free)), MAX_SOURCES_TOLD))
+        if pattern.news and not self.facts.scope.is_several_years:
+            usual, ranked = len(free), chain(starred, retained, fresh, skipped)
+        else:
+            ranked = self._without_namesakes(ranked, [*starred, *retained])
+        # A county's paper would grow with every town's stars, so there they only rank first.
+        count = max(usual, len(starred) if self.facts.scope.town else 0)
+        renderable = (record for record in ranked if self.render(pattern, record))
+        return [*islice(renderable, count), *(r for r in pinned if self.render(pattern, r))]
+
+    def _without_namesakes(self, ranked: Iterable[Record], kept: list[Record]) -> Iterator[Record]:
+        """A second record of the same matter would only repeat the first one's sentence."""
+        told = set()
+        for record in ranked:
+            identity = self.facts.identity(record)
+            if record in kept or not identity or identity not in told:
+                yield record
+            told.add(identity)
+
+    def _tells_all(self) -> bool:
+        """A speech or briefing on a thin year would be a stub with the usual share of cases."""
+        is_selecting = self.recipe.reader is not Reader.FILE and not self.recipe.is_embedded
+        return is_selecting and self.recipe.length >= Length.USUAL and self.facts.is_thin
+
+    def _story(
+        self, subject: str, address: tuple[str, int], *opening: str, turn: int = 0
+    ) -> Iterator[Sentence]:
+        """What the note on a record tells: its problem and action, then its result."""
+        if (note := self.facts.notes.get(address)) is None:
+            return
+        patterns = subjects()[STORY].sentences
+        for name in ("findings" if note.book == INSPECTIONS else "course", "result"):
+            if pieces := self.render(patterns[name], Record(NOTE, note), turn):
+                yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", (*opening, *pieces))
+                opening = ()
+
+    def _clerks_additions(self, key: str, about: str, *, is_first: bool) -> Iterator[Sentence]:
+        """The story of a starred record that no pattern tells, and events the clerk stated."""
+        scope, subject = self.facts.scope, subjects()[about]
+        if scope.town:
+            for address, note in self.facts.notes.items():
+                is_here = not scope.register_slug and subject_of_register(note.book) == about
+                is_here &= not (note.passage or note.topic or note.part)  # told with its record
+                if is_here and note.is_starred and address not in self.cited | self.declined:
+                    # Without an opening it would read as the end of the case before it.
+                    yield from self._story(key, address, f"{subject.name}方面，")
+        if event := self.facts.stated.get(f"event.{about}"):
+            listed = subject.listed or ""
+            if listed and is_first:
+                listed = f"{subject.name}方面，{listed}"
+            renderer = self._renderer(Record(STATED, event))
+            if pieces := renderer.render(listed) or renderer.render("{value}。"):
+                yield Sentence(f"{key}.stated", pieces)
+
+
+def case_sentence(slot: str, record: Record, recipe: Recipe, facts: Facts) -> Pieces:
+    """Return a chosen matter's sentence as `subject.pattern` gives it under that recipe."""
+    key, _, name = slot.partition(".")
+    planner = _Planner(recipe, facts, [])
+    planner.is_spoken = recipe.reader is Reader.HALL
+    return planner.render(subjects()[key].sentences[name], record, _own_turn(record))
+
+
+def _single_slots(slots: Iterable[str]) -> Iterator[str]:
+    """Yield the slots, and for that of a group the slot of each of its cases."""
+    for slot in slots:
+        name, separator, keys = slot.partition(CASE_SEPARATOR)
+        yield from (name + separator + key for key in keys.split(KEY_SEPARATOR))
+
+
+def _own_turn(matter: Record) -> int:
+    """Return a turn among the wordings that does not depend on where the matter stands."""
+    day = matter.row.received_on
+    return day.month + day.day if day else 0
+
+
+def _rotated(wordings: tuple[str, ...], turn: int) -> tuple[str, ...]:
+    first = turn % len(wordings) if wordings else 0
+    return (*wordings[first:], *wordings[:first])
+
+
+def _first_filled(renderer: Renderer, wordings: Iterable[str]) -> Pieces:
+    return next(filter(None, map(renderer.render, wordings)), ())
+
+
+def _touches(pieces: Pieces, topic: str) -> bool:
+    """Whether what the sentence quotes has two consecutive characters of the topic."""
+    quoted = " ".join(chip.text for chip in chips_of(pieces))
+    return any(topic[n : n + 2] in quoted for n in range(len(topic) - 1))
+
+
+def _quotes_story(pieces: Pieces) -> bool:
+    citations = filter(None, (valid_citation(chip.code) for chip in chips_of(pieces)))
+    return any(c.key is not None and KINDS[c.kind].details[c.detail].part for c in citations)
+
+
+def _numbered(items: list[_Item], *, has_labels: bool) -> Iterator[Sentence]:
+    """Yield the sentences, with 一是 and 二是 before the items if there are several."""
+    unnumbered, *rest = items
+    filled = [item for item in rest if item.sentences]
+    yield from unnumbered.sentences
+    for number, item in enumerate(filled, 1):
+        if has_labels and len(filled) >= MIN_NUMBERED_ITEMS:
+            yield Sentence(item.slot + ITEM_SUFFIX, (f"{in_chinese(number)}是{item.label}。",))
+        yield from item.sentences

@@ -1,0 +1,117 @@
+"""Make a whole paper of a model's first answer, for the command and the browser alike."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+
+from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.drafts.draft import BODY, ROWS, Draft, Paragraph
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.writing.outlines.composer import table_start
+from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
+from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.incoming import (
+    FOOT_KINDS,
+    HEAD_KINDS,
+    Line,
+    UnusableAnswer,
+    cited_facts,
+    doubt_about_ending,
+    parse_lines,
+)
+
+MIN_UNMARKED_CHARS = 100  # a shorter reply is a refusal or a question
+MAX_QUOTE_CHARS = 30
+
+
+@dataclass(frozen=True)
+class AnsweredPaper:
+    """The whole paper, and a note with the facts of each sentence that the model wrote.
+
+    `left_out` are the lines in which the chat spoke to its user. `remarks` point at a doubtful
+    ending, and at lines that were kept although they may be the chat's.
+    """
+
+    draft: Draft
+    notes: list[MarginNote]
+    left_out: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
+
+
+def read_answer(
+    answer: str, entries: Mapping[int, Entry], offline: Draft, book: FactBook, model: str
+) -> AnsweredPaper:
+    """Return the answer as a paper. Raises UnusableAnswer.
+
+    The `offline` draft gives what a model does not write: masthead, photographs, signature and the
+    attached table, and the title if the answer has none.
+    """
+    parsed = parse_lines(answer)
+    lines = [line for line in parsed if line.voice is not Voice.CHAT]
+    require_paper(lines)
+    if omitted := next((line for line in lines if line.voice is Voice.OMISSION), None):
+        raise UnusableAnswer(f"答复里写着“{omitted.text}”，不是全文。请让大模型把全文写出来。")
+    numbers = (number for line in lines for cited in line.cited for number in cited)
+    book.load(entries[number].key for number in numbers if number in entries)
+    ours = {p.text: p for p in offline.paragraphs if p.kind in HEAD_KINDS}
+    is_signed = any(paragraph.kind in FOOT_KINDS for paragraph in offline.paragraphs)
+    written: list[Paragraph] = []
+    cited = {}
+    for line in lines:
+        if line.text in ours:
+            written.append(ours[line.text])
+        elif not (is_signed and line.kind in FOOT_KINDS):
+            cited[len(written)] = line.cited
+            written.append(Paragraph(line.kind, (line.text,)))
+    before, after = _frame(offline, {paragraph.kind for paragraph in written})
+    table = offline.paragraphs[table_start(offline) :]
+    draft = Draft((*before, *written, *after, *table))
+    placed = {len(before) + index: own for index, own in cited.items()}
+    left_out = tuple(line.text for line in parsed if line.voice is Voice.CHAT)
+    notes = [*citation_notes(draft, placed, entries, model)]
+    return AnsweredPaper(draft, notes, left_out, tuple(filter(None, _remarks(lines))))
+
+
+def _remarks(lines: Sequence[Line]) -> Iterator[str]:
+    for line in lines:
+        if line.voice is Voice.DOUBTFUL:
+            yield f"“{excerpt(line.text, MAX_QUOTE_CHARS)}”已写入，请看是不是大模型对您说的话"
+    yield doubt_about_ending(lines)
+
+
+def require_paper(lines: Sequence[Line]) -> None:
+    """Raise UnusableAnswer for a refusal or a question."""
+    is_short = sum(len(line.text) for line in lines) < MIN_UNMARKED_CHARS
+    if is_short and not any(line.has_mark or line.kind in FOOT_KINDS for line in lines):
+        raise UnusableAnswer("答复太短，不像一份文稿，正文没有改动。请让大模型重新写一次。")
+
+
+def citation_notes(
+    draft: Draft,
+    cited: Mapping[int, Sequence[Sequence[int]]],
+    entries: Mapping[int, Entry],
+    model: str,
+) -> Iterator[MarginNote]:
+    """Yield a note for each sentence of the paragraphs whose index `cited` has."""
+    remaining = {index: iter(numbers) for index, numbers in cited.items()}
+    for sentence in sentences_of(draft):
+        if sentence.paragraph in remaining:
+            facts = cited_facts(next(remaining[sentence.paragraph], ()), entries)
+            yield MarginNote(
+                NoteKind.OWN, sentence.identity, sentence.paragraph, "", facts=facts, model=model
+            )
+
+
+def _frame(offline: Draft, kinds: set[str]) -> tuple[list[Paragraph], list[Paragraph]]:
+    """Return our paragraphs that stand before the model's, and after them."""
+    paragraphs = offline.paragraphs[: table_start(offline)]
+    head = [*takewhile(lambda p: p.kind != BODY and not p.level, paragraphs)]
+    before = [p for p in head if p.kind not in HEAD_KINDS]
+    if "title" not in kinds:
+        before += [p for p in head if p.kind in HEAD_KINDS - kinds]
+    pictured = [n for n, paragraph in enumerate(paragraphs) if paragraph.pictures]
+    photos = [p for n in pictured for p in paragraphs[n : n + 2] if p.kind in {BODY, *ROWS}]
+    foot = [p for p in paragraphs if p.kind in FOOT_KINDS]
+    return before, [*photos, *foot]

@@ -1,0 +1,258 @@
+"""Split a record's line into what goes to a model unasked, and what only if the clerk chooses it.
+
+Values go as they are, and so do the titles of public things. All other words of a record are its
+case, and so is a title that has a possible name or may be about one person. Each detail declares
+which it is (`facts/details.py`).
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from hashlib import sha256
+from typing import Any
+
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.lib.private_matters import is_private_matter
+from daibiao.papers.reports.check_results import DIGEST_LENGTH
+from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.writing.facts import phrases
+from daibiao.papers.reports.writing.facts.details import Quoting
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.store import Record, quoting_of
+from daibiao.papers.reports.writing.sheet.cleared_news import (
+    ClearedNews,
+    Corrections,
+    tells_of_need,
+)
+from daibiao.papers.reports.writing.sheet.fact_book import Clauses, FactBook, is_item_key
+from daibiao.papers.reports.writing.stories.repeats import Repeats
+from daibiao.papers.reports.writing.stories.story import MATTERS, UNSEEN, WHOLE
+from daibiao.records.activities.models.activities import ActivityKind
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models import Opinion
+
+# The registers whose story is taken from the words of the people concerned.
+_TOLD_FROM_RECORD = frozenset(
+    kind.register_slug for kind in KINDS.values() if "story_problem" in kind.details
+)
+_ACTIVITIES = "activities"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Case:
+    """A record's line as `text`, with the `words` that leave only by the clerk's choice.
+
+    One that `is_confirmed` was chosen for the paper in these words already. The program proposes
+    only one that `is_told` by the offline draft's own rules, and has no `warning`. A matter that
+    `lacks_result` is solved, but nothing says what was done.
+    """
+
+    key: str
+    address: tuple[str, int]
+    words: str
+    text: str
+    warning: str
+    is_told: bool
+    is_confirmed: bool
+    lacks_result: bool
+
+    @property
+    def digest(self) -> str:
+        return sha256(self.words.encode()).hexdigest()[:DIGEST_LENGTH]
+
+    @property
+    def mark(self) -> str:
+        """Names the case in these words, so that a tick on an old page chooses no new ones."""
+        return f"{self.key}#{self.digest}"
+
+
+def is_written_for_papers(note: RecordNote) -> bool:
+    """Whether the note's story is the clerk's own account of public work, and so needs no tick."""
+    register = BY_SLUG.get(note.book)
+    if register is None or register.personal_data is PersonalData.HOUSEHOLD:
+        return False
+    return note.book not in _TOLD_FROM_RECORD and UNSEEN not in note.verdicts.values()
+
+
+def is_visit(activity: Any) -> bool:
+    """Whether an activity went to people's homes, so that its title and place may tell whose."""
+    return activity.kind == ActivityKind.VISIT or tells_of_need(activity.event.title)
+
+
+class QuotedLines:
+    """The lines of one paper's records as they may leave.
+
+    `with_names` fills with each record's words that have a possible name.
+    """
+
+    def __init__(self, book: FactBook) -> None:
+        self._book, self._facts = book, book.facts
+        self.with_names: dict[tuple[str, int], dict[str, ClearedNews]] = {}
+        self._cases: dict[str, Case | None] = {}
+        self._public: dict[Record, Clauses] = {}
+        self._topics: dict[Record, set[str]] = {}  # what its public clauses lack as a topic
+
+    def brief(self, record: Record, said: str = "", key: str = "") -> str:
+        """Return the line without its case; empty if it says nothing without.
+
+        A topic stays if it is in the text that is `said` beside the line anyway.
+        """
+        clauses = self._public_clauses(record)
+        if _is_told_by_item(record, key):
+            return str(replace(clauses, before=()))
+        if topics := {one for one in self._topics.get(record, ()) if _core_of(one) in said}:
+            clauses = self._unasked_clauses(record, topics)
+        has_subject = not clauses.before or clauses.before[0]
+        if not has_subject and self._book.clauses(record).before[0]:
+            return ""
+        return self._with_town(record, str(clauses))
+
+    def case(self, record: Record, key: str) -> Case | None:
+        """Return the record's running text as a case; None if its line has none."""
+        if key not in self._cases:
+            self._cases[key] = self._case(record, key)
+        return self._cases[key]
+
+    def _case(self, record: Record, key: str) -> Case | None:
+        facts, public = self._facts, self._public_clauses(record)
+        original = self._book.clauses(record)
+        is_read = not facts.story(record).proposed
+        whole = self._book.clauses(record, partial(self._masked, record))
+        if not is_read:
+            whole = replace(whole, story=self.mask(record, whole.story))
+        doubted = self._book.held_words(record)
+        if _is_told_by_item(record, key):
+            whole = replace(whole, before=())
+        told = _not_in(public, whole)
+        masked = self.mask(record, doubted)
+        words = "。".join(filter(None, [told, masked]))
+        if not words:
+            return None
+        warning = ""
+        if is_private_matter(f"{told}。{doubted}"):
+            warning = "可能是个人或家庭的私事"
+        elif masked != doubted or words.count("某某") > f"{original}{doubted}".count("某某"):
+            warning = "写有姓名或号码，已遮去"
+        elif self._is_visit(record):
+            warning = "走访慰问，请看有没有写到哪一户"
+        text = "。".join(filter(None, [str(whole), masked]))
+        return Case(
+            key=key,
+            address=record.address,
+            words=words,
+            text=self._with_town(record, text),
+            warning=warning,
+            is_told=bool(told) and not (doubted or warning),
+            is_confirmed=is_read and not masked and self._is_starred_story(record, whole),
+            lacks_result=record.address[0] in MATTERS
+            and facts.is_shown_done(record)
+            and not any(facts.offered_story(record)[part] for part in ("result", WHOLE))
+            and not any(source.part == "result" for source in facts.sources(record)),
+        )
+
+    def _is_starred_story(self, record: Record, whole: Clauses) -> bool:
+        """Whether the case is just a starred story, whose page showed the title beside it."""
+        if not (whole.story and self._facts.is_starred(record)):
+            return False
+        with_topics = self._unasked_clauses(record, self._topics.get(record, ()))
+        return _not_in(with_topics, whole) == whole.story
+
+    def is_public_title(self, title: str, record: Record | None = None) -> bool:
+        """Whether a title tells of no one person, and was not copied from a resident's opinion."""
+        if title in self._facts.public_names or title in self._facts.residents.people.places:
+            return True
+        if self._book.exposes(title) or self._opinions.found_in(title):
+            return False
+        return not self.cleared(record, title).has_masked_names
+
+    def cleared(self, record: Record | None, words: str) -> ClearedNews:
+        """Return the words with their possible names, under the choices for the record's item."""
+        note = self._facts.notes.get(record.address) if record else None
+        corrections = Corrections(**note.corrections) if note else None
+        return ClearedNews(words, self._facts.residents, corrections)
+
+    def mask(self, record: Record, words: str) -> str:
+        if not words:
+            return words
+        cleared = self.cleared(record, words)
+        if cleared.names:
+            self.with_names.setdefault(record.address, {})[words] = cleared
+        return cleared.mask(words)
+
+    def quoting(self, record: Record | None, chip: Chip) -> Quoting:
+        """Return what kind of words a chip of the record has."""
+        quoting = quoting_of(chip.code)
+        is_typed = quoting is Quoting.TITLE and chip.text != ActivityKind.VISIT.label
+        if is_typed and record and self._is_visit(record):
+            return quoting if chip.text in self._facts.public_names else Quoting.TOPIC
+        return quoting
+
+    def _is_visit(self, record: Record) -> bool:
+        return (
+            record.address[0] == _ACTIVITIES
+            and hasattr(record.row, "event")
+            and is_visit(record.row)
+        )
+
+    def _public_clauses(self, record: Record) -> Clauses:
+        if record not in self._public:
+            self._public[record] = self._unasked_clauses(record, ())
+        return self._public[record]
+
+    def _unasked_clauses(self, record: Record, topics: Collection[str]) -> Clauses:
+        """Return the clauses that need no choice, and those with these topics."""
+        clauses = self._book.clauses(record, partial(self._if_public, record, topics))
+        note = self._facts.notes.get(record.address)
+        is_own = note is not None and is_written_for_papers(note) and not self._is_visit(record)
+        return clauses if is_own else replace(clauses, story="")
+
+    def _if_public(self, record: Record, topics: Collection[str], chip: Chip) -> Chip | None:
+        quoting = self.quoting(record, chip)
+        if quoting is Quoting.CASE:
+            return None
+        if quoting is not Quoting.VALUE and not self.is_public_title(chip.text, record):
+            return None
+        if quoting is Quoting.TOPIC and chip.text not in topics:
+            self._topics.setdefault(record, set()).add(chip.text)
+            return None
+        return self._masked(record, chip)
+
+    def _masked(self, record: Record, chip: Chip) -> Chip | None:
+        if quoting_of(chip.code) is Quoting.VALUE:
+            return chip
+        if self._book.exposes(chip.text):  # it is among the record's held words
+            return None
+        return replace(chip, text=self.mask(record, chip.text))
+
+    def _with_town(self, record: Record, line: str) -> str:
+        town = self._book.town_of(record)
+        return f"{town.name}：{line}" if town and line else line
+
+    @cached_property
+    def _opinions(self) -> Repeats:
+        opinions = Opinion.objects.filter(township__in=self._facts.scope.towns).order_by()
+        return Repeats(opinions.values_list("content", flat=True).distinct())
+
+
+def _is_told_by_item(record: Record, key: str) -> bool:
+    """Whether the line was read from the item that the key names, and would only repeat it."""
+    event = getattr(record.row, "event", None)
+    return is_item_key(key) and event is not None and event.is_from_news
+
+
+def _core_of(topic: str) -> str:
+    """Return the words that a paper would use: 加固河堤 for 《关于加固河堤的建议》."""
+    return phrases.request(topic.strip("“”")) or topic
+
+
+def _not_in(public: Clauses, whole: Clauses) -> str:
+    """Return the clauses of a line that its public form lacks, or has shorter."""
+
+    def longer(own: tuple[str, ...], shown: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(clause for clause in own if clause not in shown)
+
+    story = "" if public.story else whole.story
+    return str(
+        Clauses(longer(whole.before, public.before), story, longer(whole.after, public.after))
+    )

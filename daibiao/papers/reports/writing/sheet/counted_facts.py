@@ -1,0 +1,158 @@
+"""Make the facts that count records: figures, counts of a kind, and what remains of a whole."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from daibiao.figures.basis import Basis
+from daibiao.figures.codes import require_figure, without_this_year
+from daibiao.figures.count import sum_values
+from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.rounding import scale_amount
+from daibiao.papers.reports.check_results import Fact, Total
+from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.models import UNSORTED_NEWS
+from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.details import MYRIAD
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
+
+MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
+
+
+def figure_fact(figure: Figure, facts: Facts) -> Fact | None:
+    """Return the figure as confirmed, as counted or as a lower bound; None if it is unknown."""
+    total = _figure_total(figure, facts)
+    if total is None:
+        return None
+    return _fact(figure.code, total, facts)
+
+
+def count_fact(citation: Citation, facts: Facts) -> Fact | None:
+    """Return how many records a kind has; None if it has none, or not all are recorded."""
+    said = _words(f"{{{citation.kind}:count}}", facts)
+    if not said:
+        return None
+    name = _own_words(citation.code, facts) or f"{KINDS[citation.kind].label}共有{NUMBER}"
+    unit = name.partition(NUMBER)[2]
+    total = Total(code=citation.code, name=name, value=Decimal(said), unit=unit, said=said)
+    return Fact(key=citation.code, text=name.replace(NUMBER, said, 1), total=total)
+
+
+def remainder_fact(key: str, facts: Facts) -> Fact | None:
+    """Return a whole less its parts; None unless all are known exactly."""
+    codes, name = contents().remainders[key], _own_words(key, facts)
+    totals = [_figure_total(require_figure(code), facts) for code in codes]
+    exact = [total for total in totals if total and not total.is_lower_bound]
+    if not name or len(exact) < len(codes):
+        return None
+    whole, *parts = exact
+    value = whole.value - sum(part.value for part in parts)
+    if value < 0:
+        return None
+    total = replace(whole, code="", name=name, value=value, said=format_number(value))
+    return _fact(key, total, facts)
+
+
+def can_be_read_aloud(fact: Fact, facts: Facts) -> bool:
+    """Whether a total belongs on a sheet: it has its own words, and is no zero or small bound.
+
+    The sum over those events that news items happen to tell would be heard as the year's.
+    """
+    total = fact.total
+    if total is None or not total.value or not _own_words(fact.key, facts):
+        return False
+    if not total.is_lower_bound:
+        return True
+    has_waiting_items = any(n.book == UNSORTED_NEWS and n.material for n in facts.notes.values())
+    return _is_spoken_bound(total) and not (has_waiting_items or facts.is_floor(fact.key))
+
+
+def with_parts(totals: Sequence[Fact]) -> list[Fact]:
+    """Return the totals with each part inside the text of its whole.
+
+    A writer who picks among separate facts tells some parts, and they do not add up.
+    """
+    by_key, parts = {fact.key: fact for fact in totals}, contents().parts
+    inside = {
+        key for whole in parts.keys() & by_key for key in (*parts[whole].main, *parts[whole].small)
+    }
+    return [
+        replace(fact, text="。".join([fact.text, *_tell_parts(fact, by_key)]))
+        for fact in totals
+        if fact.key not in inside
+    ]
+
+
+def _tell_parts(whole: Fact, by_key: Mapping[str, Fact]) -> Iterator[str]:
+    """Yield a sentence on the parts of the whole, and then those on their own parts."""
+    parts = contents().parts.get(whole.key)
+    if parts is None or whole.total is None:
+        return
+    main, small = ([by_key[k] for k in keys if k in by_key] for keys in (parts.main, parts.small))
+    period = whole.text[whole.text.rindex("（") :]
+    clauses, rest = ([fact.text.removesuffix(period) for fact in one] for one in (main, small))
+    told, left = (sum(f.total.value for f in one if f.total) for one in (main, small))
+    if main and len(small) > 1 and told + left == whole.total.value:
+        rest = [f"其余{format_number(left)}{whole.total.unit}（{'；'.join(rest)}）"]
+    if clauses or rest:
+        yield "；".join([*clauses, *rest])
+    for part in main:
+        yield from _tell_parts(part, by_key)
+
+
+def _figure_total(figure: Figure, facts: Facts) -> Total | None:
+    code = figure.code
+    if figure.kind is Kind.NAME:
+        return None
+    known = facts.assessed(code)
+    is_lower_bound = known.basis is Basis.AT_LEAST
+    value = Decimal(sum_values([known.value])) if is_lower_bound else facts.number(code)
+    if value is None:
+        return None
+    unit, register = figure.unit.strip("—"), figure.source.register
+    name = f"{figure.name}{NUMBER}{unit}"
+    if register:
+        name = f"{register.name}：{name}"
+    is_large_sum = unit == "元" and value >= MYRIAD
+    is_of_other_days = code in facts.stated and code not in facts.confirmed_totals
+    return Total(
+        code="" if is_of_other_days else code,
+        name=_own_words(code, facts) or name,
+        value=value,
+        unit=unit,
+        said=format_number(scale_amount(value, MYRIAD) if is_large_sum else value),
+        per="万" if is_large_sum else "",
+        is_lower_bound=is_lower_bound,
+        is_stock=figure.kind is Kind.STOCK,
+        note=known.note_on_years,
+    )
+
+
+def _is_spoken_bound(total: Total) -> bool:
+    return total.value >= MIN_SPOKEN_BOUND and not total.per
+
+
+def _fact(key: str, total: Total, facts: Facts) -> Fact:
+    number = total.said + total.per
+    # At least 270 may be just 270, which is not 270余.
+    if total.is_lower_bound and _is_spoken_bound(total) and total.value % 10:
+        number = f"{int(total.value) // 10 * 10}余"
+    elif total.is_lower_bound:
+        number = f"至少{number}"
+    period = _words("{$as_of}" if total.is_stock else "{$title}", facts)
+    if without_this_year(key) != key:
+        period = f"{facts.scope.year}年"
+    period = "，".join(filter(None, (period, total.note)))
+    return Fact(key=key, text=f"{total.name.replace(NUMBER, number, 1)}（{period}）", total=total)
+
+
+def _own_words(key: str, facts: Facts) -> str:
+    return _words(contents().totals.get(key, ""), facts)
+
+
+def _words(pattern: str, facts: Facts) -> str:
+    return plain_text(Renderer(facts).render(pattern))

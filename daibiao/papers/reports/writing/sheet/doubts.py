@@ -1,0 +1,250 @@
+"""List what the program would mask or strike in some texts, and store the clerk's answers.
+
+Until she has answered, all of it is held back. What the list preselects changes nothing by itself.
+"""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from functools import cached_property
+from hashlib import sha256
+
+from django.db import transaction
+
+from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
+from daibiao.lib.name_finder import NameFinder, without_spaces
+from daibiao.lib.refusal import Refused
+from daibiao.office.entries.hidden_names import remember_answers
+from daibiao.papers.reports.models import RecordNote, towns_of
+from daibiao.papers.reports.writing.facts.material import save_note
+from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.sheet.cleared_news import (
+    MAX_WORD_LENGTH,
+    ClearedNews,
+    Corrections,
+    Passage,
+    release_news,
+)
+
+CONTEXT_CHARS = 20
+MARK_LENGTH = 12
+
+
+@dataclass(frozen=True)
+class DoubtfulWord:
+    """A word that may be a name, between the words `before` and `after` it in its sentence."""
+
+    text: str
+    before: str
+    after: str
+    is_masked: bool
+    is_answered: bool
+
+
+@dataclass(frozen=True)
+class DoubtfulSentence:
+    """A sentence that may tell of a household's troubles, and stays out unless she keeps it."""
+
+    mark: str
+    text: str
+    reason: str
+
+
+@dataclass(frozen=True)
+class UnreadText:
+    """A news item that nobody has passed, as it would be printed with the preselected answers."""
+
+    mark: str
+    text: str
+    is_ticked: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Answers:
+    """The list as she sent it: the ticked words, and the marks of ticked sentences and texts."""
+
+    digest: str
+    masked: Collection[str] = ()
+    struck: Collection[str] = ()
+    released: Collection[str] = ()
+
+
+def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) -> list[DoubtfulWord]:
+    """Return each possible name of the kept sentences once, ticked if any text would mask it.
+
+    `with_asked` adds the sentences that she has not answered for, and so may still keep.
+    """
+    words: dict[str, DoubtfulWord] = {}
+    for news in texts:
+        kept = [one.text for one in news.sentences if not one.is_held]
+        if with_asked:
+            kept += (one.text for one in _asked_sentences(news).values())
+        unspaced = [*map(without_spaces, kept)]
+        for name in news.names:
+            if not any(without_spaces(name.text) in sentence for sentence in unspaced):
+                continue
+            known = words.get(name.text)
+            words[name.text] = DoubtfulWord(
+                name.text,
+                *context_of(name.text, kept),
+                is_masked=name.is_preselected or bool(known and known.is_masked),
+                is_answered=name.is_answered and (known is None or known.is_answered),
+            )
+    return [*words.values()]
+
+
+def _asked_sentences(news: ClearedNews) -> dict[int, Passage]:
+    numbered = enumerate(news.sentences)
+    return {at: one for at, one in numbered if one.is_held and not news.is_struck(one.text)}
+
+
+def context_of(word: str, sentences: Iterable[str]) -> tuple[str, str]:
+    finder = NameFinder([word], allow_spaces=True)
+    for sentence in sentences:
+        at = sentence.find(word)
+        if span := ((at, at + len(word)) if at >= 0 else next(finder.spans(sentence), None)):
+            return sentence[: span[0]][-CONTEXT_CHARS:], sentence[span[1] :][:CONTEXT_CHARS]
+    return "", ""
+
+
+def with_answers(
+    corrections: Corrections, news: ClearedNews, answers: Mapping[str, bool]
+) -> Corrections:
+    """Return the corrections with her answers on those words that the text has."""
+    own = {name.text: answers[name.text] for name in news.names if name.text in answers}
+    return replace(
+        corrections,
+        masked=sorted(word for word in {*corrections.masked, *own} if own.get(word, True)),
+        shown=sorted(word for word in {*corrections.shown, *own} if not own.get(word)),
+    )
+
+
+def text_mark(note: RecordNote) -> str:
+    """Name the item in its present words, so that a tick on an old page releases no new ones."""
+    return f"{note.pk}#{note.material_digest[:MARK_LENGTH]}"
+
+
+class Doubts:
+    """What is unanswered in the news items that one paper of the office prints.
+
+    Raises TaggerUnavailable when it is read.
+    """
+
+    def __init__(self, town: Township, notes: Iterable[RecordNote]) -> None:
+        self.town, self.notes = town, [note for note in notes if note.material]
+
+    def __bool__(self) -> bool:
+        return bool(self.words or self.sentences)
+
+    @cached_property
+    def _residents(self) -> ResidentNames:
+        return ResidentNames(towns_of(self.town))
+
+    @cached_property
+    def items(self) -> list[tuple[RecordNote, ClearedNews]]:
+        return [(note, ClearedNews.of(note, self._residents)) for note in self.notes]
+
+    @cached_property
+    def words(self) -> list[DoubtfulWord]:
+        """The words to ask about. A resident's name is masked without a question."""
+        texts = [news for _, news in self.items]
+        asked = {
+            name.text
+            for news in texts
+            for name in news.names
+            if not (name.is_answered or name.is_resident)
+        }
+        return [word for word in doubtful_words(texts, with_asked=True) if word.text in asked]
+
+    @cached_property
+    def sentences(self) -> list[DoubtfulSentence]:
+        return [
+            DoubtfulSentence(f"{note.pk}:{at}", sentence.text, sentence.doubt)
+            for note, news in self.items
+            for at, sentence in _asked_sentences(news).items()
+        ]
+
+    @cached_property
+    def residents(self) -> list[str]:
+        """The names that are masked whatever she answers."""
+        names = (
+            name
+            for _, news in self.items
+            for name in (
+                *news.recorded,
+                *(n.text for n in news.names if n.is_resident and n.is_held),
+            )
+        )
+        return [*dict.fromkeys(names)]
+
+    @cached_property
+    def unread(self) -> list[UnreadText]:
+        """The items that nobody has passed; one that names somebody in need is not ticked."""
+        answers = {word.text: word.is_masked for word in self.words}
+        texts = []
+        for note, news in (item for item in self.items if not item[0].is_released):
+            corrections = with_answers(news.corrections, news, answers)
+            proposed = ClearedNews(note.material, self._residents, corrections)
+            is_ticked = not proposed.names_someone_in_need
+            texts.append(UnreadText(text_mark(note), proposed.text, is_ticked))
+        return texts
+
+    @property
+    def digest(self) -> str:
+        """Changes with the texts and with what is asked about them."""
+        asked = (
+            *map(text_mark, self.notes),
+            *(word.text for word in self.words),
+            *(sentence.mark for sentence in self.sentences),
+        )
+        return sha256("\n".join(asked).encode()).hexdigest()[:MARK_LENGTH]
+
+    @transaction.atomic
+    def store(self, answers: Answers, by: Author) -> None:
+        """Keep her answers with each item, and those on words for the town.
+
+        Raises NotAllowed, or Refused if the list has changed since she was shown it.
+        """
+        if answers.digest != self.digest:
+            raise Refused("这些文字刚有改动，没有保存。请看过现在的再确认。")
+        words = {word.text: word.text in answers.masked for word in self.words}
+        short = {word: answer for word, answer in words.items() if len(word) <= MAX_WORD_LENGTH}
+        remember_answers(town=self.town, answers=short, by=by)
+        for note, news in self.items:
+            corrections = self._with_sentences(note, news, answers.struck)
+            corrections = with_answers(corrections, news, words)
+            is_released = note.is_released or text_mark(note) in answers.released
+            if is_released == note.is_released and _as_sets(corrections) == _as_sets(
+                news.corrections
+            ):
+                continue
+            if is_released:
+                release_news(note=note, corrections=corrections, by=by)
+            else:
+                note.corrections, note.cleared_digest = asdict(corrections), ""
+                save_note(note=note, by=by)
+
+    def _with_sentences(
+        self, note: RecordNote, news: ClearedNews, struck: Collection[str]
+    ) -> Corrections:
+        asked = [one for one in self.sentences if one.mark.startswith(f"{note.pk}:")]
+        hers = news.corrections
+        return replace(
+            hers,
+            struck=[*hers.struck, *(one.text for one in asked if one.mark in struck)],
+            restored=[*hers.restored, *(one.text for one in asked if one.mark not in struck)],
+        )
+
+    def describe(self) -> list[str]:
+        """Return lines for a command, which cannot ask."""
+        lines = []
+        if self.words:
+            listed = "、".join(word.text for word in self.words)
+            lines.append(f"这些词可能是人名，还没有确认，已遮去：{listed}。")
+        if self.sentences:
+            lines.append(f"有{len(self.sentences)}句可能写到个人的私事，还没有确认，已略去。")
+        return [*lines, "请在记录或“迎检台账”的页面上确认。"] if lines else []
+
+
+def _as_sets(corrections: Corrections) -> Sequence[set[str]]:
+    return [{*words} for words in asdict(corrections).values()]

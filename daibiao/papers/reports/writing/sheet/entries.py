@@ -1,0 +1,70 @@
+"""Number the facts of a sheet, so that a number keeps its meaning when the sheet is made again."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from typing import Any
+
+from daibiao.papers.reports.writing.sheet.selection import Offer
+
+DECLINED = "-"
+
+
+@dataclass(frozen=True)
+class Entry:
+    """What a number stands for. `digest` is of the fact as it was listed last.
+
+    `choice` is set once the clerk has added the fact or left it out. `case` is the digest of the
+    words that she chose to send with it, or DECLINED if she took that back. `item` is the digest of
+    the news item that she left out with it.
+    """
+
+    number: int
+    key: str
+    digest: str = ""
+    is_sent: bool = True
+    choice: bool | None = None
+    case: str = ""
+    item: str = ""
+
+
+def load_entries(stored: Iterable[dict[str, Any]]) -> list[Entry]:
+    return [Entry(**fields) for fields in stored]
+
+
+def dump_entries(entries: Iterable[Entry]) -> list[dict[str, Any]]:
+    return [asdict(entry) for entry in entries]
+
+
+def renumbered(
+    entries: Sequence[Entry], offers: Sequence[Offer], ticked: Collection[str] | None = None
+) -> list[Entry]:
+    """Return the entries for today's offers; a fact that is new gets the next number.
+
+    `ticked` are the keys that the clerk wants on the sheet; without it her earlier choices hold.
+    """
+    by_key = {entry.key: replace(entry, is_sent=False) for entry in entries}
+    for offer in offers:
+        key = offer.fact.key
+        old = by_key.get(key)
+        choice = old.choice if old else None
+        is_sent = offer.is_taken if choice is None else choice
+        if ticked is not None and (key in ticked) != is_sent:
+            is_sent = choice = key in ticked
+        if is_sent:
+            number = old.number if old else len(by_key) + 1
+            by_key[key] = Entry(
+                number, key, offer.fact.digest, choice=choice, case=old.case if old else ""
+            )
+        elif old or choice is not None:
+            unsent = old or Entry(len(by_key) + 1, key, offer.fact.digest, is_sent=False)
+            by_key[key] = replace(unsent, choice=choice)
+    return [*by_key.values()]
+
+
+def with_case_choices(entries: Sequence[Entry], cases: Mapping[str, str]) -> list[Entry]:
+    """Return the entries with a new `case` for these keys; a chosen case joins the sheet."""
+    by_key = {entry.key: entry for entry in entries}
+    for key, case in cases.items():
+        entry = by_key.get(key) or Entry(len(by_key) + 1, key)
+        by_key[key] = replace(entry, case=case, choice=entry.choice if case == DECLINED else True)
+    return [*by_key.values()]

@@ -1,0 +1,407 @@
+"""Give the fact of a key as the records are now, without the names of residents.
+
+A key is the code of a figure, of a count of records, or of any detail of one record. All details
+of a record give one fact, so a sentence that had a chip rests on that chip's whole record.
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from django.apps import apps
+
+from daibiao.core.places.models import Township
+from daibiao.figures.codes import figure_of
+from daibiao.lib.file_name_dates import date_in_name
+from daibiao.papers.reports.check_results import NEWS_LABEL, Fact
+from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.drafts.sentences import chips_of, plain_text
+from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
+from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.writing.facts.scope import DEPUTY
+from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record, names_person
+from daibiao.papers.reports.writing.facts.typed_values import TYPED
+from daibiao.papers.reports.writing.sentences.catalogue import subjects
+from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, UntaggedNews
+from daibiao.papers.reports.writing.sheet.contents import contents
+from daibiao.papers.reports.writing.sheet.counted_facts import (
+    count_fact,
+    figure_fact,
+    remainder_fact,
+)
+from daibiao.papers.reports.writing.sheet.matters import (
+    WORDINGS,
+    Wording,
+    day_words,
+    with_follow_ups,
+)
+from daibiao.papers.reports.writing.stories.hints import may_expose_someone
+from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS
+from daibiao.papers.reports.writing.stories.story import WHOLE as WHOLE_SENTENCE
+from daibiao.text.prose.name_tagger.names import is_tagger_available
+
+SETTING = "paper.setting"
+UNKNOWN_NUMBER = "unknown."  # before a number that an answer cited and no sheet has
+WHOLE = "whole"  # the details that stand for a record's line, and for that line with its news item
+NEWS = "news"
+_NEWS_ITEMS = (
+    "pasting.NewsItem"  # what a note of UNSORTED_NEWS is on; its package is a higher layer
+)
+_SETTING = (
+    "{town.name}", "写的是{$title}的工作", "统计期间为{$stretch}", "数字{$as_of}",
+    "{?$ended}下一年是{$ahead}",
+)  # fmt: skip
+_SESSION = (
+    "[<{stated value speech.day}|{coming_session:date}>]在"
+    "<{stated value speech.session}|{coming_session:name}|{last_session:following}>上报告"
+)
+_DEPUTY = ("述职人是{deputy:name}代表", "来自{deputy:village}", "是{deputy:post}")
+_SPEAKER = "<{stated name speech.speaker}|{chair:name}|{elected_chair:name}|{listed_chair:name}>"
+# The kind that holds all records of a register which a paper may tell, where several hold some.
+_WIDEST_KINDS = {
+    "opinions": "opinion",
+    "suggestions": "suggestion",
+    "livelihood-projects": "project",
+    "trainings": "training",
+    "special-reports": "special_report",
+    "findings": "finding",
+    "activities": "activity",
+}
+_KINDS_OF_NOTES = {
+    KINDS[kind].register_slug: kind for kind in reversed((*WORDINGS, *contents().lines))
+} | _WIDEST_KINDS
+Screen = Callable[[Chip], Chip | None]
+_STORY_LABELS = {"situation": "经过", "problem": "问题", "action": "做法", "result": "结果"}
+_INSPECTION_LABELS = _STORY_LABELS | {"problem": "代表发现", "action": "代表建议"}
+
+
+@dataclass(frozen=True)
+class Clauses:
+    """A record's line: a clause for each pattern, empty where it is not known, around its story."""
+
+    before: tuple[str, ...]
+    story: str
+    after: tuple[str, ...]
+
+    def __str__(self) -> str:
+        before, after = ("，".join(filter(None, part)) for part in (self.before, self.after))
+        return "。".join(filter(None, [before, self.story, after]))
+
+
+class FactBook:
+    """The facts of one paper, each worded on first use."""
+
+    def __init__(self, facts: Facts) -> None:
+        self.facts = facts
+        self._renderer = Renderer(facts)
+        self._by_key: dict[str, Fact | None] = {}
+        self._wordings: dict[Record, Wording] = {}
+        self._news_items: dict[int, ClearedNews] = {}
+        self._doubted: dict[Record, list[str]] = {}  # what `exposes` kept out of a record's line
+
+    def words(self, pattern: str) -> str:
+        return plain_text(self._renderer.render(pattern))
+
+    @cached_property
+    def setting(self) -> Fact:
+        """Whose paper it is and on which period; every sentence may say that."""
+        return self._setting(_SESSION)
+
+    @cached_property
+    def setting_without_session(self) -> Fact:
+        """The same for a paper that is not read to the congress."""
+        return self._setting(f"{{$place}}人大主席是{_SPEAKER}")
+
+    def _setting(self, of_a_year: str) -> Fact:
+        scope = self.facts.scope
+        patterns = [*_SETTING, f"上一年是{scope.year - 1}年"]
+        if scope.register_slug == DEPUTY:
+            patterns += _DEPUTY
+        elif scope.town and not scope.register_slug and (scope.is_year or scope.is_several_years):
+            patterns.append(of_a_year)
+        county = scope.town.county.name if scope.town and scope.town.county else ""
+        return Fact(key=SETTING, text=county + "，".join(filter(None, map(self.words, patterns))))
+
+    @cached_property
+    def speaker(self) -> str:
+        return self.words(_SPEAKER)
+
+    def load(self, keys: Iterable[str]) -> None:
+        """Read the figures and records of these keys together."""
+        wanted = [key for key in keys if key not in self._by_key]
+        self.facts.count_figures(key for key in wanted if figure_of(key))
+        citations = [*filter(None, map(_citation, wanted))]
+        self.facts.load_cited([*citations, *map(_in_widest_kind, citations)])
+
+    def facts_of(self, keys: Iterable[str]) -> tuple[Fact, ...]:
+        """Return the facts that exist, each once. A news item stands for its record too."""
+        found = {fact.key: fact for fact in map(self.fact, keys) if fact}
+        whole = {key.replace(f".{NEWS}@", f".{WHOLE}@") for key in found if f".{NEWS}@" in key}
+        return tuple(fact for key, fact in found.items() if key not in whole)
+
+    def fact(self, key: str) -> Fact | None:
+        """Return None if the record is gone, or may no longer be told."""
+        if key.startswith(TYPED):  # these change while the other facts are kept
+            return self.facts.typed.get(key, (None, ""))[0]
+        if key not in self._by_key:
+            self._by_key[key] = self._read(key)
+        return self._by_key[key]
+
+    def why_missing(self, key: str) -> str:
+        if key.startswith(UNKNOWN_NUMBER):
+            return f"依据清单里没有第{key.removeprefix(UNKNOWN_NUMBER)}条"
+        return "这句话依据的记录已作废、改过，或者不能再写"
+
+    def key_of(self, record: Record, detail: str = WHOLE) -> str:
+        kind = _WIDEST_KINDS.get(KINDS[record.kind].register_slug, record.kind)
+        return Citation(kind, detail, self.facts.key(record)).code
+
+    def record_of(self, key: str) -> Record | None:
+        citation = _citation(key)
+        return self._record(citation) if citation else None
+
+    def held_words(self, record: Record) -> str:
+        """Return the words that the record's fact lacks for somebody's sake, names included.
+
+        A matter whose fact tells no story has its own texts here.
+        """
+        facts = self.facts
+        texts = [*self._doubted.get(record, ()), *facts.withheld.get(record, ())]
+        is_matter = record.address[0] in MATTERS and facts.scope.town and not facts.only_confirmed
+        if is_matter and not (texts or self._story(record) or self._wording(record).reply):
+            story = facts.offered_story(record)
+            parts: dict[str, str] = {}
+            for source in facts.sources(record):
+                parts.setdefault(
+                    source.part, f"{source.label}：{story[source.part] or source.text}"
+                )
+            texts = [*parts.values()]
+        # A topic is a part of its title.
+        whole = (one for one in texts if not any(one != other and one in other for other in texts))
+        return "。".join(map(_one_line, dict.fromkeys(whole)))
+
+    def lost_words(self) -> list[str]:
+        """Return the held words of the records that were read, and have no fact without them."""
+        records = dict.fromkeys([*self._doubted, *self.facts.withheld])
+        return [self.held_words(one) for one in records if self.fact(self.key_of(one)) is None]
+
+    def _read(self, key: str) -> Fact | None:
+        if key in {SETTING, TOWN_FIGURE}:
+            return self.setting
+        if figure := figure_of(key):
+            return figure_fact(figure, self.facts)
+        if key in contents().remainders:
+            return remainder_fact(key, self.facts)
+        citation = _citation(key)
+        if citation is None:
+            return None
+        if citation.detail == COUNT:
+            return count_fact(citation, self.facts)
+        record = self._record(citation)
+        if record is None:
+            return None
+        if record.kind == STATED:
+            return self._statement(record)
+        return self._news(record) if citation.detail == NEWS else self._line(record)
+
+    def _record(self, citation: Citation) -> Record | None:
+        """A note stands for the record that it is about."""
+        record = next(iter(self.facts.cited_records(_in_widest_kind(citation))), None)
+        if record and record.address[0] == UNSORTED_NEWS and not record.row.material:
+            notes = self.facts.notes.values()  # it has been recorded since
+            moved = (one for one in notes if one.material_digest == record.row.cleared_digest)
+            record = next((Record(NOTE, note) for note in moved), None)
+        if record and record.kind == NOTE and (kind := _KINDS_OF_NOTES.get(record.row.book)):
+            key = record.row.row - self.facts.scope.key_origin
+            return next(iter(self.facts.cited_records(Citation(kind, WHOLE, key))), record)
+        return record
+
+    def _statement(self, record: Record) -> Fact | None:
+        code = record.row.code
+        if figure := figure_of(code):
+            return figure_fact(figure, self.facts)
+        subject = subjects().get(code.removeprefix("event."))
+        question = code.rpartition(".")[2] if code.startswith("deputy.") else code
+        label = subject.name if subject else self.words(contents().answers.get(question, ""))
+        value = self.facts.words(record, "value")
+        if not (label and value):
+            return None
+        if self.exposes(value):  # the clerk wrote it for this paper, so only names and numbers go
+            news = ClearedNews if is_tagger_available() else UntaggedNews
+            value = news(value, self.facts.residents).mask(value)
+        return Fact(key=self.key_of(record), text=f"{label}：{value}")
+
+    def _line(self, record: Record) -> Fact | None:
+        clauses = self.clauses(record)
+        if not str(clauses):
+            return None
+        town = self.town_of(record)
+        return Fact(
+            key=self.key_of(record),
+            text=f"{town.name}：{clauses}" if town else str(clauses),
+            story=clauses.story,
+            is_unsolved=self._wording(record).is_unsolved,
+            address=record.address if record.address[0] else None,
+            town=town.code if town else "",
+        )
+
+    def town_of(self, record: Record) -> Township | None:
+        """Return the town of a record in a county's paper; a town's own paper needs none."""
+        holder = getattr(record.row, "event", record.row)
+        return None if self.facts.scope.town else getattr(holder, "township", None)
+
+    def clauses(self, record: Record, screen: Screen | None = None) -> Clauses:
+        """Word a record's line. `screen` gets each quoted detail, and may change or drop it.
+
+        Without one, a clause with doubtful words is left out, and kept for `held_words`.
+        """
+        wording = self._wording(record)
+        renderer = Renderer(self.facts, case=record, screen=screen)
+        before, after = (
+            tuple(self._part(pattern, record, renderer) for pattern in patterns)
+            for patterns in (wording.before, wording.after)
+        )
+        story = "。".join(self._story(record))
+        if wording.reply and not (story or self.exposes(wording.reply)):
+            reply = Chip(Citation(record.kind, "story_result", 0).code, wording.reply)
+            shown = screen(reply) if screen else reply
+            after += (f"承办单位的答复是“{shown.text}”" if shown else "",)
+        return Clauses(before, story, after)
+
+    def day_of(self, record: Record) -> str:
+        """Return the day of an event's record as a fact words it; "" for any other."""
+        event = getattr(record.row, "event", None)
+        return day_words(event.held_on, self.facts, month_only=event.month_only) if event else ""
+
+    def _wording(self, record: Record) -> Wording:
+        if record not in self._wordings:
+            self._wordings[record] = self._find_wording(record)
+        return self._wordings[record]
+
+    def _find_wording(self, record: Record) -> Wording:
+        if record.kind in WORDINGS:
+            return WORDINGS[record.kind](record, self.facts)
+        if record.kind == "finding" and not self.facts.scope.counts(
+            "findings.closed", record.row.pk
+        ):
+            return Wording(contents().lines["finding"], ("仍在整改，尚未完成",), is_unsolved=True)
+        if record.kind in contents().lines and self.facts.has_follow_ups(record):
+            return with_follow_ups(contents().lines[record.kind], record, self.facts)
+        if record.kind in contents().lines:
+            is_unsolved = KINDS[record.kind].register_slug == "plan-items"
+            return Wording(contents().lines[record.kind], is_unsolved=is_unsolved)
+        if record.kind == NOTE:
+            return Wording(())
+        kind = KINDS[record.kind]
+        return Wording((kind.label, *(f"{{{name}}}" for name in kind.details)))
+
+    def _part(self, pattern: str, record: Record, renderer: Renderer) -> str:
+        pieces = renderer.render(pattern.replace("{when}", f"{self.day_of(record)}，"))
+        quoted = (chip.text for chip in chips_of(pieces) if not names_person(chip.code))
+        if renderer.screen is None and any(map(self.exposes, quoted)):
+            self._doubted.setdefault(record, []).append(plain_text(pieces))
+            return ""
+        return plain_text(pieces)
+
+    def _story(self, record: Record) -> list[str]:
+        """Return the parts that a paper may tell; none if one of them is somebody's own affair."""
+        note = self.facts.notes.get(record.address)
+        is_matter = "story_problem" in KINDS[record.kind].details
+        if not (is_matter or note):
+            return []
+        story = self.facts.story(record if is_matter else Record(NOTE, note))
+        labels = _INSPECTION_LABELS if record.address[0] == INSPECTIONS else _STORY_LABELS
+        if story.is_answer:
+            labels = labels | {"result": "答复"}
+        parts = {labels[part]: text for part, text in story.parts.items()}
+        if record.address[0] in MATTERS and story[WHOLE_SENTENCE]:
+            parts = {"事例": story[WHOLE_SENTENCE]}
+        if note and note.passage and note.passage_for(getattr(record.row, "event", None)):
+            parts = {"概况": note.passage} | parts
+        if topic := self.facts.cite_note(record, "topic"):
+            parts = {"主题": topic.text} | parts
+        if note and note.purpose and self.facts.scope.register_slug:
+            parts = {"目的": note.purpose} | parts
+        lines = [f"{label}：{_one_line(text)}" for label, text in parts.items()]
+        if any(map(self.exposes, parts.values())):
+            self._doubted.setdefault(record, []).extend(lines)
+            return []
+        return lines
+
+    def _news(self, record: Record) -> Fact | None:
+        note, line = self.facts.notes.get(record.address), self.fact(self.key_of(record))
+        if note is None or not note.is_cleared or not (news := self._text_for_checks(note)):
+            return None
+        if line is None and record.kind == NOTE:  # an item that has no record in this paper
+            source, key = NEWS_LABEL + _one_line(note.material), self.key_of(record, NEWS)
+            text = "。".join(filter(None, [self.date_of_item(note), NEWS_LABEL + news]))
+            return Fact(key=key, text=text, source=source, address=record.address)
+        if line is None:
+            return None
+        return replace(
+            line,
+            key=self.key_of(record, NEWS),
+            text=f"{line.text}。{NEWS_LABEL}{news}",
+            source=f"{line.text}。{NEWS_LABEL}{_one_line(note.material)}",
+        )
+
+    def _text_for_checks(self, note: RecordNote) -> str:
+        if is_tagger_available():
+            return self.cleared(note)
+        return _one_line(UntaggedNews.of(note, self.facts.residents).text)
+
+    def date_of_item(self, note: RecordNote) -> str:
+        """Return the date in the file name of a waiting item. The rest of that name stays here."""
+        is_waiting = note.book == UNSORTED_NEWS
+        return date_in_name(self._file_names.get(note.row, "")) if is_waiting else ""
+
+    @cached_property
+    def _file_names(self) -> dict[int, str]:
+        keys = [key for book, key in self.facts.notes if book == UNSORTED_NEWS]
+        items = apps.get_model(_NEWS_ITEMS)._default_manager.filter(pk__in=keys)
+        return dict(items.values_list("pk", "name"))
+
+    def news_of(self, note: RecordNote) -> ClearedNews:
+        if note.pk not in self._news_items:
+            self._news_items[note.pk] = ClearedNews.of(note, self.facts.residents)
+        return self._news_items[note.pk]
+
+    def cleared(self, note: RecordNote) -> str:
+        """Return the cleared text of a news item in one line."""
+        return _one_line(self.news_of(note).text)
+
+    def exposes(self, text: str) -> bool:
+        """Whether the words may name a resident, give a number or tell a household's hardship.
+
+        Such words stay out of a fact, which every reader of a check may see, and are offered as a
+        case with a warning. Words that pass are not thereby free to leave: see `outgoing.py`.
+        """
+        return bool(self.facts.residents.find(text)) or may_expose_someone(text)
+
+
+def is_item_key(key: str) -> bool:
+    """Whether the key is of a news item, and not of its record alone."""
+    return f".{NEWS}@" in key
+
+
+def _citation(key: str) -> Citation | None:
+    citation = Citation.parse(key)
+    return citation if citation and citation.kind in KINDS.keys() - OWN_RECORDS else None
+
+
+def _in_widest_kind(citation: Citation) -> Citation:
+    """A solved suggestion that was reopened is still a suggestion, with another state."""
+    kind = _WIDEST_KINDS.get(KINDS[citation.kind].register_slug)
+    return (
+        Citation(kind, citation.detail, citation.key)
+        if kind and citation.key is not None
+        else citation
+    )
+
+
+def _one_line(text: str) -> str:
+    lines = (" ".join(line.split()).rstrip("。；;，,") for line in text.splitlines())
+    return "。".join(filter(None, lines)).replace("。”。", "。”")

@@ -1,0 +1,226 @@
+"""Parse a text that comes from a chat, a file or the clipboard into lines with their citations.
+
+The text is untrusted. Whatever it holds, it becomes plain words and numbers of the fact sheet.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import chain
+from unicodedata import normalize
+
+from daibiao.lib.chat_replies import clean_reply, without_markup
+from daibiao.lib.id_numbers import mask_id_numbers
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.draft import BODY, MARKS, chip
+from daibiao.papers.reports.drafts.sentences import split_sentences
+from daibiao.papers.reports.writing.outlines.headings import kinds_below_parts
+from daibiao.papers.reports.writing.sheet.chat_remarks import Voice, split_off_asides, voices_of
+from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
+from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING
+from daibiao.text.documents.line_roles import classify_lines
+from daibiao.text.documents.outline import classify_heading
+
+MAX_ANSWER_CHARS = 60_000  # with the model's reasoning
+MAX_PAPER_CHARS = 20_000
+MAX_SENTENCES = 1000
+MAX_SENTENCE_CHARS = 1000
+MAX_FACTS_OF_A_SENTENCE = 30
+MIN_MARKS_OF_AN_ANSWER = 5  # fewer may be a paper's own footnotes
+_NUMBER = r"(?:依据|材料|\^|citation: ?)?[A-Za-z]?\d{1,6}\^?"
+_NUMBERS = rf"(?:依据[：:])?{_NUMBER}(?:(?: ?[,，、;；~～—–-] ?| ){_NUMBER}){{0,60}}"
+_INSIDE = rf" ?(?:(?:依据[：:]?)?无(?:依据)?|{_NUMBERS}) ?"
+# Round brackets also number lists, so they count only at the end of a clause.
+_MARK = lazy_re(
+    rf"[\[［【〔〖{{｛]{{1,2}}({_INSIDE})[\]］】〕〗}}｝]{{1,2}}(?!第?\d+号)"
+    rf"|(?<=[。！？”\]］)）])[（(]({_INSIDE})[)）](?! ?[^\s，。；（(\[［]{{0,40}}[；：])"
+    rf"|(?<=\S)[（(]({_INSIDE})[)）](?=[，。；！？（(]|$)"
+)
+_RANGE = lazy_re(r"(\d+)(?: ?[~—–-] ?[A-Za-z]?(\d+))?")
+_SPACE_AT_NUMBER = lazy_re(r"(?<=[^\x00-\xff])[ \xa0](?=\d)|(?<=[\d%])[ \xa0](?=[^\x00-\xff]|%)")
+_TOKEN_SIGNS = str.maketrans("【】", "［］")
+HEAD_KINDS = frozenset({"title", "subtitle", "addressee"})
+FOOT_KINDS = frozenset({"issuer", "issued_on", "postscript"})
+_STOPS = ("。", "！", "？", "”", "）", "!", "?")
+_PASTE_AGAIN = "正文没有改动。"
+
+
+class UnusableAnswer(Refused):
+    """The answer cannot become a paper; the message says what to do."""
+
+
+@dataclass
+class _Sentence:
+    text: str
+    numbers: list[int] = field(default_factory=list)
+    has_mark: bool = False
+
+
+@dataclass(frozen=True)
+class Line:
+    """A paragraph without its marks. `cited` has the sheet's numbers for each of its sentences."""
+
+    text: str
+    kind: str = BODY
+    cited: tuple[tuple[int, ...], ...] = ()
+    has_mark: bool = False
+    voice: Voice = Voice.PAPER
+
+
+def parse_lines(text: str) -> list[Line]:
+    """Return the lines of the text. Raises UnusableAnswer if it is empty, too long or a request."""
+    parsed = _lines(text)
+    texts = ["".join(sentence.text for sentence in line) for line in parsed]
+    marked = [any(sentence.has_mark for sentence in line) for line in parsed]
+    voices = voices_of(texts, marked)
+    # A title or a signature is known by its place, which the chat's own lines would shift.
+    own = [n for n, voice in enumerate(voices) if voice in {Voice.PAPER, Voice.DOUBTFUL}]
+    kinds = dict(zip(own, _kinds([parsed[n] for n in own]), strict=True))
+    lines = []
+    for n, sentences in enumerate(parsed):
+        cited = tuple(
+            tuple(dict.fromkeys(one.numbers))[:MAX_FACTS_OF_A_SENTENCE] for one in sentences
+        )
+        kind = kinds.get(n, BODY)
+        lines.append(
+            Line(texts[n], kind, cited, marked[n], voices[n] if kind == BODY else Voice.PAPER)
+        )
+    return lines
+
+
+def doubt_about_ending(lines: Sequence[Line]) -> str:
+    """Return a remark if the paper seems to break off in a sentence or after a heading, else ""."""
+    last = next((one for one in reversed(lines) if one.voice is not Voice.CHAT), None)
+    if last is None or last.kind in HEAD_KINDS | FOOT_KINDS or last.voice is Voice.OMISSION:
+        return ""
+    if last.cited[-1] or last.text.endswith(_STOPS):
+        return ""
+    return f"答复到“{last.text[-12:]}”为止，像是没有写完。是的话，请让大模型把全文再写一遍"
+
+
+def cited_facts(
+    numbers: Sequence[int], entries: Mapping[int, Entry]
+) -> tuple[tuple[str, str], ...]:
+    """Return the key and digest of each cited fact; a number that is on no sheet stays visible."""
+    found = (entries.get(number, Entry(number, f"{UNKNOWN_NUMBER}{number}")) for number in numbers)
+    return tuple((entry.key, entry.digest) for entry in found)
+
+
+def bare_words(text: str) -> str:
+    """Return what stays of a paragraph on its way through a chat or a file, to compare it by."""
+    words = _MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
+    return "".join(words.translate(_TOKEN_SIGNS).split())
+
+
+def cites_facts(text: str) -> bool:
+    """Whether the text has the marks of an answer, which no paper may print."""
+    return sum(bool(match[1]) for match in _MARK.finditer(text)) >= MIN_MARKS_OF_AN_ANSWER
+
+
+def without_citations(text: str, *, unless_in: str = "") -> str:
+    """Return the text without marks such as ［29］, but for those that `unless_in` has too."""
+    return _MARK.sub(lambda mark: "" if mark[1] and mark[0] not in unless_in else mark[0], text)
+
+
+def without_marks(words: str) -> str:
+    """Return a line of a paper without marks, and without the signs that the editor reads."""
+    bare = without_citations(without_markup(words))
+    bare = MARKS.sub("", bare)
+    return bare.translate(_TOKEN_SIGNS) if "#" in bare else bare
+
+
+def _lines(answer: str) -> list[list[_Sentence]]:
+    if len(answer) > MAX_ANSWER_CHARS:
+        raise UnusableAnswer(
+            f"答复超过{MAX_ANSWER_CHARS // 10_000}万字，{_PASTE_AGAIN}请只粘贴文稿。"
+        )
+    if FACTS_HEADING in answer and re.search(r"(?m)^［1］", answer):
+        raise UnusableAnswer(f"这是发给大模型的文字，{_PASTE_AGAIN}请粘贴大模型的答复。")
+    lines: list[list[_Sentence]] = []
+    written = mask_id_numbers(clean_reply(answer)).splitlines()
+    for line in chain.from_iterable(map(split_off_asides, written)):
+        sentences = _sentences(_closed_up(chip("", line).text), lines[-1][-1] if lines else None)
+        if sentences:
+            lines.append(sentences)
+    if not lines:
+        raise UnusableAnswer(f"答复是空的，{_PASTE_AGAIN}请让大模型重新写一次。")
+    sizes = [len(sentence.text) for line in lines for sentence in line]
+    if (
+        sum(sizes) > MAX_PAPER_CHARS
+        or len(sizes) > MAX_SENTENCES
+        or max(sizes) > MAX_SENTENCE_CHARS
+    ):
+        raise UnusableAnswer(
+            f"文稿超过{MAX_PAPER_CHARS // 10_000}万字或{MAX_SENTENCES}句，或者有一句超过"
+            f"{MAX_SENTENCE_CHARS}字，{_PASTE_AGAIN}请让大模型写短一些。"
+        )
+    return lines
+
+
+def _closed_up(line: str) -> str:
+    """Some chats set numbers off by spaces, which no paper does: 5 月 12 日."""
+    return _SPACE_AT_NUMBER.sub("", line)
+
+
+def _sentences(line: str, previous: _Sentence | None) -> list[_Sentence]:
+    """A mark belongs to the sentence in which it stands, or that ends just before it."""
+    marks: list[tuple[int, str]] = []
+    text, at = "", 0
+    for match in _MARK.finditer(line):
+        text = (text + line[at : match.start()]).rstrip()
+        marks.append((len(text), match[1] or match[2] or match[3]))
+        at = match.end() + len(line[match.end() :]) - len(line[match.end() :].lstrip())
+    # 【…#…】 would come back from the editor as a chip or a picture.
+    text += line[at:]
+    if "#" in text or not MARKS.search(text):
+        text = text.translate(_TOKEN_SIGNS)
+    sentences = [_Sentence(str(pieces[0])) for pieces in split_sentences([text])]
+    for offset, inside in marks:
+        if owner := _sentence_at(sentences, offset) or previous:
+            owner.numbers += _numbers(inside)
+            owner.has_mark = True
+    _share_within_quotations(sentences)
+    return sentences
+
+
+def _sentence_at(sentences: Sequence[_Sentence], offset: int) -> _Sentence | None:
+    end = 0
+    for sentence in sentences:
+        end += len(sentence.text)
+        if offset <= end:
+            return sentence
+    return None
+
+
+def _numbers(inside: str) -> Iterator[int]:
+    for first, last in _RANGE.findall(normalize("NFKC", inside)):
+        if last and 0 < int(last) - int(first) < MAX_FACTS_OF_A_SENTENCE:
+            yield from range(int(first), int(last) + 1)
+        else:
+            yield from map(int, filter(None, (first, last)))
+
+
+def _share_within_quotations(sentences: Sequence[_Sentence]) -> None:
+    """A quotation of several sentences has one mark, at its end."""
+    waiting: list[_Sentence] = []
+    depth = 0
+    for sentence in sentences:
+        depth += sentence.text.count("“") - sentence.text.count("”")
+        if sentence.has_mark:
+            for earlier in waiting:
+                earlier.numbers, earlier.has_mark = sentence.numbers, True
+        waiting = [*waiting, sentence] if depth > 0 and not sentence.has_mark else []
+
+
+def _kinds(lines: Sequence[Sequence[_Sentence]]) -> list[str]:
+    """Only a line that cites nothing and is no sentence can be a title or a signature."""
+    texts = ["".join(sentence.text for sentence in line) for line in lines]
+    kinds = []
+    for line, text, role in zip(lines, texts, classify_lines(texts) if texts else [], strict=True):
+        is_bare = not text.endswith("。") and not any(sentence.numbers for sentence in line)
+        is_placed = role in HEAD_KINDS | FOOT_KINDS and (is_bare or role == "title")
+        is_placed = is_placed and "。" not in text
+        kinds.append(role if is_placed else classify_heading(text)[0].value)
+    return kinds_below_parts(kinds, texts)

@@ -1,0 +1,94 @@
+"""An earlier report that goes into a request for its headings, its voice and its tasks.
+
+It passes the same gate as a news item. It gets no number among the facts, so that last year's
+values can never prove this year's.
+"""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from typing import Any
+
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.models import Report, Template
+from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, Corrections
+from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.text.documents.line_roles import classify_lines
+from daibiao.text.prose.document import parse
+
+BORROWED_LABEL = "借来的模板的提纲"
+
+
+@dataclass(frozen=True)
+class PastReport:
+    """`text` is as it was written. It leaves only if it `is_ticked`, with her `corrections`."""
+
+    text: str
+    label: str
+    is_ticked: bool
+    corrections: Corrections
+    is_borrowed: bool = False  # then the text is only its outline
+
+    @property
+    def heading(self) -> str:
+        if self.is_borrowed:
+            return f"【{self.label}：只参照它分几部分、标题怎样起；不是本单位的事，不要写进文稿】"
+        return f"【{self.label}：参照它的标题和说法，回应它提的任务；里面的事和数字不是本期的】"
+
+    def news(self, outgoing: Outgoing) -> ClearedNews:
+        return ClearedNews(self.text, outgoing.book.facts.residents, self.corrections)
+
+    def cleared(self, outgoing: Outgoing) -> list[str]:
+        """Return its lines without names, households' affairs and the words that are held back."""
+        return [*map(outgoing.clear_reviewed, self.news(outgoing).text.splitlines())]
+
+
+def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:
+    """Return what a sheet stores of the chosen report: no text, so nothing outlives an erasure."""
+    return {"digest": digest_of(text)} | ({"is_borrowed": True} if is_borrowed else {})
+
+
+def find_past_report(choice: Mapping[str, Any], scope: Scope) -> PastReport | None:
+    """Return the chosen report; None if there is none, or it has been changed or deleted since."""
+    if not choice:
+        return None
+    for text, known_year in _earlier_texts(scope):
+        if digest_of(text) == choice["digest"]:
+            year = known_year or parse(text).reported_year()
+            label = f"{year}年的报告" if year else "以前的报告"
+            past = PastReport(
+                text=text,
+                label=f"去年（{year}年）的报告" if year == scope.year - 1 else label,
+                is_ticked=choice.get("is_ticked", False),
+                corrections=Corrections(**choice.get("corrections", {})),
+            )
+            if choice.get("is_borrowed"):
+                return replace(past, text=_outline(text), label=BORROWED_LABEL, is_borrowed=True)
+            return past
+    return None
+
+
+def _outline(text: str) -> str:
+    """Return the headings, without the sentences that run on from them."""
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    kinds = zip(lines, classify_lines(lines), strict=True)
+    headings = [line.partition("。")[0] for line, kind in kinds if kind.startswith("heading")]
+    return "\n".join(headings) or "不分小标题"
+
+
+def _earlier_texts(scope: Scope) -> Iterator[tuple[str, int | None]]:
+    town = scope.town
+    if town is None:
+        return
+    templates = Template.objects.filter(township=town)
+    if town.county_id:
+        templates |= Template.objects.filter(county=town.county_id)
+    yield from ((text, None) for text in templates.values_list("text", flat=True))
+    reports = Report.objects.filter(township=town, book="", year__lte=scope.year).order_by("-pk")
+    for paragraphs, year in reports.values_list("paragraphs", "year").iterator():
+        yield from_stored(paragraphs).text, year
+
+
+def digest_of(text: str) -> str:
+    return sha256(text.encode()).hexdigest()

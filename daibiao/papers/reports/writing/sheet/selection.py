@@ -1,0 +1,185 @@
+"""Choose a paper's facts: those that go on its sheet unasked, and those the clerk may add."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from enum import IntEnum
+from itertools import chain, islice
+
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
+from daibiao.papers.reports.writing.facts.store import STATED, Record
+from daibiao.papers.reports.writing.outlines.described import is_described
+from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.sheet.contents import Section, contents
+from daibiao.papers.reports.writing.sheet.counted_facts import can_be_read_aloud, with_parts
+from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook
+from daibiao.papers.reports.writing.sheet.period_facts import unrecorded_items
+from daibiao.papers.reports.writing.stories.key_words import key_words
+from daibiao.records.activities.models.activities import NamedKind
+from daibiao.records.matters.topics import propose_topic
+
+MAX_SHEET_CHARS = 13_000  # with the instructions, about what a chat box takes
+CHARS_OF_A_NUMBER = 6
+MAX_OFFERED = 30  # of each kind of record
+TERM_FACTOR = 2
+USUAL_NAMED_ACTIVITIES = 2
+BASICS = "基本情况"
+THE_EVENT = "这件事"
+OTHER_ITEMS = "其他信息稿"
+_FOR_A_SESSION = frozenset({"presidium", "term", "suggestions"})
+MAX_ON_THE_SUBJECT = 6  # of each kind of record
+
+
+class Weight(IntEnum):
+    """In which order facts are taken while there is room."""
+
+    NEEDED = 0
+    CHOSEN = 1  # starred, or told by the offline draft
+    NEWS = 2
+    USUAL = 3
+    OFFERED = 4  # only if the clerk adds it
+
+
+@dataclass(frozen=True)
+class Offer:
+    section: str
+    fact: Fact
+    weight: Weight
+    is_taken: bool = False
+
+    @property
+    def is_crowded_out(self) -> bool:
+        return not self.is_taken and self.weight < Weight.OFFERED
+
+
+def offers_for(
+    form: ReportForm, offline: Draft, book: FactBook, *, with_others: bool = False
+) -> list[Offer]:
+    """Return the facts in the order of a sheet; `with_others`, also those that the clerk may add.
+
+    What the `offline` draft tells is on the sheet too.
+    """
+    sections = contents().sections_of(form)
+    if form.scope == "event" and not book.facts.scope.register_slug:
+        sections = [section for section in contents().sections if section.scope == "town"]
+    book.load(code for section in sections for code in section.totals)
+    subject = form.about if is_described(form) else ""
+    chooser = _Chooser(offline, book, subject, with_others=with_others)
+    found = chain(chooser.basics(form), *map(chooser.section, sections), chooser.other_items())
+    offers: dict[str, Offer] = {}
+    for offer in found:
+        offers.setdefault(offer.fact.key, offer)
+    return _within_room([*offers.values()])
+
+
+def _within_room(offers: list[Offer]) -> list[Offer]:
+    taken, room = set(), MAX_SHEET_CHARS
+    for offer in sorted(offers, key=lambda one: one.weight):
+        size = len(offer.fact.text) + CHARS_OF_A_NUMBER
+        if offer.weight is Weight.NEEDED or (offer.weight < Weight.OFFERED and size <= room):
+            taken.add(offer.fact.key)
+            room -= size
+    return [replace(offer, is_taken=offer.fact.key in taken) for offer in offers]
+
+
+def _address_of_item(item: Record) -> tuple[str, int]:
+    return item.row.book, item.row.row
+
+
+class _Chooser:
+    """`subject` is the clerk's line on a described paper; what bears on it is taken first."""
+
+    def __init__(self, offline: Draft, book: FactBook, subject: str, *, with_others: bool) -> None:
+        self._words = key_words(subject)
+        self._field = propose_topic(subject, book.facts.villages) if subject else None
+        self._book, self._facts, self._with_others = book, book.facts, with_others
+        self._told = self._facts.cited_addresses(placed.chip for placed in offline.chips)
+
+    def basics(self, form: ReportForm) -> Iterator[Offer]:
+        facts, scope = self._facts, self._facts.scope
+        is_at_session = form.slug in _FOR_A_SESSION or form.scope != "town"
+        is_at_session &= not is_described(form)
+        setting = self._book.setting if is_at_session else self._book.setting_without_session
+        yield Offer(BASICS, setting, Weight.NEEDED)
+        answers = (Record(STATED, fact) for fact in facts.stated.values())
+        for fact in self._book.facts_of(map(self._book.key_of, answers)):
+            if not fact.total:
+                yield Offer(BASICS, fact, Weight.NEEDED)
+        if form.scope == "event" and scope.register_slug:
+            kinds = (k for k in contents().lines if KINDS[k].register_slug == scope.register_slug)
+            records = [record for kind in kinds for record in facts.candidates(kind)]
+            yield from self._offers(THE_EVENT, records[:1], Weight.NEEDED)
+
+    def section(self, section: Section) -> Iterator[Offer]:
+        facts = self._facts
+        totals = (f for f in self._book.facts_of(section.totals) if can_be_read_aloud(f, facts))
+        yield from (Offer(section.name, fact, Weight.NEEDED) for fact in with_parts([*totals]))
+        for kind, usual in section.records.items():
+            many = usual * TERM_FACTOR if facts.scope.is_several_years else usual
+            records = facts.candidates(kind)
+            if kind == "activity" and section.scope == "town":
+                records = [r for r in records if r.row.local_kind not in set(NamedKind)]
+            yield from self._records(section.name, kind, records, many)
+        if section.named:
+            named = [r for r in facts.candidates("activity") if r.row.local_kind in section.named]
+            yield from self._records(section.name, "activity", named, USUAL_NAMED_ACTIVITIES)
+        if filed := {at for at, note in facts.notes.items() if note.part == section.stories}:
+            stories = [r for r in facts.candidates("news_story") if r.address in filed]
+            stories += (r for r in unrecorded_items(facts) if _address_of_item(r) in filed)
+            yield from self._offers(section.name, stories, Weight.CHOSEN)
+
+    def other_items(self) -> Iterator[Offer]:
+        for item in unrecorded_items(self._facts):
+            if news := self._book.fact(self._book.key_of(item, NEWS)):
+                yield Offer(OTHER_ITEMS, news, self._weight_of_news(item))
+
+    def _weight_of_news(self, record: Record) -> Weight:
+        return Weight.CHOSEN if self._bears_on_subject(record) else Weight.NEWS
+
+    def _bears_on_subject(self, record: Record) -> bool:
+        if not (self._words or self._field):
+            return False
+        facts, note = self._facts, self._facts.notes.get(record.address)
+        details = KINDS[record.kind].details
+        names = (facts.words(record, name) for name in ("title", "name") if name in details)
+        text = " ".join([*names, note.material if note else ""])
+        is_of_field = self._field and facts.field_of(record) == self._field
+        return bool(is_of_field) or any(word in text for word in self._words)
+
+    def _records(
+        self, section: str, kind: str, records: list[Record], many: int
+    ) -> Iterator[Offer]:
+        facts = self._facts
+        is_told = many > 0 and kind != "appraisal"  # a list of units tells none of them
+        chosen = [
+            r for r in records if facts.is_starred(r) or (is_told and r.address in self._told)
+        ]
+        chosen += [r for r in records if r not in chosen and self._has_news(r)]
+        on_subject = (r for r in records if r not in chosen and self._bears_on_subject(r))
+        chosen += islice(on_subject, MAX_ON_THE_SUBJECT if many else 0)
+        free = [r for r in records if r not in chosen and facts.may_tell(r)]
+        if kind != "plan_item":
+            free = [*islice(rank_by_story(free, facts, chosen, ()), max(0, many - len(chosen)))]
+        usual = free[: max(0, many - len(chosen))]
+        self._book.load(map(self._book.key_of, records if self._with_others else chosen + usual))
+        for record in sorted([*chosen, *usual], key=day_of):
+            weight = Weight.CHOSEN if record in chosen else Weight.USUAL
+            yield from self._offers(section, [record], weight)
+        if self._with_others:
+            others = [r for r in records if r not in chosen and r not in usual][:MAX_OFFERED]
+            yield from self._offers(section, sorted(others, key=day_of), Weight.OFFERED)
+
+    def _has_news(self, record: Record) -> bool:
+        note = self._facts.notes.get(record.address)
+        return note is not None and bool(note.material)
+
+    def _offers(self, section: str, records: Iterable[Record], weight: Weight) -> Iterator[Offer]:
+        for record in records:
+            news = self._book.fact(self._book.key_of(record, NEWS))
+            if news:
+                is_chosen = weight is Weight.NEEDED or self._facts.is_starred(record)
+                yield Offer(section, news, weight if is_chosen else self._weight_of_news(record))
+            elif fact := self._book.fact(self._book.key_of(record, WHOLE)):
+                yield Offer(section, fact, weight)
