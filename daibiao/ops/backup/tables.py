@@ -7,12 +7,12 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from itertools import islice
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 from uuid import UUID
 
 from django.apps import apps
 from django.apps.registry import Apps
-from django.db import connection
+from django.db import DEFAULT_DB_ALIAS, connection, connections
 from django.db.models import Field, Max, Model
 
 from daibiao.core.audit.queries import newest_digest
@@ -95,24 +95,30 @@ def load(table: Table, lines: Iterable[bytes]) -> int:
     names = json.loads(next(stream))
     by_column = {field.column: field for field in columns_of(table)}
     fields = [by_column[name] for name in names]
+    # Plain SQL, because `bulk_create` would replace the automatic timestamps with the present time.
+    quote = connection.ops.quote_name
+    columns, marks = ", ".join(map(quote, names)), ", ".join("%s" for _ in names)
+    insert = f"INSERT INTO {quote(table._meta.db_table)} ({columns}) VALUES ({marks})"  # noqa: S608 - names of our own
     written = 0
     while chunk := list(islice(stream, BATCH_SIZE)):
-        rows = [_row(table, fields, json.loads(line)) for line in chunk]
-        # `raw` keeps the backup's automatic timestamps.
-        manager = cast(Any, table._default_manager)
-        manager._insert(rows, fields=fields, raw=True)  # noqa: SLF001 - Django has no public way
+        rows = [_prepare_row(table, fields, json.loads(line)) for line in chunk]
+        with connection.cursor() as cursor:
+            cursor.executemany(insert, rows)
         written += len(rows)
     return written
 
 
-def _row(table: Table, fields: Sequence[Field[Any, Any]], values: Sequence[Any]) -> Model:
+def _prepare_row(
+    table: Table, fields: Sequence[Field[Any, Any]], values: Sequence[Any]
+) -> list[Any]:
+    """Turn the JSON values of a row into the parameters of its INSERT."""
     if len(values) != len(fields):
         raise ValueError(table._meta.db_table)
-    attributes = {
-        field.attname: _decode_value(field, value)
+    database = connections[DEFAULT_DB_ALIAS]  # the proxy would look it up for every attribute
+    return [
+        field.get_db_prep_save(_decode_value(field, value), database)
         for field, value in zip(fields, values, strict=True)
-    }
-    return table(**attributes)
+    ]
 
 
 def _decode_value(field: Field[Any, Any], value: Any) -> Any:
