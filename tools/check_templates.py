@@ -3,6 +3,7 @@
 A template starts with a comment, has no line over 160 characters, and is indented by two spaces
 with one block element to a line. docs/howto/add-a-page.md says where a line may be broken.
 A phrase that some offices word differently, such as 主席团, goes through the filter `worded`.
+A date goes through `day`, because Django's `date` writes 1月1日 where only the year is known.
 """
 
 import re
@@ -57,6 +58,8 @@ def find_problems(source: str) -> Iterator[tuple[int, str]]:
     for number, line in enumerate(source.split("\n"), start=1):
         if len(line) > MAX_LINE_LENGTH:
             yield number, f"line has {len(line)} characters; the limit is {MAX_LINE_LENGTH}"
+        if "|date" in line:
+            yield number, "write |day instead of |date"
         code = COMMENT.sub("", line).strip(" ")
         if not code:
             continue

@@ -1,4 +1,4 @@
-"""The `date` filter of all templates: Django's, except for a day that is only partly known."""
+"""The `day` filter: Django's `date`, which makes up no day where only a year or month is known."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ register = template.Library()
 
 
 @register.filter(expects_localtime=True)
-def date(value: Any, pattern: str | None = None) -> str:
+def day(value: Any, pattern: str | None = None) -> str:
     if is_year_only(value):
         return format_day(value)
     if is_month_only(value) and pattern:
