@@ -26,14 +26,14 @@ from daibiao.core.places.queries import period_of
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.ops.schema_setup import make_tables
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.filling.verification import verify_paper
 from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.writing.facts import recent
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town
@@ -43,9 +43,9 @@ QUERIES = 50
 COUNT_OF_THINGS = r"〔(\d+)〕[件项条个]"
 
 
-def word_request(scope: Scope) -> None:
+def word_request(scope: ReportScope) -> None:
     """As `daibiao draft --sheet --with-cases` does, without the file."""
-    sheet = Sheet.of_paper(BY_SLUG["presidium"], scope)
+    sheet = CurrentFactSheet.of_paper(BY_SLUG["presidium"], scope)
     offers = make_sheet(sheet=sheet, by=Author.operator())
     sheet.also_chosen = {case.key for case in sheet.proposed_cases(offers)}
     sheet.request(offers)
@@ -57,7 +57,7 @@ def main() -> None:
     times = parser.parse_args().times
     make_tables()
     town, serial = load_example_town(), count()
-    scope = Scope(town, period_of(town, 2026))
+    scope = ReportScope(town, period_of(town, 2026))
     speech = re.sub("［[^］]*］", "", (EXAMPLE / "model-answer.txt").read_text("utf-8"))
     work, outlook = speech[:SIZE].split("二、存在的不足")
 
@@ -96,7 +96,7 @@ def main() -> None:
     FOLDER.cleanup()
 
 
-def take_answer(scope: Scope, paper: bytes, answer: str) -> int:
+def take_answer(scope: ReportScope, paper: bytes, answer: str) -> int:
     """As `daibiao verify --answer` does: number the blanks, read the answer, then check."""
     return len(verify_paper(paper, recent.recent_facts(scope)).with_answer(answer).sentences)
 
@@ -117,14 +117,14 @@ def with_queries(request: LinkRequest) -> str:
     return "".join(f"{next(blanks)}|查|{query.format(day)}\n" for day in days)
 
 
-def check_line(scope: Scope) -> int:
+def check_line(scope: ReportScope) -> int:
     """Check a paper so short that only loading the records counts."""
     return len(
         verify_paper("总结\n收到代表建议8件。".encode(), recent.recent_facts(scope)).sentences
     )
 
 
-def after_a_correction(scope: Scope, times: int) -> float:
+def after_a_correction(scope: ReportScope, times: int) -> float:
     """Return the seconds of checking a paper again after one opinion was reworded."""
     samples, opinion = [], Opinion.objects.earliest("pk")
     for number in range(times + 1):

@@ -31,8 +31,8 @@ from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.ops.schema_setup import make_tables
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.assistant import fact_sheets
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Paragraph
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, period_of
@@ -125,9 +125,9 @@ def requests(clerk: Client, times: int) -> dict[str, Request]:
 def a_cited_speech(speech: Report) -> tuple[str, str]:
     """Return the sheet page of a new speech, and an answer of usual length that repeats facts."""
     by, period = Author.operator(), period_of(speech)
-    start = Start(township=speech.township, year=speech.year, period=period, form=speech.form)
+    start = ReportStart(township=speech.township, year=speech.year, period=period, form=speech.form)
     report = start_report(start=start, by=by)
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     facts = sheet.numbered(fact_sheets.make_sheet(sheet=sheet, by=by))[::2]
     sentences = [f"{one.fact.text.partition('。')[0]}。［{one.number}］" for one in facts]
     paragraphs = ("".join(sentences[at : at + 5]) for at in range(0, len(sentences), 5))

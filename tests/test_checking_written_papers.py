@@ -15,13 +15,13 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
-from daibiao.papers.reports.check_results import Level, Verdict
+from daibiao.papers.reports.check_results import ProblemLevel, ValueVerdict
 from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import an_account
@@ -73,15 +73,15 @@ def run(
 
 def sample(town: Township, name: str) -> VerifiedPaper:
     return verify_paper(
-        SAMPLES / "checking" / name, recent_facts(Scope(town, period_of(town, 2026)))
+        SAMPLES / "checking" / name, recent_facts(ReportScope(town, period_of(town, 2026)))
     )
 
 
 def checked_text(town: Township, text: str) -> VerifiedPaper:
-    return verify_text(text, recent_facts(Scope(town, period_of(town, 2026))))
+    return verify_text(text, recent_facts(ReportScope(town, period_of(town, 2026))))
 
 
-def words_with(paper: VerifiedPaper, verdict: Verdict) -> dict[str, str]:
+def words_with(paper: VerifiedPaper, verdict: ValueVerdict) -> dict[str, str]:
     values = (value for sentence in paper.sentences for value in sentence.values)
     return {v.words: v.correction for v in values if v.verdict is verdict and not v.is_question}
 
@@ -110,8 +110,8 @@ def test_a_true_paper_has_no_error(
         one.level != "error" and any(v.is_question for v in one.values) for one in paper.doubted
     )
     assert questions_of(paper) <= set(asked.split())
-    assert words_with(paper, Verdict.AGREES).keys() >= set(agreeing.split())
-    assert words_with(paper, Verdict.NOT_COMPARED).keys() >= set(uncompared.split())
+    assert words_with(paper, ValueVerdict.AGREES).keys() >= set(agreeing.split())
+    assert words_with(paper, ValueVerdict.NOT_COMPARED).keys() >= set(uncompared.split())
     comments = "".join(commented_words(paper.word_file()))
     assert all(words in comments for words in uncompared.split())
 
@@ -120,8 +120,13 @@ def test_an_events_number_is_corrected_from_its_record_and_no_neighbours_agrees(
     town: Township,
 ) -> None:
     paper = sample(town, "wrong-but-agrees.txt")
-    assert words_with(paper, Verdict.DIFFERS) == {"14条": "2条", "102人次": "46名"}
-    assert words_with(paper, Verdict.NOT_COMPARED).keys() >= {"50余人", "四次", "52人", "66人次"}
+    assert words_with(paper, ValueVerdict.DIFFERS) == {"14条": "2条", "102人次": "46名"}
+    assert words_with(paper, ValueVerdict.NOT_COMPARED).keys() >= {
+        "50余人",
+        "四次",
+        "52人",
+        "66人次",
+    }
     assert "3月10日" in paper.doubted[0].problems[0].message
 
 
@@ -134,26 +139,28 @@ def test_wrong_shares_and_numbers_in_kindred_words_are_errors(town: Township) ->
         "24名": "14名",
         "86人": "66人次",
     }
-    assert words_with(sample(town, "wrong-plain.txt"), Verdict.DIFFERS).items() >= wrong.items()
+    assert (
+        words_with(sample(town, "wrong-plain.txt"), ValueVerdict.DIFFERS).items() >= wrong.items()
+    )
 
 
 @pytest.mark.parametrize(
     ("words", "verdict"),
     [
-        ("收到代表建议8件，其中农田水利类2件、其他方面<6件>。", Verdict.AGREES),
-        ("收到代表建议8件，其中农田水利类2件、其他方面<7件>。", Verdict.DIFFERS),
-        ("收到锦旗9面，其中红色<3面>，占50%。", Verdict.NOT_COMPARED),
-        ("3月10日，代表在东岭村代表之家值班。全镇全年收集群众意见<14条>。", Verdict.AGREES),
-        ("3月10日，代表在东岭村代表之家值班。收到代表建议<9件>。", Verdict.NOT_COMPARED),
-        ("3月11日，开展集中走访。当天收集群众意见建议<14条>。", Verdict.NOT_COMPARED),
-        ("镇十九届人大九次会议通过决议<3项>。", Verdict.AGREES),
-        ("镇十九届人大十次会议通过决议<1项>。", Verdict.AGREES),
-        ("全镇有妇女代表<19名>。", Verdict.DIFFERS),
-        ("全年召开主席团会议<5 次>。", Verdict.DIFFERS),
+        ("收到代表建议8件，其中农田水利类2件、其他方面<6件>。", ValueVerdict.AGREES),
+        ("收到代表建议8件，其中农田水利类2件、其他方面<7件>。", ValueVerdict.DIFFERS),
+        ("收到锦旗9面，其中红色<3面>，占50%。", ValueVerdict.NOT_COMPARED),
+        ("3月10日，代表在东岭村代表之家值班。全镇全年收集群众意见<14条>。", ValueVerdict.AGREES),
+        ("3月10日，代表在东岭村代表之家值班。收到代表建议<9件>。", ValueVerdict.NOT_COMPARED),
+        ("3月11日，开展集中走访。当天收集群众意见建议<14条>。", ValueVerdict.NOT_COMPARED),
+        ("镇十九届人大九次会议通过决议<3项>。", ValueVerdict.AGREES),
+        ("镇十九届人大十次会议通过决议<1项>。", ValueVerdict.AGREES),
+        ("全镇有妇女代表<19名>。", ValueVerdict.DIFFERS),
+        ("全年召开主席团会议<5 次>。", ValueVerdict.DIFFERS),
     ],
 )
 def test_the_paragraph_says_what_a_number_is_of(
-    town: Township, words: str, verdict: Verdict
+    town: Township, words: str, verdict: ValueVerdict
 ) -> None:
     paper = checked_text(town, TITLE + re.sub("[<>]", "", words))
     assert re.findall("<(.*)>", words)[0].replace(" ", "") in words_with(paper, verdict)
@@ -177,7 +184,7 @@ def test_the_parts_of_a_total_are_no_error_by_another_register(
     town: Township, whole: str, errors: list[str]
 ) -> None:
     paper = checked_text(town, f"{TITLE}{whole}。其中：有关道路交通方面的17件。")
-    wrong = (value for value in paper.sentences[-1].values if value.verdict is Verdict.DIFFERS)
+    wrong = (value for value in paper.sentences[-1].values if value.verdict is ValueVerdict.DIFFERS)
     assert [value.words for value in wrong if "群众意见" in value.message] == errors
 
 
@@ -190,14 +197,16 @@ def test_only_done_said_of_an_open_matter_is_an_error(town: Township, name: str)
         if problem.cause == "unsolved"
     ]
     ((level, words),) = found
-    assert (level, words.endswith(("已竣工投入使用", "已完工"))) == (Level.ERROR, True)
+    assert (level, words.endswith(("已竣工投入使用", "已完工"))) == (ProblemLevel.ERROR, True)
 
 
 def test_a_cell_is_read_with_its_heading_and_a_serial_number_is_no_value(town: Township) -> None:
     word = sample(town, "with-tables.docx")
-    assert words_with(word, Verdict.DIFFERS)["86"] == "68"
-    assert words_with(word, Verdict.AGREES).keys() >= {"96", "54"}
-    assert words_with(sample(town, "with-tables.pdf"), Verdict.DIFFERS).keys().isdisjoint("125")
+    assert words_with(word, ValueVerdict.DIFFERS)["86"] == "68"
+    assert words_with(word, ValueVerdict.AGREES).keys() >= {"96", "54"}
+    assert (
+        words_with(sample(town, "with-tables.pdf"), ValueVerdict.DIFFERS).keys().isdisjoint("125")
+    )
 
 
 def test_what_the_program_filled_is_never_an_error(town: Township) -> None:
@@ -291,11 +300,11 @@ def test_the_mistakes_are_shown_and_nothing_true_is(town: Township) -> None:
         f"{TITLE}先后组织代表开展专题调研2次、集中视察1次、专题视察1次。\n代表共提出建议9件。\n"
         "票决的4件民生实事已完成3件，石桥村漫水桥改建工程已完成70%。茶山村硬化产业路4.2公里。",
     )
-    assert words_with(paper, Verdict.DIFFERS) == {"9件": "8件"}
+    assert words_with(paper, ValueVerdict.DIFFERS) == {"9件": "8件"}
     assert questions_of(paper) == {"4.2公里"}
     assert sum(len(sentence.problems) for sentence in paper.sentences) == 2
 
 
 def test_a_share_that_contradicts_the_numbers_beside_it_is_an_error(town: Township) -> None:
     paper = checked_text(town, f"{TITLE}全镇修路16条，其中产业路5条，占27.8%。")
-    assert [*words_with(paper, Verdict.DIFFERS)] == ["27.8%"]
+    assert [*words_with(paper, ValueVerdict.DIFFERS)] == ["27.8%"]

@@ -17,8 +17,8 @@ from daibiao.lib.periods import Period
 from daibiao.office.importing.models import ImportBatch
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.facts.material import save_note
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import MAX_CANDIDATES, Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import MAX_CANDIDATES, ReportFacts
 from tests.permissions.county import a_matter_above, a_taken_file
 from tests.support.builders import (
     OPERATOR,
@@ -112,7 +112,7 @@ def test_drafting_takes_as_many_queries_beyond_the_candidate_limit(client: Clien
             assert client.post("/county/report/", DRAFT).status_code == 302
         counts.append(len(seen))
 
-    facts = Facts(Scope(county, Period.year(2025)))
+    facts = ReportFacts(ReportScope(county, Period.year(2025)))
     candidates = [record.row for record in facts.candidates("training")]
     assert candidates == [*trainings[:MAX_CANDIDATES], trainings[-1]]
     assert facts.total("training") == len(trainings)

@@ -28,8 +28,8 @@ from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import retype
 from daibiao.papers.reports.tests.word_files import add_table, document_of
 from daibiao.papers.reports.writing.facts.own_columns import own_columns
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
@@ -215,7 +215,7 @@ def test_a_telephone_goes_only_to_who_may_see_it(
     Person.objects.filter(name="吴雪琴").update(phone="13912345678")
     subject = Subject(SubjectKind.DEPUTY, Person.objects.get(name="吴雪琴").pk - town.pk)
     by = author_of(an_account(role, town))
-    columns = SubjectColumns(Facts(Scope(town, Period.year(2026))), by)
+    columns = SubjectColumns(ReportFacts(ReportScope(town, Period.year(2026))), by)
     assert (columns.chip(subject, "phone") is not None) == gets_it
     assert columns.chip(subject, "id_number") is None
 
@@ -242,7 +242,7 @@ def test_every_column_of_every_subject_can_be_asked_for(town: Township, kind: Su
     """Under each of its labels, a list gets the value that the record has, or stays blank."""
     district = District.objects.create(township=town, number=99, seats=3)
     Mandate.objects.filter(person__township=town).update(district=district)
-    facts = Facts(Scope(town, Period.year(2026)))
+    facts = ReportFacts(ReportScope(town, Period.year(2026)))
     columns, written = SubjectColumns(facts, OPERATOR), set()
     for one in [one for one in subjects_of(town) if one.kind is kind][:5]:
         for name, column in own_columns(kind).items():

@@ -13,10 +13,10 @@ from daibiao.core.registers.rules import describe_excess
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import paste
 from daibiao.ops.parser import Parser
-from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.check_results import ProblemLevel
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.events.models import Event
 from tests.support.builders import a_deputy, a_township, a_training, an_account
 from tests.support.forms import open_form
@@ -103,7 +103,7 @@ def test_a_paper_that_states_such_a_number_has_an_error(
     training = a_training(town)
     type(training).objects.update(deputies=30)  # the record agrees with the paper
     paper = verify_text(
-        f"青山镇人大2025年工作总结\n{sentence}", Facts(Scope(town, Period.year(2025)))
+        f"青山镇人大2025年工作总结\n{sentence}", ReportFacts(ReportScope(town, Period.year(2025)))
     )
-    errors = [p for one in paper.sentences for p in one.problems if p.level is Level.ERROR]
+    errors = [p for one in paper.sentences for p in one.problems if p.level is ProblemLevel.ERROR]
     assert any(QUESTION in problem.message for problem in errors) is is_error

@@ -12,7 +12,7 @@ from django.db import transaction
 from pytest_django import Settings
 
 from daibiao.api.models import Scope
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING
 from daibiao.records.households.models import Household, Visit
 from tests.support.builders import OPERATOR
@@ -86,7 +86,7 @@ def test_no_request_has_other_facts_when_a_personal_text_changes(planted: Plante
     def requests() -> list[str]:
         """Her own paper goes without the records' words, so only the facts beside it must agree."""
         links = PaperPage.start(planted.clerk, paper).part("second-reading/")
-        sheet = Sheet.of_report(planted.office.report)
+        sheet = CurrentFactSheet.of_report(planted.office.report)
         facts = links.context["outgoing"].partition(f"\n{FACTS_HEADING}\n")[2].partition("\n【")[0]
         return [facts, sheet.request(make_sheet(sheet=sheet, by=OPERATOR))]
 

@@ -11,7 +11,7 @@ from django.test import Client
 from daibiao.core.people.models import Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import IN_BULK, Verdict
+from daibiao.papers.reports.check_results import IN_BULK, ValueVerdict
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
@@ -129,16 +129,16 @@ def test_the_chooser_counts_any_days(clerk: Client) -> None:
 def test_a_typed_number_is_offered_and_compared_and_follows_its_paper(
     clerk: Client, town: Township
 ) -> None:
-    def verdict(words: str) -> tuple[Verdict, bool]:
+    def verdict(words: str) -> tuple[ValueVerdict, bool]:
         value = checked_text(town, f"汇报\n{words}").sentences[-1].values[-1]
         return value.verdict, value.is_question
 
     first = pasted(clerk, f"{TITLE}全年硬化道路XX公里。")
     press(clerk, first, "type", span=rows_of(first)[0].span, words="8.5")
     assert [row.words for row in rows_of(first, ValueState.NOT_COMPARED)] == ["8.5公里"]
-    assert verdict("全年硬化道路8.5公里。") == (Verdict.AGREES, False)
-    assert verdict("全年硬化道路85公里。") == (Verdict.DIFFERS, True)
-    assert verdict("全年新修水渠85公里。") == (Verdict.NOT_COMPARED, False)
+    assert verdict("全年硬化道路8.5公里。") == (ValueVerdict.AGREES, False)
+    assert verdict("全年硬化道路85公里。") == (ValueVerdict.DIFFERS, True)
+    assert verdict("全年新修水渠85公里。") == (ValueVerdict.NOT_COMPARED, False)
     second = pasted(clerk, "汇报\n全年硬化道路XX公里。")
     assert first_offers(second) == ["8.5公里"]
     assert first_offers(pasted(clerk, "汇报\n全年硬化道路XX公里。", span="h1")) == [""]

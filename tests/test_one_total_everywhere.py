@@ -21,15 +21,15 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import figures as command
 from daibiao.ops.parser import Parser
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.figure_answers import count_values
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import review_of, wanted
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.papers.walls.annual_poster import build_poster
 from daibiao.records.events.models import Event
@@ -51,7 +51,7 @@ def town() -> Township:
     town = a_township("qingshan", "青山镇", a_county())
     a_training(town)
     Event.objects.update(is_from_news=True)
-    state_facts(scope=Scope(town, YEAR), values={CONFIRMED: "21"}, by=OPERATOR)
+    state_facts(scope=ReportScope(town, YEAR), values={CONFIRMED: "21"}, by=OPERATOR)
     return town
 
 
@@ -102,7 +102,7 @@ def test_the_countys_table_and_report(town: Township, *, sends_file: bool) -> No
         ("至少1", 1, "至少2"),
         ("未报", "未报", "未报"),
     ]
-    facts = Facts(Scope(county, YEAR))
+    facts = ReportFacts(ReportScope(county, YEAR))
     told = [(facts.number(code), facts.assessed(code).basis.is_partial) for code in CODES[:2]]
     assert told == [(21, True), (2, True)]
 
@@ -147,18 +147,22 @@ def test_a_whole_year_without_records_makes_the_term_a_lower_bound(first: date, 
 def test_a_draft_tells_no_total_of_other_months(
     town: Township, last: date, told: int | None
 ) -> None:
-    state_facts(scope=Scope(town, first_half(2025)), values={CONFIRMED: "9"}, by=OPERATOR)
-    assert (Facts(Scope(town, Period(YEAR.first, last))).number(CONFIRMED) or None) == told
+    state_facts(scope=ReportScope(town, first_half(2025)), values={CONFIRMED: "9"}, by=OPERATOR)
+    assert (
+        ReportFacts(ReportScope(town, Period(YEAR.first, last))).number(CONFIRMED) or None
+    ) == told
 
 
 @pytest.mark.today("2025-10-09")
 def test_a_total_stated_in_october_is_that_of_nine_months(town: Township) -> None:
-    assert Facts(Scope(town, NINE_MONTHS)).number(CONFIRMED) == 21
+    assert ReportFacts(ReportScope(town, NINE_MONTHS)).number(CONFIRMED) == 21
 
 
 @pytest.mark.slow
 def test_the_material_of_nine_months_leaves_the_years_total(town: Township, client: Client) -> None:
-    start = Start(township=town, year=2025, period=NINE_MONTHS, words="汇报\n组织培训XX场次。")
+    start = ReportStart(
+        township=town, year=2025, period=NINE_MONTHS, words="汇报\n组织培训XX场次。"
+    )
     page = f"/report/material/?report={start_report(start=start, by=OPERATOR).pk}"
     client.force_login(an_account(Role.CLERK, town))
     assert f'name="{CONFIRMED}"' not in client.get(page).text
@@ -178,5 +182,5 @@ def test_the_signer_is_told_of_a_total_of_other_days(town: Township, period: Per
 
 def test_the_poster_prints_a_total_only_once_it_is_confirmed(town: Township) -> None:
     assert build_poster(town, YEAR, "").tiles == ()
-    state_facts(scope=Scope(town, YEAR), values={FLOOR: "4"}, by=OPERATOR)
+    state_facts(scope=ReportScope(town, YEAR), values={FLOOR: "4"}, by=OPERATOR)
     assert [tile.number for tile in build_poster(town, YEAR, "").tiles] == ["4"]

@@ -16,12 +16,12 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
-from daibiao.papers.reports.check_results import CheckedSentence, Level
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
+from daibiao.papers.reports.check_results import CheckedSentence, ProblemLevel
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import review_of
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
@@ -62,15 +62,17 @@ def town(module_transaction: None) -> Township:
 
 
 @pytest.fixture(scope="module")
-def sheet(town: Township) -> Sheet:
-    sheet = Sheet.of_paper(BY_SLUG["presidium"], Scope(town, period_of(town, 2026)))
+def sheet(town: Township) -> CurrentFactSheet:
+    sheet = CurrentFactSheet.of_paper(
+        BY_SLUG["presidium"], ReportScope(town, period_of(town, 2026))
+    )
     make_sheet(sheet=sheet, by=OPERATOR)
     return sheet
 
 
 @pytest.fixture
 def run(
-    sheet: Sheet,
+    sheet: CurrentFactSheet,
     tmp_path: Path,
     settings: Settings,
     monkeypatch: pytest.MonkeyPatch,
@@ -88,7 +90,7 @@ def run(
     return run
 
 
-def check(sheet: Sheet, answer: str) -> tuple[CheckedSentence, ...]:
+def check(sheet: CurrentFactSheet, answer: str) -> tuple[CheckedSentence, ...]:
     paper = sheet.read(answer)
     return check_draft(paper.draft, paper.notes, sheet.book)
 
@@ -152,11 +154,11 @@ def gathered(line: str) -> str:
     ],
     ids=["unmarked", "spaced", "gathered", "escaped", "footnotes", "citations"],
 )
-def test_the_true_speech_has_no_error_in_any_shape(sheet: Sheet, answer: str) -> None:
+def test_the_true_speech_has_no_error_in_any_shape(sheet: CurrentFactSheet, answer: str) -> None:
     checked = check(sheet, answer)
     assert [one.text for one in checked if one.text not in MARK.sub("", ANSWER)] == []
-    assert [one.problems for one in checked if one.level is Level.ERROR] == []
-    assert sum(one.level is Level.LOOK for one in checked) <= 5
+    assert [one.problems for one in checked if one.level is ProblemLevel.ERROR] == []
+    assert sum(one.level is ProblemLevel.LOOK for one in checked) <= 5
 
 
 @pytest.mark.parametrize(
@@ -164,7 +166,7 @@ def test_the_true_speech_has_no_error_in_any_shape(sheet: Sheet, answer: str) ->
     [("二、存在的不足", "［无］\n"), ("3月新建东岭村", ""), ("3月新建东岭村", "［75］")],
 )
 def test_every_invented_claim_is_shown_and_the_thanks_are_not(
-    sheet: Sheet, before: str, joint: str
+    sheet: CurrentFactSheet, before: str, joint: str
 ) -> None:
     checked = check(sheet, ANSWER.replace(before, joint.join([*CLAIMS, before])))
     shown = [one.text for one in checked if one.problems or one.uncompared]

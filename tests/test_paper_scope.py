@@ -14,14 +14,14 @@ from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import filtered_code
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import value_key
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
@@ -79,7 +79,7 @@ def cards_of(clerk: Client, report: Report) -> str:
 
 def alarms_of(report: Report) -> list[str]:
     values = (value for sentence in review_of(report).checked for value in sentence.values)
-    return [value.message for value in values if value.verdict is Verdict.DIFFERS]
+    return [value.message for value in values if value.verdict is ValueVerdict.DIFFERS]
 
 
 @pytest.mark.parametrize(("text", "numbers"), [(OF_DEPUTY, "1 1 2 XX XX"), (OF_HOME, "2 27 XX")])
@@ -135,7 +135,9 @@ def test_a_term_asks_for_its_first_day_and_then_for_the_years_that_it_lacks(cler
     paper.press("XX件", "照原样留着")
     assert "人工填报" in paper.part("sign-off/").text
     # It is typed once: that year's papers and the next paper have it too.
-    of_year = Facts(Scope(report.place, Period.year(2025))).assessed("suggestions.received")
+    of_year = ReportFacts(ReportScope(report.place, Period.year(2025))).assessed(
+        "suggestions.received"
+    )
     assert of_year.value == 20
     assert numbers_of(pasted(clerk, OF_TERM.format("本届以来"))) == ["15", "XX"]
 
@@ -228,8 +230,8 @@ def test_the_last_year_of_a_term_is_counted_as_that_year_is(town: Township) -> N
         value=Decimal(300),
         by=OPERATOR,
     )
-    year = Facts(Scope(town, Period.year(2026)))
-    term = Facts(Scope(town, Period(date(2022, 1, 10), date(2026, 12, 31))))
+    year = ReportFacts(ReportScope(town, Period.year(2026)))
+    term = ReportFacts(ReportScope(town, Period(date(2022, 1, 10), date(2026, 12, 31))))
     codes = {code: filtered_code(code, {"in": "this_year"}) for code in BY_CODE}
     codes = {code: own for code, own in codes.items() if own != code}
     year.count_figures(codes)

@@ -14,10 +14,10 @@ from pytest_django import Settings
 
 from daibiao.core.registers.town_texts import find_rows
 from daibiao.ops.backup.create import create_backup
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.assistant.second_readings import request_for_links
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.described import described_form
 from daibiao.records.catalogue import REGISTERS
 from tests.support.builders import OPERATOR
@@ -197,7 +197,7 @@ def test_no_personal_text_leaves_in_a_request_once_it_is_copied(planted: Planted
     links = request_for_links(report)
     checked = PaperPage.start(planted.clerk, paper).part("second-reading/")
     described = described_form("总结", "", paper)
-    sheet = Sheet.of_paper(described, Scope.of_report(report))
+    sheet = CurrentFactSheet.of_paper(described, ReportScope.of_report(report))
     requests = {
         "revising": place_order(report=report, instruction=paper, part=None, by=OPERATOR),
         "links": links.text if links else "",

@@ -16,10 +16,10 @@ from daibiao.county.actions import SubmissionRequest, create_submission
 from daibiao.county.submission_file import read
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh, save_text
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
-from daibiao.papers.reports.editing.storage import Conflict, add_notes, write_draft
+from daibiao.papers.reports.editing.storage import DraftConflict, add_notes, write_draft
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off
@@ -41,7 +41,7 @@ def town() -> Township:
 
 @pytest.fixture
 def report(town: Township) -> Report:
-    report = start_report(start=Start(township=town, year=2025, period=YEAR), by=OPERATOR)
+    report = start_report(start=ReportStart(township=town, year=2025, period=YEAR), by=OPERATOR)
     counted = Paragraph("body", ("收集群众意见", chip("opinions.received", "3"), "条。"))
     draft = Draft((*draft_of_report(report).paragraphs, counted))
     write_draft(report, report.version, draft, OPERATOR, None)
@@ -103,7 +103,7 @@ def test_a_refresh_does_not_overwrite_an_edit_that_came_in_between(report: Repor
         save_text(report=theirs, version=theirs.version, draft=added, by=OPERATOR)
 
     void_an_opinion()
-    with meanwhile(edit), pytest.raises(Conflict):
+    with meanwhile(edit), pytest.raises(DraftConflict):
         refresh(report=report, version=report.version, by=OPERATOR)
     assert "各位代表辛苦了" in text_of(Report.objects.get())
 

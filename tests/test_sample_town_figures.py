@@ -13,11 +13,11 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands import rows
 from daibiao.ops.commands.figures import as_json
 from daibiao.ops.row_origins import find_origins
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support import truth
 from tests.support.shared_samples import SAMPLES
 from tests.support.towns import Imported
@@ -50,11 +50,11 @@ def test_the_check_questions_no_number_that_was_filled(
     code: str, sample_towns: dict[str, Imported]
 ) -> None:
     period = Period(*map(date.fromisoformat, truth.read(code, "truth.json")["period"]))
-    scope = Scope(Township.objects.get(pk=sample_towns[code].here.pk), period)
+    scope = ReportScope(Township.objects.get(pk=sample_towns[code].here.pk), period)
     template = (SAMPLES / "templates/plain-summary.txt").read_text("utf-8")
     template = template.replace("2026", str(period.book_year)) + EXAMPLE_BRIEFING.read_text("utf-8")
     written, _ = renew_for(scope, period.book_year, template)
     sentences = verify_text(written.text, recent_facts(scope)).sentences
     values = [value for sentence in sentences for value in sentence.values]
     assert len(written.bound) >= LEAST_FILLED
-    assert [value.message for value in values if value.verdict is Verdict.DIFFERS] == []
+    assert [value.message for value in values if value.verdict is ValueVerdict.DIFFERS] == []

@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.office.dossier import counts
 from daibiao.office.dossier.queries import dossiers_of, mandates_of_all
 from daibiao.papers.reports.filling.paper_scope import scope_of, subjects_of
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 pytestmark = pytest.mark.django_db
 YEAR = Period.year(2025)
@@ -28,7 +28,7 @@ FIGURES_OF_COUNTS = {
 }
 
 
-def counted(scope: Scope, codes: tuple[str, ...]) -> int:
+def counted(scope: ReportScope, codes: tuple[str, ...]) -> int:
     own = [of_subject(code, scope.subject) if scope.subject else code for code in codes]
     results = count(scope.towns, scope.period, [*map(require_figure, own)])
     return sum(result.value or 0 for result in results.values())
@@ -40,7 +40,7 @@ def test_a_deputys_figures_are_those_of_the_dossier() -> None:
     persons = [*Person.objects.filter(township=town).order_by("pk")[::5]]
     dossiers = dossiers_of(mandates_of_all(persons, YEAR.last), YEAR)
     for person, dossier in zip(persons, dossiers, strict=True):
-        scope = Scope(town, YEAR, SubjectKind.DEPUTY.register_slug, person.pk)
+        scope = ReportScope(town, YEAR, SubjectKind.DEPUTY.register_slug, person.pk)
         of_figures = {one.label: counted(scope, codes) for one, codes in FIGURES_OF_COUNTS.items()}
         assert of_figures == {one.label: one.of(dossier) for one in FIGURES_OF_COUNTS}, person
     assert all(any(map(one.of, dossiers)) for one in FIGURES_OF_COUNTS)
@@ -58,7 +58,9 @@ def test_a_deputys_figures_are_those_of_the_dossier() -> None:
 def test_the_subjects_of_one_kind_share_out_the_towns_total(kind: SubjectKind, code: str) -> None:
     town = Township.objects.earliest("pk")
     scopes = [scope_of(town, YEAR, one) for one in subjects_of(town) if one.kind is kind]
-    assert sum(counted(scope, (code,)) for scope in scopes) == counted(Scope(town, YEAR), (code,))
+    assert sum(counted(scope, (code,)) for scope in scopes) == counted(
+        ReportScope(town, YEAR), (code,)
+    )
 
 
 @pytest.mark.parametrize("kind", KINDS_WITH_RECORD)

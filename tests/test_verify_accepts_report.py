@@ -19,13 +19,13 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import base_of, figure_of, of_subject, require_figure, subject_of
 from daibiao.lib.periods import Period
 from daibiao.ops.scope_options import choose_scope
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 from daibiao.papers.reports.writing.totals.term_totals import adds_up_by_year
 from tests.support.builders import OPERATOR
@@ -70,16 +70,16 @@ def wordings() -> Iterator[tuple[str, str]]:
             yield code, re.sub(r"[\d.]+(?![\d.年月日])", BLANK, figure.example)
 
 
-def scope_named_by(text: str, town: Township) -> Scope:
+def scope_named_by(text: str, town: Township) -> ReportScope:
     return choose_scope(town, argparse.Namespace(year=YEAR, as_of=None), text).scope
 
 
-def counted_wordings(scope: Scope) -> list[tuple[str, str]]:
+def counted_wordings(scope: ReportScope) -> list[tuple[str, str]]:
     """Return the codes and wordings of the figures that have a value for the scope's subject."""
     own = {
         code: of_subject(code, scope.subject) if scope.subject else code for code, _ in wordings()
     }
-    facts = Facts(scope)
+    facts = ReportFacts(scope)
     facts.count_figures([code for code in own.values() if figure_of(code)])
     return [
         (own[code], words)
@@ -88,7 +88,7 @@ def counted_wordings(scope: Scope) -> list[tuple[str, str]]:
     ]
 
 
-def values_in(text: str, scope: Scope) -> list[CheckedValue]:
+def values_in(text: str, scope: ReportScope) -> list[CheckedValue]:
     paper = verify_text(text, recent_facts(scope))
     return [value for sentence in paper.sentences for value in sentence.values]
 
@@ -119,8 +119,12 @@ def test_verify_accepts_what_report_writes(town: Township, subject: str, period:
     assert scope_named_by(written.text, town) == scope
     assert re.fullmatch(re.escape(template).replace(BLANK, ".+?"), written.text)
     values = values_in(written.text, scope)
-    assert [value.message for value in values if value.verdict is Verdict.DIFFERS] == [], template
-    agreeing = {v.counterpart.key for v in values if v.verdict is Verdict.AGREES and v.counterpart}
+    assert [value.message for value in values if value.verdict is ValueVerdict.DIFFERS] == [], (
+        template
+    )
+    agreeing = {
+        v.counterpart.key for v in values if v.verdict is ValueVerdict.AGREES and v.counterpart
+    }
     filled = {binding.figure for binding in written.bound if binding.figure}
     assert filled <= agreeing, written.text
 
@@ -131,7 +135,7 @@ def test_the_towns_total_never_agrees_in_a_deputys_paper(town: Township) -> None
     scope, whole = scope_named_by(head, town), scope_named_by("工作总结", town)
     assert scope.subject
     assert not whole.subject
-    of_town = Facts(whole)
+    of_town = ReportFacts(whole)
     sentences = [
         random.choice(openings) + words.replace(BLANK, str(of_town.assessed(code).value))
         for code, words in counted_wordings(whole)
@@ -140,11 +144,11 @@ def test_the_towns_total_never_agrees_in_a_deputys_paper(town: Township) -> None
     text = "\n".join([head, *random.sample(sentences, 4 * SENTENCES_IN_A_PAPER)])
 
     for value in values_in(text, scope):
-        if value.verdict is Verdict.AGREES and value.counterpart and value.counterpart.total:
+        if value.verdict is ValueVerdict.AGREES and value.counterpart and value.counterpart.total:
             code = value.counterpart.key
             assert subject_of(code) == scope.subject, (value.words, value.recorded)
             assert base_of(code) in BY_CODE
-            assert Decimal(Facts(scope).assessed(code).value) == value.counterpart.total.value
+            assert Decimal(ReportFacts(scope).assessed(code).value) == value.counterpart.total.value
 
 
 @pytest.mark.slow
@@ -152,7 +156,7 @@ def test_a_figures_own_wording_is_filled_with_it_or_stays_open(town: Township) -
     """Filling and checking share one reader, so their agreement says nothing of what it misses."""
     head = SUBJECTS["town"][0].format(period="2026年")
     scope = scope_named_by(head, town)
-    facts, own, others = Facts(scope), [], {}
+    facts, own, others = ReportFacts(scope), [], {}
     for code, words in counted_wordings(scope):
         if words.count(BLANK) == 1:
             written, _ = renew_for(scope, YEAR, f"{head}\n一年来，{words}")

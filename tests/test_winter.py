@@ -26,7 +26,7 @@ from daibiao.office.reminders.worklists import open_in_town
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.checklist import PAPERS, PROOF_NAMES, Item
 from daibiao.papers.binder.evidence import Scope, gather_evidence
-from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.drafts import MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.versions import paper_states
 from daibiao.papers.reports.signing.editions import find_drifts, is_seal_intact
@@ -147,7 +147,7 @@ def picture_session_papers(office: WinterOffice) -> Picture:
     assert office.session
     states = paper_states(load_meeting_facts(office.session))
     papers = {key: states[key].content() for key in ("minutes", "announcement")}
-    return {key: paper.body for key, paper in papers.items() if isinstance(paper, Draft)}
+    return {key: paper.body for key, paper in papers.items() if isinstance(paper, MeetingDraft)}
 
 
 def views_of_the_past(office: WinterOffice) -> Iterator[tuple[str, Callable[[], Picture]]]:

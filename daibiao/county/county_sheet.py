@@ -21,7 +21,7 @@ from daibiao.figures.basis import Basis
 from daibiao.figures.count import sum_values
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.totals.reported_totals import Origin
+from daibiao.papers.reports.writing.totals.reported_totals import TotalOrigin
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,7 @@ class SheetCell:
 
     town: Township
     item: SheetItem
-    origin: Origin
+    origin: TotalOrigin
     of_figure: TownCell | None = None
     given: Given | None = None
     returned: Given | None = None
@@ -53,17 +53,17 @@ class SheetCell:
 
     @property
     def is_lacking(self) -> bool:
-        return self.applies and (self.origin is Origin.MISSING or self.is_lower_bound)
+        return self.applies and (self.origin is TotalOrigin.MISSING or self.is_lower_bound)
 
     @cached_property
     def is_open(self) -> bool:
         """Whether the county may type here. It sends back what a township has given in full."""
-        is_own = self.is_lacking or self.origin is Origin.STATED
+        is_own = self.is_lacking or self.origin is TotalOrigin.STATED
         return is_own and not self.item.is_rate
 
     @property
     def stated(self) -> str:
-        return self.given.text if self.given and self.origin is Origin.STATED else ""
+        return self.given.text if self.given and self.origin is TotalOrigin.STATED else ""
 
     @property
     def text(self) -> str:
@@ -181,11 +181,19 @@ def _cell(
     if returned or (counted and answer and answer.number is None):
         answer = None
     if counted:
-        origin = counted.origin if counted.is_reported else Origin.MISSING
+        origin = counted.origin if counted.is_reported else TotalOrigin.MISSING
     else:
-        origin = Origin.SENT if answer else Origin.STATED if stated else Origin.MISSING
-    standing = None if item.is_rate else {Origin.SENT: answer, Origin.STATED: stated}.get(origin)
-    note = given.notes.get((town.pk, item.key), "") if standing or origin is Origin.MISSING else ""
+        origin = (
+            TotalOrigin.SENT if answer else TotalOrigin.STATED if stated else TotalOrigin.MISSING
+        )
+    standing = (
+        None if item.is_rate else {TotalOrigin.SENT: answer, TotalOrigin.STATED: stated}.get(origin)
+    )
+    note = (
+        given.notes.get((town.pk, item.key), "")
+        if standing or origin is TotalOrigin.MISSING
+        else ""
+    )
     return SheetCell(town, item, origin, counted, standing, returned, note)
 
 

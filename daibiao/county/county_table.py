@@ -20,8 +20,8 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.writing.totals.counting import count_by_town
 from daibiao.papers.reports.writing.totals.reported_totals import (
     NOTHING_REPORTED,
-    Origin,
     ReportedTotals,
+    TotalOrigin,
 )
 
 NO_FILES: Mapping[int, SubmittedFigures] = MappingProxyType({})
@@ -38,7 +38,7 @@ class TownCell:
     counted: FigureResult
     is_reported: bool
     file: TakenIn | None = None
-    origin: Origin = Origin.COUNTED
+    origin: TotalOrigin = TotalOrigin.COUNTED
 
     @property
     def value(self) -> Value:
@@ -115,14 +115,14 @@ def _registers(figures: Iterable[Figure]) -> list[Register]:
 def _cell(
     town: Township,
     counted: FigureResult,
-    origin: Origin,
+    origin: TotalOrigin,
     register_counts: Mapping[int, RegisterCounts],
     file: SubmittedFigures | None,
 ) -> TownCell:
     """A count of 0 is reported only if its register is kept. A given 0 always is."""
     figure, register = counted.figure, counted.figure.source.register
     is_from_file = file is not None and file.counts.get(figure.code) is counted
-    if origin is Origin.COUNTED:
+    if origin is TotalOrigin.COUNTED:
         is_kept = _has_source_rows(figure, register_counts.get(town.pk, {}))
         has_rows = bool(counted.value or counted.rows) or is_kept
     elif file and is_from_file:

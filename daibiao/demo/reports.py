@@ -9,9 +9,9 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.papers.reports.actions import add_chart, dress_report, save_text
-from daibiao.papers.reports.creation import Start, start_report
-from daibiao.papers.reports.editing.paragraph_edits import Decision, decide
-from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, decide
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.filling import sample_template
 from daibiao.papers.reports.queries import draft_of_report, review_of, spans
@@ -52,24 +52,29 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
         for span in spans(builder.town, year, period)
         if span.key in QUARTERS and span.period.last < period.last
     )
-    bulletin = Start(
+    bulletin = ReportStart(
         township=builder.town, year=year, period=quarter.period, span=quarter, form="bulletin"
     )
     start_report(start=bulletin, by=builder.by)
     _fill_file(builder, year, "县人大乡镇工作统计表", build_county_workbook())
     sample = sample_template.sample_file(builder.town.name, year)
     _fill_file(builder, year, sample_template.NAME, sample)
-    speech = Start(township=builder.town, year=year, period=period, form="presidium")
+    speech = ReportStart(township=builder.town, year=year, period=period, form="presidium")
     start_report(start=speech, by=builder.by)
-    briefing = Start(township=builder.town, year=year, period=period, form="briefing")
+    briefing = ReportStart(township=builder.town, year=year, period=period, form="briefing")
     report = start_report(start=briefing, by=builder.by)
     after = next(n for n, p in enumerate(report.paragraphs) if "四、" in str(p["pieces"][0]))
     add_chart(report=report, version=report.version, slug="opinions", after=after, by=builder.by)
-    decide(report=report, version=report.version, decision=Decision("accept_all"), by=builder.by)
+    decide(
+        report=report,
+        version=report.version,
+        decision=ParagraphDecision("accept_all"),
+        by=builder.by,
+    )
     # Save once more, so that the first visitor is not offered to undo the chart.
     draft = draft_of_report(report)
     save_text(report=report, version=report.version, draft=draft, by=builder.by)
-    dress = Dress(
+    dress = ReportLetterhead(
         mark=f"{builder.town.name}人民代表大会文件",
         number=f"青人〔{year}〕12号",
         copies_to="镇党委，镇人民政府。",
@@ -81,7 +86,7 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
 
 def _fill_file(builder: DemoBuilder, year: int, name: str, content: bytes) -> None:
     upload = read_template(content)
-    start = Start(
+    start = ReportStart(
         township=builder.town,
         year=year,
         period=period_of(builder.town, year),
@@ -98,9 +103,14 @@ def generate_heard_report(builder: DemoBuilder, written: int) -> None:
     """Sign off the presidium's report on that year, which the next January's session heard."""
     year = shifted_year(written)
     period = period_of(builder.town, year)
-    start = Start(township=builder.town, year=year, period=period, form="presidium")
+    start = ReportStart(township=builder.town, year=year, period=period, form="presidium")
     report = start_report(start=start, by=builder.by)
-    decide(report=report, version=report.version, decision=Decision("accept_all"), by=builder.by)
+    decide(
+        report=report,
+        version=report.version,
+        decision=ParagraphDecision("accept_all"),
+        by=builder.by,
+    )
     review = review_of(report)
     read = [one.identity for one in review.unseen_cases]
     read += [caveat.identity for caveat in caveats_of(report, review)]
@@ -127,7 +137,7 @@ def generate_published_report(builder: DemoBuilder, year: int) -> None:
     report_year, today = shifted_year(year), demo_date(year, *CLOSING)
     period = Period(date(report_year, 1, 1), min(date(report_year, 6, 30), today))
     text = REPORT_TEMPLATE.format(town=builder.town, year=report_year)
-    start = Start(township=builder.town, year=report_year, period=period, words=text)
+    start = ReportStart(township=builder.town, year=report_year, period=period, words=text)
     report = start_report(start=start, by=builder.by)
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=builder.by)
     publish(edition=edition, on=min(date(report_year, 7, 8), today), by=builder.by)

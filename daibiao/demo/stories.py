@@ -12,7 +12,7 @@ from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.events.models import EventKind
 from daibiao.records.supervision.models import Inspection
@@ -30,7 +30,7 @@ def generate_stories(builder: DemoBuilder, year: int) -> None:
     for note in (*_of_inspections(of_year), *_of_other_events(of_year)):
         note.township, note.year, note.is_starred = builder.town, shifted_year(year), False
         save(row=note, township=builder.town.pk, by=builder.by)
-    scope = Scope(builder.town, Period.year(shifted_year(year)))
+    scope = ReportScope(builder.town, Period.year(shifted_year(year)))
     state_facts(scope=scope, values=_texts()["answers"], by=builder.by)
 
 

@@ -12,7 +12,7 @@ from daibiao.news.source import split_source
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.writing.facts.material import note_of, refuse_private_words, save_note
 from daibiao.papers.reports.writing.facts.phrases import accomplished, sentences
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, tells_of_need
 from daibiao.papers.reports.writing.stories.hints import may_expose_someone, possible_residents
 from daibiao.records.events.models import Event, NewsGenre
@@ -41,7 +41,7 @@ class OwnNews:
     is_bound: bool = False
 
 
-def may_be_bound(text: str, facts: Facts) -> bool:
+def may_be_bound(text: str, facts: ReportFacts) -> bool:
     """Return whether the text seems to expose nobody, so that binding it may be proposed."""
     if may_expose_someone(text) or facts.residents.find(text):
         return False
@@ -50,7 +50,7 @@ def may_be_bound(text: str, facts: Facts) -> bool:
     return not ClearedNews(text, facts.residents).names_someone_in_need
 
 
-def may_be_copied(words: str, facts: Facts) -> bool:
+def may_be_copied(words: str, facts: ReportFacts) -> bool:
     """Return whether words of an original may be proposed as a title, which all read."""
     return may_be_bound(words, facts) and not possible_residents(words, facts.public_names)
 

@@ -22,8 +22,8 @@ from daibiao.news.source import Source, split_source
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.sign_up_chains import ChainMatch, MatchedChain
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.event_types import (
     EVENT_TYPES,
     KIND_NAMES,
@@ -227,7 +227,7 @@ def propose(text: str, known: TownLookups, today: date, filing: Filing = UNFILED
 
 def _without_private_words(description: Description, known: TownLookups) -> Description:
     """Everybody reads a title and a place, so none that may expose somebody is proposed."""
-    facts = Facts(Scope(known.township, Period.year(known.year)))
+    facts = ReportFacts(ReportScope(known.township, Period.year(known.year)))
     findings = [
         finding
         for finding in description.findings

@@ -4,9 +4,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from daibiao.ops.output import print_line, progress
-from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, VerdictCounts
+from daibiao.papers.reports.check_results import (
+    CheckedSentence,
+    CheckedValue,
+    ProblemLevel,
+    VerdictCounts,
+)
 
-_LEVEL_WORDS = {Level.ERROR: "错误", Level.LOOK: "要看"}
+_LEVEL_WORDS = {ProblemLevel.ERROR: "错误", ProblemLevel.LOOK: "要看"}
 
 
 def number_facts(sentences: Iterable[CheckedSentence], known: Mapping[str, int]) -> dict[str, int]:
@@ -56,7 +61,9 @@ def _value_json(value: CheckedValue) -> dict[str, str]:
 
 def print_check(sentences: Sequence[CheckedSentence]) -> None:
     """Print the counts, and on standard error each problem and what was not compared."""
-    errors, looks = (sum(sentence.level is level for sentence in sentences) for level in Level)
+    errors, looks = (
+        sum(sentence.level is level for sentence in sentences) for level in ProblemLevel
+    )
     cited = sum(bool(sentence.facts) for sentence in sentences)
     print_line(f"共{len(sentences)}句，{cited}句有依据；{errors}句有错误，{looks}句要看")
     if found := sum(bool(sentence.found) for sentence in sentences):

@@ -15,7 +15,7 @@ from daibiao.ops.checked_output import facts_json, number_facts, print_check, se
 from daibiao.ops.link_options import answer_json
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.report_remarks import borrowed_json, print_borrowed
-from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_link_answer
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
 from daibiao.papers.reports.assistant.linking.request import cited_keys, link_request
@@ -25,7 +25,7 @@ from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -34,18 +34,18 @@ from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper
 from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
 from daibiao.text.documents.reader import read
 
 
-def run(form: ReportForm, scope: Scope, args: argparse.Namespace) -> int:
+def run(form: PaperOutline, scope: ReportScope, args: argparse.Namespace) -> int:
     """Return 1 for a problem, a value that was not compared or an open place. Raises Refused."""
-    sheet = Sheet.of_paper(form, scope)
+    sheet = CurrentFactSheet.of_paper(form, scope)
     if is_described(form):
         sheet.require_records()
     if args.answer:
@@ -54,7 +54,7 @@ def run(form: ReportForm, scope: Scope, args: argparse.Namespace) -> int:
     service = configured_service(town) if args.model else None
     if args.model and service is None:
         raise ModelFailed(Failure.NOT_SET)
-    offers = make_sheet(sheet=sheet, by=by, length=Length[args.length.upper()])
+    offers = make_sheet(sheet=sheet, by=by, length=ParagraphLength[args.length.upper()])
     if args.with_cases:
         sheet.also_chosen = {case.key for case in sheet.proposed_cases(offers)}
     held = sheet.held_back(offers, by)
@@ -81,7 +81,9 @@ def run(form: ReportForm, scope: Scope, args: argparse.Namespace) -> int:
     return _write_paper(sheet, answered, _second_reading(sheet, answered), args, document)
 
 
-def _report_sheet(sheet: Sheet, document: dict[str, Any], size: int, *, as_json: bool) -> None:
+def _report_sheet(
+    sheet: CurrentFactSheet, document: dict[str, Any], size: int, *, as_json: bool
+) -> None:
     if as_json:
         print_json(document)
     else:
@@ -91,7 +93,7 @@ def _report_sheet(sheet: Sheet, document: dict[str, Any], size: int, *, as_json:
         progress(f"有{len(waiting)}篇信息稿没有列入。请在网页的依据清单里看过，再勾选")
 
 
-def _second_reading(sheet: Sheet, answered: AnsweredPaper) -> LinkAnswer:
+def _second_reading(sheet: CurrentFactSheet, answered: AnsweredPaper) -> LinkAnswer:
     """The links are an aid, so the paper is written without them if the service fails now."""
     draft, notes, facts = answered.draft, answered.notes, sheet.paper.facts
     own, reader = own_notes(draft, notes), reader_of(draft, facts)
@@ -108,7 +110,7 @@ def _second_reading(sheet: Sheet, answered: AnsweredPaper) -> LinkAnswer:
 
 
 def _write_paper(
-    sheet: Sheet,
+    sheet: CurrentFactSheet,
     answered: AnsweredPaper,
     reading: LinkAnswer,
     args: argparse.Namespace,
@@ -166,7 +168,7 @@ def _marked(
 
 
 def _fact_numbers(
-    sheet: Sheet, answered: AnsweredPaper, checked: Sequence[CheckedSentence]
+    sheet: CurrentFactSheet, answered: AnsweredPaper, checked: Sequence[CheckedSentence]
 ) -> dict[str, int]:
     """A number that the answer cites stays, although the sheet does not have it."""
     numbers = {entry.key: entry.number for entry in sheet.entries}

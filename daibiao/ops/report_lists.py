@@ -18,7 +18,7 @@ from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import ListSettings
 from daibiao.papers.reports.filling.opened_form import OpenedForm
 from daibiao.papers.reports.values import MULTIPLES, as_json
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 _NO_COLUMN = "看不出这一列填台账的哪一栏"
 
@@ -61,7 +61,13 @@ class FilledLists:
 
     @classmethod
     def of(
-        cls, form: OpenedForm, rest: Draft, highlighted: Spans, scope: Scope, *, takes_offers: bool
+        cls,
+        form: OpenedForm,
+        rest: Draft,
+        highlighted: Spans,
+        scope: ReportScope,
+        *,
+        takes_offers: bool,
     ) -> FilledLists:
         """Add the lists to the `rest` of a form. Raises TooManyRows."""
         if not form.lists:
@@ -144,7 +150,7 @@ class FilledLists:
                         yield one.span_of(row, column) | entry
 
 
-def _with_first_offers(settings: ListSettings, scope: Scope) -> ListSettings:
+def _with_first_offers(settings: ListSettings, scope: ReportScope) -> ListSettings:
     listed = listed_registers()[settings.register_slug]
     reader = heading_reader(listed, scope, Author.operator(), "")
     for column in settings.open_columns:

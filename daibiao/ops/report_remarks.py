@@ -11,8 +11,8 @@ from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.text_alignment import Alignment
 from daibiao.ops.output import print_line, progress
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
-from daibiao.papers.reports.checking.borrowing.lookup import Borrowed, find_borrowed
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import review
@@ -22,9 +22,9 @@ from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
 from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.uploads.reader import UploadedReport
-from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.rule import Finding, Level
 from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
@@ -32,7 +32,7 @@ from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 from daibiao.text.prose.document import parse
 
 
-def borrowed_json(found: Sequence[Borrowed], draft: Draft, text: str) -> list[dict[str, Any]]:
+def borrowed_json(found: Sequence[BorrowedWords], draft: Draft, text: str) -> list[dict[str, Any]]:
     """Return one entry for each sentence, by its offsets in `text`."""
     alignment, entries = Alignment(draft.text, text), []
     for sentence, group in groupby(found, key=lambda one: one.sentence):
@@ -55,7 +55,7 @@ class PaperRemarks:
 
     template: str
     draft: Draft
-    facts: Facts
+    facts: ReportFacts
     answer: LinkAnswer
 
     @property
@@ -81,13 +81,13 @@ class PaperRemarks:
 
     def _differences(self) -> Iterator[Finding]:
         for start, end, value in self._verdicts:
-            if value.verdict is Verdict.DIFFERS:
+            if value.verdict is ValueVerdict.DIFFERS:
                 level = Level.WARNING if value.is_question else MISMATCH.level
                 right = value.correction or None
                 rule = (MISMATCH.kind, MISMATCH.code, level)
                 yield Finding(start, end, *rule, value.words, value.message, right, right)
 
-    def with_verdicts(self, composed: Composed) -> Composed:
+    def with_verdicts(self, composed: RenewedText) -> RenewedText:
         """Return it with a finding for each written value that differs from the records.
 
         A value that was compared is no longer said to have no figure.
@@ -100,7 +100,7 @@ class PaperRemarks:
         compared = [
             in_template(start, end)
             for start, end, value in self._verdicts
-            if value.verdict is not Verdict.NOT_COMPARED
+            if value.verdict is not ValueVerdict.NOT_COMPARED
         ]
         findings = [
             one
@@ -118,7 +118,7 @@ class PaperRemarks:
         return PaperSource.of_text(self.template)
 
     @cached_property
-    def _borrowed(self) -> list[Borrowed]:
+    def _borrowed(self) -> list[BorrowedWords]:
         return find_borrowed(self.draft, self.facts, sentences_of(self.draft), self._source.writer)
 
     def as_json(self) -> dict[str, Any]:

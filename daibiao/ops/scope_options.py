@@ -21,9 +21,9 @@ from daibiao.papers.reports.filling.paper_scope import (
     subjects_of,
     term_to_review,
 )
-from daibiao.papers.reports.periods import Span
+from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import spans
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.outline import reviewed_years
 
 TERM = "term"
@@ -48,9 +48,9 @@ def add_scope_options(parser: argparse.ArgumentParser) -> None:
 class ChosenScope:
     """`notices` say what the paper seems to need, and was not counted for."""
 
-    scope: Scope
+    scope: ReportScope
     subject: PaperSubject | None
-    span: Span
+    span: ReportSpan
     notices: tuple[str, ...] = ()
 
     def __str__(self) -> str:
@@ -91,7 +91,7 @@ def choose_scope(town: Township, args: argparse.Namespace, text: str) -> ChosenS
     return ChosenScope(scope, subject, span, tuple(notices))
 
 
-def _until(span: Span, args: argparse.Namespace) -> Period:
+def _until(span: ReportSpan, args: argparse.Namespace) -> Period:
     if args.as_of is None:
         return span.period
     if args.as_of < span.period.first:
@@ -99,7 +99,7 @@ def _until(span: Span, args: argparse.Namespace) -> Period:
     return span.cut(args.as_of).period
 
 
-def _named_span(asked: str, offered: list[Span], year: int) -> Span:
+def _named_span(asked: str, offered: list[ReportSpan], year: int) -> ReportSpan:
     if asked in {TERM, "任期"}:
         term = term_to_review([one for one in offered if one.is_term], year)
         if term is None:

@@ -4,7 +4,7 @@ from django.contrib import messages
 from django.http import HttpRequest
 
 from daibiao.papers.reports.checking.house_style import house_style
-from daibiao.papers.reports.creation import Start
+from daibiao.papers.reports.creation import ReportStart
 from daibiao.papers.reports.export.own_file import hidden_content_notice
 from daibiao.papers.reports.queries import period_of
 from daibiao.papers.reports.uploads.reader import UploadedReport
@@ -15,7 +15,9 @@ from daibiao.text.proofreading.run import find_debris
 from daibiao.text.prose.normalization.tidy import tidy_text
 
 
-def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedReport) -> None:
+def add_past_report_messages(
+    request: HttpRequest, start: ReportStart, past: UploadedReport
+) -> None:
     """Warn of a different period length, and of what was tidied, removed or not imported."""
     if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
         messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")
@@ -41,7 +43,7 @@ def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedR
         messages.warning(request, f"原文件中有{'、'.join(left_out)}没有带过来，需要的请自行补上。")
 
 
-def _removed_debris(start: Start, text: str) -> list[str]:
+def _removed_debris(start: ReportStart, text: str) -> list[str]:
     """Quote, once each, the passages that drafting cuts out of the tidied text."""
     if not text or start.word_file:
         return []

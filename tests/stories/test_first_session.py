@@ -13,7 +13,7 @@ from daibiao.core.people.models import Person
 from daibiao.core.people.queries import mandates_in_office
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record_all
-from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.versions import paper_states
 from daibiao.records.congress.queries import office_holders
@@ -207,7 +207,7 @@ def texts_of(event: Event) -> dict[str, str]:
     papers = (
         (state.name, state.content()) for state in paper_states(load_meeting_facts(event)).values()
     )
-    return {name: paper.body for name, paper in papers if isinstance(paper, Draft)}
+    return {name: paper.body for name, paper in papers if isinstance(paper, MeetingDraft)}
 
 
 def assert_papers_are_whole(event: Event) -> None:

@@ -2,7 +2,7 @@
 
 import re
 
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.last_years import find_dated_sentences
 
 
@@ -14,5 +14,5 @@ def is_marked_when_counted(sentence: str, figure: str = "presidium.meetings") ->
     """Every 0 stands for a number, and the first one is counted anew."""
     text = "镇人大2024年工作总结\n" + re.sub(r"(?<!\d)0(?!\d)", "12", sentence)
     at = text.find("12", text.index("\n"))
-    edits = [Edit(start=at, end=at + 2, text="9", figure=figure)] if at > 0 else []
+    edits = [TextEdit(start=at, end=at + 2, text="9", figure=figure)] if at > 0 else []
     return any(find_dated_sentences(text, 2025, "青山镇", edits))

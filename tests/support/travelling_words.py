@@ -13,7 +13,7 @@ from daibiao.core.registers.town_texts import find_rows, rows_of_town, texts_of
 from daibiao.county.submission_content import collect_registers
 from daibiao.lib.nested_texts import joined_texts
 from daibiao.news.models import NewsItem
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.models import Publication, Report, Template
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.matters.merging import merge
@@ -75,7 +75,7 @@ class TravellingWords:
         ):
             yield path, self._read(self.clerk.get(path))
         yield "board", self._read(self.clerk.post(f"/homes/{home.pk}/board/print/"))
-        sheet = Sheet.of_report(self.reports[0])
+        sheet = CurrentFactSheet.of_report(self.reports[0])
         yield "request to a model", sheet.request(sheet.offers(with_others=True))
         sent = collect_registers(self.town, year, year_so_far(self.town, self.planted.today))
         yield "file for the county", json.dumps([r.rows for r in sent], ensure_ascii=False)

@@ -18,7 +18,7 @@ from daibiao.figures.figure import Kind, RollUp
 from daibiao.figures.tests.generated_facts import Fact, books, store_facts
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.matters.models import Dispute, Opinion
 from tests.support.builders import OPERATOR
@@ -99,7 +99,9 @@ def test_county_rate_is_recomputed_rather_than_averaged(here: Office, there: Off
     ReportYear.objects.create(
         township=there.township, year=YEAR.book_year, first=YEAR.first, cut_off=YEAR.last
     )
-    state_facts(scope=Scope(there.township, YEAR), values={"opinions.concluded": "0"}, by=OPERATOR)
+    state_facts(
+        scope=ReportScope(there.township, YEAR), values={"opinions.concluded": "0"}, by=OPERATOR
+    )
     total = table("opinions.conclusion_rate").totals[0]
     assert (total.numerator, total.denominator, str(total.value)) == (1, 4, "25.0")
 

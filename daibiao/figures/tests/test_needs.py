@@ -23,8 +23,8 @@ from daibiao.papers.reports.queries import review_of, wanted
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.activities.models import Training
 from daibiao.records.events.models import Event
@@ -158,9 +158,9 @@ def test_last_years_figure_rests_on_last_years_rows(town: Township) -> None:
 def test_a_remainder_is_known_once_its_empty_column_is_confirmed(town: Township) -> None:
     Opinion.objects.update(result="open", route="", resulted_on=None)
     assert known(town, "opinions.open") == (None, "unknown")
-    state_facts(scope=Scope(town, YEAR), values={"opinions.concluded": "0"}, by=OPERATOR)
+    state_facts(scope=ReportScope(town, YEAR), values={"opinions.concluded": "0"}, by=OPERATOR)
     assert known(town, "opinions.open") == (5, "counted")
-    assert Facts(Scope(town, YEAR)).number("opinions.received") == 5
+    assert ReportFacts(ReportScope(town, YEAR)).number("opinions.received") == 5
 
 
 @pytest.mark.slow
@@ -181,7 +181,7 @@ def test_a_zero_is_confirmed_withdrawn_and_overtaken(town: Township, client: Cli
     client.post(f"{page}zero/", form)
     a_training(town)
     assert known(town, code) == (1, "counted")
-    assert Facts(Scope(town, YEAR)).number(code) == 1
+    assert ReportFacts(ReportScope(town, YEAR)).number(code) == 1
     assert "没有保存" in client.post(f"{page}zero/", form, follow=True).text
 
 
@@ -218,7 +218,7 @@ def test_what_a_ledger_seldom_notes_is_unknown_until_recorded_or_confirmed(town:
     codes = ("deputies.by_elected", "sessions.elected", "homes.accepted", "funds.opening")
     assert {code: known(town, code) for code in codes} == dict.fromkeys(codes, (None, "unknown"))
     assert known(town, "funds.available") == (9000, "counted")
-    state_facts(scope=Scope(town, YEAR), values=dict.fromkeys(codes, "0"), by=OPERATOR)
+    state_facts(scope=ReportScope(town, YEAR), values=dict.fromkeys(codes, "0"), by=OPERATOR)
     assert {known(town, code) for code in codes} == {(0, "confirmed")}
 
 
@@ -247,7 +247,7 @@ def test_a_town_without_records_makes_the_countys_sum_a_lower_bound() -> None:
         return [(one.value, one.basis) for one in totals_of(county, YEAR, figures).values()]
 
     assert sums() == [(1, "at_least"), (1, "counted")]
-    state_facts(scope=Scope(second, YEAR), values={"training.sessions": "0"}, by=OPERATOR)
+    state_facts(scope=ReportScope(second, YEAR), values={"training.sessions": "0"}, by=OPERATOR)
     assert sums() == [(1, "counted"), (1, "counted")]
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from lxml import etree
 
 from daibiao.lib.sheets.formulas import column_of, evaluate_formula
-from daibiao.lib.sheets.references import Reference, references_in
+from daibiao.lib.sheets.references import CellReference, references_in
 from daibiao.lib.sheets.sheet_xml import (
     STYLES,
     EditedWorkbook,
@@ -161,7 +161,7 @@ def _numbers_of(data: Element, formulas: Collection[Element]) -> list[list[Any]]
     return rows
 
 
-def _is_known(found: Reference, rows: list[list[Any]]) -> bool:
+def _is_known(found: CellReference, rows: list[list[Any]]) -> bool:
     """A range passes over its texts, but a single text cannot be calculated with."""
     start, end = found.corners[0], found.corners[-1]
     if found.sheet or start.column is None or end.column is None:

@@ -10,7 +10,7 @@ from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import CellPosition, Sheet
 
 if TYPE_CHECKING:
-    from daibiao.lib.sheets.xlsx_package import Package
+    from daibiao.lib.sheets.xlsx_package import XlsxPackage
 
 LEGEND_PATTERN = re.compile(r"[红橙黄绿蓝紫粉灰](?:色|底|字|\s*[=＝])|标[红橙黄绿蓝紫灰]")
 _STYLED = re.compile(rb'<c r="([A-Z]+)(\d+)"[^>]*?\bs="(\d+)"')
@@ -41,7 +41,7 @@ def is_legend_sheet(sheet: Sheet) -> bool:
     )
 
 
-def read_colours(package: Package, part: str) -> dict[CellPosition, str]:
+def read_colours(package: XlsxPackage, part: str) -> dict[CellPosition, str]:
     """Return the colour name of each coloured cell in a sheet's part."""
     styles = _colours_by_style(package.styles())
     matches = _STYLED.finditer(package.archive.read(part)) if styles else ()

@@ -41,7 +41,7 @@ UNREAD = "〔看不清〕"
 
 
 @dataclass(frozen=True)
-class Word:
+class RecognisedWord:
     """Recognised text with its bounding box; `confidence` is the confidence, from 0 to 1."""
 
     left: float
@@ -103,18 +103,22 @@ def is_askew(boxes: Sequence[Sequence[Sequence[float]]]) -> bool:
     return abs(rise) * width > height / 2 * run
 
 
-def _parse_ocr_result(result: Any) -> list[Word]:
+def _parse_ocr_result(result: Any) -> list[RecognisedWord]:
     boxes = result.boxes if result.boxes is not None else ()
     return [
-        Word(*_edges(box.tolist()), str(text).strip(), float(score))
+        RecognisedWord(*_edges(box.tolist()), str(text).strip(), float(score))
         for box, text, score in zip(boxes, result.txts or (), result.scores or (), strict=True)
         if str(text).strip()
     ]
 
 
 def _read_missed_cells(
-    reader: Any, picture: Any, words: Sequence[Word], across: Sequence[float], down: Sequence[float]
-) -> Iterator[Word]:
+    reader: Any,
+    picture: Any,
+    words: Sequence[RecognisedWord],
+    across: Sequence[float],
+    down: Sequence[float],
+) -> Iterator[RecognisedWord]:
     """Yield a word for each inked cell that the page scan missed; UNREAD if it is illegible."""
     spots_read = {_spot(word, across, down) for word in words}
     for row, (top, bottom) in enumerate(pairwise(down), start=1):
@@ -132,10 +136,10 @@ def _read_missed_cells(
             reading = reader(inside, use_det=False, use_cls=False)
             text = "".join(reading.txts or ()).strip()
             confidence = min(reading.scores or (0.0,))
-            yield Word(left, top, right, bottom, text or UNREAD, float(confidence))
+            yield RecognisedWord(left, top, right, bottom, text or UNREAD, float(confidence))
 
 
-def _spot(word: Word, across: Sequence[float], down: Sequence[float]) -> CellPosition:
+def _spot(word: RecognisedWord, across: Sequence[float], down: Sequence[float]) -> CellPosition:
     x, y = word.middle
     return sum(line < y for line in down), sum(line < x for line in across)
 
@@ -172,7 +176,7 @@ def _cluster_centres(places: Sequence[int]) -> list[float]:
 
 
 def build_sheet(
-    words: Iterable[Word],
+    words: Iterable[RecognisedWord],
     across: Sequence[float],
     down: Sequence[float],
     name: str,
@@ -186,7 +190,7 @@ def build_sheet(
     if len(across) < 3 or len(down) < 3:
         across, down = _infer_column_borders(words), _infer_row_borders(words)
         words = list(_split_at_borders(words, across))
-    cells: dict[CellPosition, list[Word]] = {}
+    cells: dict[CellPosition, list[RecognisedWord]] = {}
     for word in words:
         cells.setdefault(_spot(word, across, down), []).append(word)
     if not cells:
@@ -207,12 +211,12 @@ def build_sheet(
     return sheet
 
 
-def _sort_in_reading_order(words: Sequence[Word]) -> list[Word]:
+def _sort_in_reading_order(words: Sequence[RecognisedWord]) -> list[RecognisedWord]:
     high = median(word.bottom - word.top for word in words)
     return sorted(words, key=lambda word: (round(word.middle[1] / max(high, 1)), word.left))
 
 
-def _infer_row_borders(words: Sequence[Word]) -> list[float]:
+def _infer_row_borders(words: Sequence[RecognisedWord]) -> list[float]:
     edges: list[float] = []
     low = 0.0
     for word in sorted(words, key=lambda word: word.middle[1]):
@@ -222,7 +226,7 @@ def _infer_row_borders(words: Sequence[Word]) -> list[float]:
     return edges
 
 
-def _infer_column_borders(words: Sequence[Word]) -> list[float]:
+def _infer_column_borders(words: Sequence[RecognisedWord]) -> list[float]:
     """Return the centres of vertical gaps that few rows cross, ignoring title rows."""
     down = _infer_row_borders(words)
     row_of = {word: _spot(word, (), down)[0] for word in words}
@@ -243,7 +247,9 @@ def _infer_column_borders(words: Sequence[Word]) -> list[float]:
     return edges[1:] if edges and edges[0] < min(word.left for word in inside) else edges
 
 
-def _split_at_borders(words: Iterable[Word], across: Sequence[float]) -> Iterator[Word]:
+def _split_at_borders(
+    words: Iterable[RecognisedWord], across: Sequence[float]
+) -> Iterator[RecognisedWord]:
     """Yield the words, splitting at its spaces any that crosses a column border."""
     for word in words:
         edges = [x for x in across if word.left + BORDER_PIXELS < x < word.right - BORDER_PIXELS]

@@ -18,7 +18,7 @@ _ONE_CORNER = re.compile(r"(?:(\$?)([A-Z]{1,3}))?(\$?)(\d+)")
 
 
 @dataclass(frozen=True)
-class Corner:
+class RangeCorner:
     """One end of a range. `row` counts from 1 and `column` from 0; whole rows have no column."""
 
     row: int
@@ -30,7 +30,7 @@ class Corner:
         letters = "" if self.column is None else column_letter(self.column)
         return f"{'$' * self.is_column_fixed}{letters}{'$' * self.is_row_fixed}{self.row}"
 
-    def copied(self, down: int, across: int) -> Corner:
+    def copied(self, down: int, across: int) -> RangeCorner:
         """Return it as a copy of its formula has it, so many cells further on."""
         stays = self.column is None or self.is_column_fixed
         return replace(
@@ -41,18 +41,18 @@ class Corner:
 
 
 @dataclass(frozen=True)
-class Reference:
+class CellReference:
     """A cell or a range. `sheet` is empty for the formula's own sheet."""
 
     sheet: str
-    corners: tuple[Corner, ...]
+    corners: tuple[RangeCorner, ...]
 
 
-def references_in(formula: str) -> Iterator[Reference]:
+def references_in(formula: str) -> Iterator[CellReference]:
     return (_reference(match) for match in _TOKEN.finditer(formula) if match["cells"])
 
 
-def with_references(formula: str, move: Callable[[Reference], tuple[Corner, ...]]) -> str:
+def with_references(formula: str, move: Callable[[CellReference], tuple[RangeCorner, ...]]) -> str:
     """Return the formula with the corners that `move` gives for each reference."""
 
     def moved(match: re.Match[str]) -> str:
@@ -70,10 +70,12 @@ def copied_formula(formula: str, down: int, across: int = 0) -> str:
     )
 
 
-def _reference(match: re.Match[str]) -> Reference:
+def _reference(match: re.Match[str]) -> CellReference:
     sheet = (match["sheet"] or "").removesuffix("!")
     corners = tuple(
-        Corner(int(row), column_of(letters) if letters else None, bool(fixed), bool(fixed_column))
+        RangeCorner(
+            int(row), column_of(letters) if letters else None, bool(fixed), bool(fixed_column)
+        )
         for fixed_column, letters, fixed, row in _ONE_CORNER.findall(match["cells"])
     )
-    return Reference(sheet[1:-1].replace("''", "'") if sheet[:1] == "'" else sheet, corners)
+    return CellReference(sheet[1:-1].replace("''", "'") if sheet[:1] == "'" else sheet, corners)

@@ -8,8 +8,8 @@ from string import digits
 from lxml import etree
 
 from daibiao.lib.sheets.references import (
-    Corner,
-    Reference,
+    CellReference,
+    RangeCorner,
     copied_formula,
     references_in,
     with_references,
@@ -32,7 +32,7 @@ _MIN_ROWS_WITH_A_MIDDLE = 3
 
 
 @dataclass(frozen=True)
-class Insertion:
+class RowInsertion:
     """`count` rows are added to the list in the rows `first` to `last` of a sheet, from 1."""
 
     sheet: str
@@ -43,7 +43,7 @@ class Insertion:
     def moved_row(self, number: int) -> int:
         return number + self.count if number > self.last else number
 
-    def moved(self, found: Reference, *, grows: bool = True) -> tuple[Corner, ...]:
+    def moved(self, found: CellReference, *, grows: bool = True) -> tuple[RangeCorner, ...]:
         """Return the corners afterwards. A range that ends in the last row `grows` with it."""
         start, *ends = found.corners
         corners = [replace(start, row=self.moved_row(start.row))]
@@ -54,14 +54,14 @@ class Insertion:
         return tuple(corners)
 
     def in_formula(self, formula: str, own_sheet: str, *, grows: bool = True) -> str:
-        def move(found: Reference) -> tuple[Corner, ...]:
+        def move(found: CellReference) -> tuple[RangeCorner, ...]:
             is_ours = (found.sheet or own_sheet) == self.sheet
             return self.moved(found, grows=grows) if is_ours else found.corners
 
         return with_references(formula, move)
 
 
-def insert_rows(workbook: EditedWorkbook, insertion: Insertion) -> None:
+def insert_rows(workbook: EditedWorkbook, insertion: RowInsertion) -> None:
     """Add the rows. Sums, merged cells, rules, pictures and the print area follow."""
     for name in workbook.sheet_parts:
         _move_formulas(workbook.sheet(name), name, insertion)
@@ -79,7 +79,7 @@ def insert_rows(workbook: EditedWorkbook, insertion: Insertion) -> None:
             _move_pictures(workbook.part(part), insertion)
 
 
-def _move_formulas(sheet: Element, name: str, insertion: Insertion) -> None:
+def _move_formulas(sheet: Element, name: str, insertion: RowInsertion) -> None:
     for formula in sheet_data(sheet).iter("{*}f"):
         number = row_number(next(formula.iterancestors()))
         # The sum across a row of the list stays that row's.
@@ -91,13 +91,13 @@ def _move_formulas(sheet: Element, name: str, insertion: Insertion) -> None:
         formula.text = insertion.in_formula(formula.text or "", name)
 
 
-def _model_row(insertion: Insertion) -> int:
+def _model_row(insertion: RowInsertion) -> int:
     """The last row may have the table's thick border, and the first a formula of its own."""
     has_middle = insertion.last - insertion.first + 1 >= _MIN_ROWS_WITH_A_MIDDLE
     return insertion.last - has_middle
 
 
-def _copy_rows(data: Element, insertion: Insertion) -> None:
+def _copy_rows(data: Element, insertion: RowInsertion) -> None:
     """The last row stays the last; the copies of the model come before it."""
     rows = {row_number(row): row for row in data.iterfind("{*}row")}
     model = rows.get(_model_row(insertion))
@@ -122,7 +122,7 @@ def _renumber(row: Element, number: int, *, copies_formulas: bool) -> None:
             formula.set("ref", copied_formula(area, down))
 
 
-def _move_merged_cells(sheet: Element, insertion: Insertion) -> None:
+def _move_merged_cells(sheet: Element, insertion: RowInsertion) -> None:
     merged = sheet.find("{*}mergeCells")
     if merged is None:
         return
@@ -131,7 +131,7 @@ def _move_merged_cells(sheet: Element, insertion: Insertion) -> None:
     merged.set("count", str(len(areas)))
 
 
-def _merged_areas(area: str, insertion: Insertion) -> Iterator[str]:
+def _merged_areas(area: str, insertion: RowInsertion) -> Iterator[str]:
     """Yield what becomes of a merged area: each new row has those of its model."""
     rows = {corner.row for found in references_in(area) for corner in found.corners}
     model = _model_row(insertion)
@@ -144,8 +144,8 @@ def _merged_areas(area: str, insertion: Insertion) -> Iterator[str]:
         yield insertion.in_formula(area, insertion.sheet)
 
 
-def _move_ranges(root: Element, insertion: Insertion) -> None:
-    def rule(found: Reference) -> tuple[Corner, ...]:
+def _move_ranges(root: Element, insertion: RowInsertion) -> None:
+    def rule(found: CellReference) -> tuple[RangeCorner, ...]:
         is_last_cell = [corner.row for corner in found.corners] == [insertion.last]
         return insertion.moved(replace(found, corners=found.corners * (1 + is_last_cell)))
 
@@ -155,7 +155,7 @@ def _move_ranges(root: Element, insertion: Insertion) -> None:
                 element.set(attribute, with_references(str(element.get(attribute)), move))
 
 
-def _move_pictures(drawing: Element, insertion: Insertion) -> None:
+def _move_pictures(drawing: Element, insertion: RowInsertion) -> None:
     """A picture below the list moves whole; one beside it keeps its size."""
     for anchor in drawing.iter("{*}twoCellAnchor", "{*}oneCellAnchor"):
         ends = [*anchor.iterfind("{*}from/{*}row"), *anchor.iterfind("{*}to/{*}row")]

@@ -14,7 +14,7 @@ from daibiao.lib.sheets.engine import DAMAGED
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.sheets.references import copied_formula
-from daibiao.lib.sheets.xlsx_package import Package
+from daibiao.lib.sheets.xlsx_package import XlsxPackage
 from daibiao.lib.sheets.zipped import CORRUPTION_ERRORS
 
 Element = etree._Element  # noqa: SLF001 - lxml has no public name for it
@@ -28,7 +28,7 @@ class EditedWorkbook:
     """A workbook whose parts are parsed on demand. Those never parsed are packed byte for byte."""
 
     def __init__(self, archive: zipfile.ZipFile) -> None:
-        self.package = Package(archive)
+        self.package = XlsxPackage(archive)
         self._trees: dict[str, Element] = {}
 
     @cached_property

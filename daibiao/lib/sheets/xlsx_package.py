@@ -38,7 +38,7 @@ OVERLAP_BYTES = 4096
 
 
 @dataclass(slots=True)
-class Scan:
+class SheetScan:
     """The formatting and annotations of one sheet; rows and columns count from 0."""
 
     last_row: int = 0
@@ -54,7 +54,7 @@ class Scan:
     styled: dict[tuple[int, int], int] = field(default_factory=dict)
 
 
-class Package:
+class XlsxPackage:
     """An opened .xlsx: its sheets' parts, its struck styles and struck strings."""
 
     def __init__(self, archive: zipfile.ZipFile) -> None:
@@ -73,9 +73,9 @@ class Package:
             if part in self.names and "worksheets" in part:
                 yield str(sheet.get("name")), part
 
-    def scan(self, part: str) -> Scan:
+    def scan(self, part: str) -> SheetScan:
         """Return the formatting and annotations in a sheet's part, read in chunks."""
-        scan = Scan()
+        scan = SheetScan()
         with self.archive.open(part) as stream:
             tail = b""
             while chunk := stream.read(CHUNK_BYTES):
@@ -87,7 +87,7 @@ class Package:
 
     def filled_area(self, part: str) -> float:
         """Return the cells to reserve for a sheet, not counting those that only carry a format."""
-        rows, columns, tail = 0, Scan().last_column, b""
+        rows, columns, tail = 0, SheetScan().last_column, b""
         with self.archive.open(part) as stream:
             while chunk := stream.read(CHUNK_BYTES):
                 for attributes in _FILLED.findall(tail + chunk):
@@ -98,7 +98,7 @@ class Package:
                 tail = chunk[-OVERLAP_BYTES:]
         return rows * columns
 
-    def _search(self, chunk: bytes, scan: Scan) -> None:
+    def _search(self, chunk: bytes, scan: SheetScan) -> None:
         places = _PLACE.findall(chunk)
         far = {place for place in places if place.isalpha()}
         rows = [place for place in places if place not in far] if far else places
@@ -120,7 +120,7 @@ class Package:
         for pattern in self.patterns:
             scan.styled.update((_spot(match), int(match[3])) for match in pattern.finditer(chunk))
 
-    def _search_hidden(self, chunk: bytes, scan: Scan) -> None:
+    def _search_hidden(self, chunk: bytes, scan: SheetScan) -> None:
         for match in _ROW.finditer(chunk):
             if _HIDDEN.search(match[0]):
                 scan.hidden_rows.add(int(match[1]) - 1)
@@ -128,7 +128,7 @@ class Package:
             if _HIDDEN.search(match[0]):
                 scan.hidden_columns.update(_span(match[0]))
 
-    def _search_cells(self, chunk: bytes, scan: Scan) -> None:
+    def _search_cells(self, chunk: bytes, scan: SheetScan) -> None:
         for match in _CELL.finditer(chunk):
             attributes, formula, value = match[3], match[4], match[5]
             if formula and not value:
@@ -195,7 +195,7 @@ class Package:
             drawn["".join(text for text, _ in runs)] = "".join(as_drawn(*run) for run in runs)
         return {stored: text for stored, text in drawn.items() if stored != text}
 
-    def _add_comments(self, part: str, scan: Scan) -> None:
+    def _add_comments(self, part: str, scan: SheetScan) -> None:
         for target in self.relations(part).values():
             if target not in self.names or "omment" not in target or not target.endswith(".xml"):
                 continue

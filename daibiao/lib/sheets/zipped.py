@@ -12,7 +12,7 @@ from daibiao.lib.sheets.colours import has_colour_legend, is_legend_sheet, read_
 from daibiao.lib.sheets.formats import apply_display_style
 from daibiao.lib.sheets.formulas import evaluate_formula
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
-from daibiao.lib.sheets.xlsx_package import Package, Scan
+from daibiao.lib.sheets.xlsx_package import SheetScan, XlsxPackage
 
 TOO_LARGE = (
     "文件解开后太大（可能是压缩炸弹或整列填满了格式），没有读取。请删去空白的行列后另存，再导入。"
@@ -81,7 +81,7 @@ def _read_workbook(archive: zipfile.ZipFile, data: bytes) -> Workbook:
     if "xl/workbook.xml" not in names:
         return Workbook(engine.read_sheets(data), "ods" if "content.xml" in names else "xlsb")
     try:
-        package = Package(archive)
+        package = XlsxPackage(archive)
         parts = dict(package.sheet_parts())
         symbols = package.symbol_strings()
         scans = {name: package.scan(part) for name, part in parts.items()}
@@ -125,7 +125,7 @@ def _refuse_foreign(names: set[str]) -> None:
         raise NotAWorkbook(ARCHIVE) if names else UnreadableFile(engine.DAMAGED)
 
 
-def _add_marks(sheet: Sheet, scan: Scan) -> None:
+def _add_marks(sheet: Sheet, scan: SheetScan) -> None:
     sheet.hidden_rows = frozenset(scan.hidden_rows)
     sheet.hidden_columns = frozenset(scan.hidden_columns)
     sheet.merged = scan.merged

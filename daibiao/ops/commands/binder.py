@@ -13,7 +13,7 @@ from daibiao.ops.town_arguments import find_town
 from daibiao.papers.binder.evidence import Scope, gather_evidence, news_notes
 from daibiao.papers.binder.output import WRITERS, write_volume
 from daibiao.papers.binder.queries import checklists_for, items_in_force
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.papers.walls.queries import home_named
 
 
@@ -39,7 +39,7 @@ def run(args: argparse.Namespace) -> int:
     evidence = gather_evidence(scope, items_in_force(checklists_for(town), town))
     write_atomically(out, write_volume(scope, evidence, ending, _show_progress))
     bound = (note for note in news_notes(scope, evidence) if note.is_released)
-    for line in Doubts(town, bound).describe():
+    for line in MaskingDoubts(town, bound).describe():
         progress(line)
     gaps = [found for found in evidence if found.gap]
     print_line(f"已装订：{out}。" + (f"有{len(gaps)}项材料不足：" if gaps else ""))

@@ -14,7 +14,7 @@ from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.papers.reports.drafts.draft import Paragraph
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.papers.reports.editing.from_records.first_draft import (
@@ -28,12 +28,12 @@ from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import STATED, Facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import STATED, ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form, is_described
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 
 MAX_KEY_DIGITS = 15
 
@@ -91,7 +91,7 @@ def run(args: argparse.Namespace) -> int:
         from daibiao.ops import draft_by_model  # noqa: PLC0415 - it loads every reader
 
         return draft_by_model.run(form, _scope(form, town, args), args)
-    drafted = draft_paper(form, _scope(form, town, args), Length[args.length.upper()])
+    drafted = draft_paper(form, _scope(form, town, args), ParagraphLength[args.length.upper()])
     if form.books:  # only a paper on one record or deputy quotes news items
         drafted = _with_news_items(form, drafted, town)
     draft, scope = drafted.draft, drafted.facts.scope
@@ -119,17 +119,17 @@ def run(args: argparse.Namespace) -> int:
     return 1 if reviewed.open or reviewed.remarks or left else 0
 
 
-def _with_news_items(form: ReportForm, drafted: DraftedPaper, town: Township) -> DraftedPaper:
+def _with_news_items(form: PaperOutline, drafted: DraftedPaper, town: Township) -> DraftedPaper:
     """Quote the record's news items, and list what is masked in them without an answer."""
     from daibiao.papers.reports.editing.from_records import stored_items  # noqa: PLC0415 - as above
-    from daibiao.papers.reports.writing.sheet.doubts import Doubts  # noqa: PLC0415 - slow to load
+    from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts  # noqa: PLC0415 - slow to load
 
-    for line in Doubts(town, stored_items.quoted_notes(form, drafted.facts)).describe():
+    for line in MaskingDoubts(town, stored_items.quoted_notes(form, drafted.facts)).describe():
         progress(line)
     return stored_items.with_stored_items(form, drafted)
 
 
-def _form_named(name: str) -> ReportForm:
+def _form_named(name: str) -> PaperOutline:
     """Find a form by its code or its Chinese name. Raises Refused."""
     forms = (*BY_SLUG.values(), OTHER)
     for form in forms:
@@ -139,7 +139,7 @@ def _form_named(name: str) -> ReportForm:
     raise Refused(f"没有“{name}”这种文稿。请从中选一种：{known}。")
 
 
-def _described(town: Township, args: argparse.Namespace) -> ReportForm:
+def _described(town: Township, args: argparse.Namespace) -> PaperOutline:
     """Return the form of `draft other`, on the town, a deputy or a record. Raises Refused."""
     from daibiao.text.documents.reader import read  # noqa: PLC0415 - it loads every reader
 
@@ -149,7 +149,7 @@ def _described(town: Township, args: argparse.Namespace) -> ReportForm:
     return described_form(args.about or "", register_slug, read(args.notice) if args.notice else "")
 
 
-def _check_arguments(form: ReportForm, args: argparse.Namespace) -> None:
+def _check_arguments(form: PaperOutline, args: argparse.Namespace) -> None:
     """Raise Refused for flags that do not go together, before anything is sent or stored."""
     if is_described(form) and not (args.sheet or args.answer or args.model):
         raise Refused("other 要请大模型写，请加上 --sheet、--answer 或 --model。")
@@ -163,21 +163,21 @@ def _check_arguments(form: ReportForm, args: argparse.Namespace) -> None:
         raise Refused("请用 -o 写明文稿写到哪里，如 -o 工作报告.docx。")
 
 
-def _scope(form: ReportForm, town: Township, args: argparse.Namespace) -> Scope:
+def _scope(form: PaperOutline, town: Township, args: argparse.Namespace) -> ReportScope:
     days = period_from_args(town, args)
     if (args.record and form.scope != "event") or (args.deputy and form.scope != "deputy"):
         raise Refused("--record 只用于 bulletin 和 inspection，--deputy 只用于 deputy，请去掉它。")
     if form.scope == "county":
         if town.county is None:
             raise Refused(f"{town.name}没有登记所在的县，不能起草全县的报告。")
-        return Scope(town.county, days)
+        return ReportScope(town.county, days)
     if form.scope == "deputy":
         named = None if args.deputy else deputy_named_in(args.about or "", town)
-        return Scope(town, days, DEPUTY, named or _deputy(town, args.deputy or ""))
+        return ReportScope(town, days, DEPUTY, named or _deputy(town, args.deputy or ""))
     register_slug, _, key = (args.record or "").partition(":")
     if args.record and not _is_key(key):
         raise Refused("--record 请写成“台账:记录号”，如 inspections:12。")
-    return Scope(town, days, register_slug, int(key) if key else None)
+    return ReportScope(town, days, register_slug, int(key) if key else None)
 
 
 def _is_key(text: str) -> bool:
@@ -195,7 +195,7 @@ def _deputy(town: Township, name: str) -> int:
     return keys[0]
 
 
-def _sentences(paragraphs: Sequence[Paragraph], facts: Facts) -> Iterator[dict[str, Any]]:
+def _sentences(paragraphs: Sequence[Paragraph], facts: ReportFacts) -> Iterator[dict[str, Any]]:
     for paragraph in paragraphs:
         is_proposal = paragraph.recipe is not None and paragraph.recipe.is_proposal
         for sentence in filter(plain_text, split_sentences(paragraph.pieces)):

@@ -24,8 +24,8 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.parser import parse_day
 from daibiao.ops.town_arguments import find_town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.records.activities.models.trainings import TrainingCategory
 from daibiao.records.catalogue import BY_SLUG
@@ -152,7 +152,7 @@ def _paste(file: Path, town: Township, args: argparse.Namespace) -> dict[str, An
 
 def _own_news(text: str, known: TownLookups) -> OwnNews:
     """Return the ticks that the page proposes for an uploaded item."""
-    facts = Facts(Scope(known.township, Period.year(known.year)))
+    facts = ReportFacts(ReportScope(known.township, Period.year(known.year)))
     return OwnNews(is_counted=True, is_bound=may_be_bound(text, facts))
 
 

@@ -11,7 +11,7 @@ from daibiao.ops.town_arguments import find_town
 from daibiao.papers.reports.check_results import VerdictCounts
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.queries import wanted_in
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.reader import parse_document
 from daibiao.text.prose.document import parse
 
@@ -27,7 +27,7 @@ def run(args: argparse.Namespace) -> int:
     args.year = args.year or parse(text).reported_year() or timezone.localdate().year
     scope = choose_scope(town, args, text).scope
     context = wanted_in(scope, args.year, text=text)
-    paper = verify_text(text, Facts(scope))
+    paper = verify_text(text, ReportFacts(scope))
     if count := VerdictCounts.of(paper.sentences).not_compared:
         notice = f"有{count}处数字、日期或名称没能同台账核对，用 verify 可以列出。"
         document = replace(document, notice=document.notice + notice)

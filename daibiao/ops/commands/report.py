@@ -64,17 +64,17 @@ from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.links import NO_LINKS
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.uploads.reader import (
     UploadedReport,
     read_template,
     read_uploaded_report,
 )
-from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import as_json
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.documents.paper import Paper
 from daibiao.text.proofreading.typos.bigrams import reduced_notice
@@ -151,7 +151,7 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     report, context, notices = _fill(past, form, chosen, args)
     draft, linked = draft_of(report, form.structure), None
     if args.sheet or args.answer or args.model:
-        linking = UnstoredLinking(draft, Facts(chosen.scope))
+        linking = UnstoredLinking(draft, ReportFacts(chosen.scope))
         answer = obtain_answer(linking, args)
         if answer is None:
             return write_sheet(linking, args)
@@ -162,11 +162,11 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     links = linked.links if linked else NO_LINKS
     if args.each:
         places = places_of_template(form.text, draft)
-        settled = SettledPaper(draft, Facts(chosen.scope), links, places, Author.operator())
+        settled = SettledPaper(draft, ReportFacts(chosen.scope), links, places, Author.operator())
         papers = [_with_own_lists(one, form, chosen) for one in settled.papers()]
         ending = past.ending if args.layout == "own" else "docx"
         return write_each(papers, chosen, args, (write, ending), notices)
-    facts = Facts(chosen.scope)
+    facts = ReportFacts(chosen.scope)
     remarks = PaperRemarks(form.text, draft, facts, linked.answer if linked else LinkAnswer())
     if not form.lists or remarks.has_written_numbers:
         report = remarks.with_verdicts(report)
@@ -214,10 +214,10 @@ def _with_own_lists(paper: PaperForOne, form: OpenedForm, chosen: ChosenScope) -
 
 def _fill(
     past: UploadedReport, form: OpenedForm, chosen: ChosenScope, args: argparse.Namespace
-) -> tuple[Composed, ReportContext, list[str]]:
+) -> tuple[RenewedText, ReportContext, list[str]]:
     """Return the filled text, what was counted for it, and the notices so far."""
     job = template_job(past.text, args.year, is_own_file=past.is_word_file, is_asked=args.renew)
-    labelled = SubjectColumns(Facts(chosen.scope), Author.operator()).edits
+    labelled = SubjectColumns(ReportFacts(chosen.scope), Author.operator()).edits
     job = replace(job, labelled=labelled, chosen=form.chosen)
     report, context = renew_for(chosen.scope, args.year, form.text, form.structure.pictures, job)
     notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
@@ -314,7 +314,7 @@ def build_document(draft: Draft, past: UploadedReport, highlighted: Spans = ()) 
     return paper_of(draft, sorted([*opens, *highlighted]), pictures=past.shown)
 
 
-def document(report: Composed, context: ReportContext, out: Path) -> dict[str, Any]:
+def document(report: RenewedText, context: ReportContext, out: Path) -> dict[str, Any]:
     def given(start: int, end: int) -> dict[str, Any]:
         return dict(zip(("start", "end"), report.tidy.back(start, end), strict=True))
 
@@ -330,7 +330,7 @@ def document(report: Composed, context: ReportContext, out: Path) -> dict[str, A
     }
 
 
-def _bound(binding: Binding, context: ReportContext) -> dict[str, Any]:
+def _bound(binding: NumberBinding, context: ReportContext) -> dict[str, Any]:
     counted = context.values[str(binding.figure)]
     is_multiple = binding.slot.unit[:1] in {"万", "亿"}  # 5.6万元 is the value 56000 in 元
     return {
@@ -360,7 +360,7 @@ def _offers_json(row: ValueRow | None, *, is_accepted: bool) -> dict[str, Any]:
     return {"offers": listed, "is_written": is_written}
 
 
-def _print_open(report: Composed, blanks: OpenBlanks, *, is_accepted: bool) -> None:
+def _print_open(report: RenewedText, blanks: OpenBlanks, *, is_accepted: bool) -> None:
     cells = {cell.start: cell.name for table in form_cells(report.template) for cell in table}
     for place in report.open:
         row = blanks.row_at(place)
@@ -375,7 +375,7 @@ def _print_open(report: Composed, blanks: OpenBlanks, *, is_accepted: bool) -> N
 
 
 def print_summary(
-    report: Composed,
+    report: RenewedText,
     context: ReportContext,
     out: Path,
     linked: LinkedRenewal | None,

@@ -21,7 +21,7 @@ from daibiao.ops.town_arguments import add_town_year, find_town
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
 from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.uploads.reader import read_uploaded_report
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.document import parse
 
 
@@ -45,7 +45,7 @@ def run(args: argparse.Namespace) -> int:
     announce("正在对照台账核对", args)
     upload = read_uploaded_report(args.file)
     chosen = choose_scope(town, args, upload.text)
-    paper = verify_upload(upload, Facts(chosen.scope))
+    paper = verify_upload(upload, ReportFacts(chosen.scope))
     paper = replace(paper, remarks=(*chosen.notices, *paper.remarks))
     if wants_only_sheet(args):
         return write_sheet(paper.linking, args)

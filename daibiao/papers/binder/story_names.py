@@ -9,8 +9,8 @@ from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.binder.evidence import Evidence, Scope
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.scope import Scope as ReportScope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.papers.reports.writing.stories.hints import possible_residents
@@ -39,7 +39,7 @@ def find_naming_stories(scope: Scope, evidence: Sequence[Evidence]) -> list[Nami
         for proof in found.proofs
         if proof.register and proof.register.event_kind
     }
-    facts, stories = Facts(ReportScope(scope.township, scope.period)), []
+    facts, stories = ReportFacts(ReportScope(scope.township, scope.period)), []
     notes = RecordNote.objects.filter(township=scope.township, book__in=keys).order_by("pk")
     for slug, row, *parts in notes.values_list("book", "row", "passage", *COLUMNS.values()):
         text = "\n".join(filter(None, parts))
@@ -64,7 +64,7 @@ def mask_for_stories(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[st
     return mask
 
 
-def _naming_opinions(evidence: Sequence[Evidence], facts: Facts) -> Iterator[NamingStory]:
+def _naming_opinions(evidence: Sequence[Evidence], facts: ReportFacts) -> Iterator[NamingStory]:
     """An opinion may name a neighbour, whom no record knows."""
     proofs = (proof for found in evidence for proof in found.proofs)
     printed = {key for proof in proofs if proof.code == OPINIONS for key in proof.keys}

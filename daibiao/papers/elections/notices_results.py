@@ -17,7 +17,7 @@ from daibiao.papers.elections.blocks import (
     text_or_placeholder,
 )
 from daibiao.papers.elections.template import PaperContext
-from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.drafts import MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.versions import paper_states
 from daibiao.records.elections.models import Contest
@@ -158,7 +158,7 @@ def build_session_results_notice(occasion: PaperContext) -> Paper:
     """The first session's own 公告, so that there is only one; a placeholder before it exists."""
     event = first_session_of(occasion.election)
     content = paper_states(load_meeting_facts(event))["announcement"].content() if event else None
-    if isinstance(content, Draft):
+    if isinstance(content, MeetingDraft):
         return content.paper()
     return notice(
         occasion,

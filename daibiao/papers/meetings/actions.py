@@ -18,7 +18,7 @@ from daibiao.office.entries.attendance_counts import (
 from daibiao.office.entries.roll import tally_of
 from daibiao.papers.meetings import written_reports
 from daibiao.papers.meetings.catalogue import Section
-from daibiao.papers.meetings.drafts import Draft, day_or_blank
+from daibiao.papers.meetings.drafts import MeetingDraft, day_or_blank
 from daibiao.papers.meetings.facts import MeetingFacts, load_meeting_facts
 from daibiao.papers.meetings.minutes import find_blanks, find_contradictions, generated_minutes
 from daibiao.papers.meetings.reviews import budgets
@@ -64,7 +64,7 @@ def keep_reports_as_heard(*, event: Event, by: Author) -> None:
         if item.report_text or state is None or state.paper is None:
             continue
         is_empty = item.topic == Topic.SUGGESTIONS and written_reports.lacks_suggestions(facts)
-        if is_empty or not isinstance(draft := state.content(), Draft):
+        if is_empty or not isinstance(draft := state.content(), MeetingDraft):
             continue
         if not state.versions:  # issuing has named the report
             _point_to_report(facts, item, by)
@@ -110,7 +110,7 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
     event = Event.objects.select_for_update().get(pk=facts.event.pk)
     state = paper_states(facts).get(key)
     draft = state.paper.build() if state and state.paper and state.paper.is_issuable else None
-    if state is None or not isinstance(draft, Draft):
+    if state is None or not isinstance(draft, MeetingDraft):
         raise Refused("没有这份可以印发的文件，请刷新页面。")
     if problems := _find_issue_blockers(state):
         raise Refused("".join(problems))
@@ -171,7 +171,7 @@ def _questions_before_signing(event: Event, facts: MeetingFacts) -> Iterator[Que
         )
 
 
-def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
+def _stamp_version(draft: MeetingDraft, key: str, version: int, on: date) -> MeetingDraft:
     if key == "announcement":
         draft = replace(draft, number=f"第{version}号")
     if version == 1:

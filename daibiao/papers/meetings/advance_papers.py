@@ -10,7 +10,7 @@ from daibiao.lib.strokes import sort_by_strokes
 from daibiao.papers.meetings.decisions import describe_adoption
 from daibiao.papers.meetings.drafts import (
     BLANK,
-    Draft,
+    MeetingDraft,
     day_or_blank,
     format_moment,
     format_time,
@@ -78,10 +78,10 @@ def _convening_details(facts: MeetingFacts) -> dict[str, str]:
     }
 
 
-def build_request(facts: MeetingFacts) -> Draft:
+def build_request(facts: MeetingFacts) -> MeetingDraft:
     """The 请示 to the town's Party committee. It is dated by hand when it is signed."""
     values = _convening_details(facts)
-    return Draft(
+    return MeetingDraft(
         title="关于召开" + facts.title("的请示"),
         addressee=f"中共{facts.town}委员会：",
         body=facts.text("request", values | {"议程": values["议程"] or BLANK}),
@@ -90,10 +90,10 @@ def build_request(facts: MeetingFacts) -> Draft:
     )
 
 
-def build_convening_decision(facts: MeetingFacts) -> Draft:
+def build_convening_decision(facts: MeetingFacts) -> MeetingDraft:
     """The presidium's decision to call the session, dated by hand when it is adopted."""
     values = _convening_details(facts)
-    return Draft(
+    return MeetingDraft(
         title="关于召开" + facts.title("的决定"),
         body=facts.text("convening", values | {"议程": values["议程"] or BLANK}),
         issuer=facts.issuer,
@@ -101,9 +101,9 @@ def build_convening_decision(facts: MeetingFacts) -> Draft:
     )
 
 
-def build_notice(facts: MeetingFacts) -> Draft:
+def build_notice(facts: MeetingFacts) -> MeetingDraft:
     values, today = _convening_details(facts), timezone.localdate()
-    return Draft(
+    return MeetingDraft(
         title="关于召开" + facts.title("的通知")
         if facts.is_session
         else f"关于召开{facts.name}的通知",
@@ -120,7 +120,7 @@ def _first_notified(event: Event) -> date | None:
     return timezone.localdate(first.told_at) if first else None
 
 
-def build_agenda(facts: MeetingFacts) -> Draft:
+def build_agenda(facts: MeetingFacts) -> MeetingDraft:
     parts: dict[str, list[str]] = {}
     part, is_divided = "", len(facts.timetable.sittings) > 1
     for item in (result.item for result in facts.results):
@@ -131,14 +131,14 @@ def build_agenda(facts: MeetingFacts) -> Draft:
     lines = []
     for number, (name, titles) in enumerate(parts.items(), 1):
         lines += [f"{in_chinese(number)}、{name}" if name else "", numbered(titles)]
-    return Draft(
+    return MeetingDraft(
         title=facts.title("议程"),
         subtitle=f"（{facts.span}）",
         body=facts.text("agenda", {"议程": "\n".join(lines)}),
     )
 
 
-def build_timetable(facts: MeetingFacts) -> Draft:
+def build_timetable(facts: MeetingFacts) -> MeetingDraft:
     parts = {}
     for sitting, results in facts.parts:
         if sitting:
@@ -147,14 +147,14 @@ def build_timetable(facts: MeetingFacts) -> Draft:
             lines.append(numbered(result.item for result in results))
             parts[f"{sitting}（{format_moment(sitting)}）"] = "\n".join(lines)
     listed = sections(parts) if len(parts) > 1 else "\n".join(*parts.items())
-    return Draft(
+    return MeetingDraft(
         title=facts.title("日程"),
         subtitle=f"（{facts.span}）",
         body=facts.text("timetable", {"日程": listed}),
     )
 
 
-def build_delegation_list(facts: MeetingFacts) -> Draft:
+def build_delegation_list(facts: MeetingFacts) -> MeetingDraft:
     lines, delegations = [], load_delegations(facts.event)
     for number, (name, members) in enumerate(delegations.items(), 1):
         lines.append(f"{in_chinese(number)}、{name}（{len(members)}人）")
@@ -166,27 +166,27 @@ def build_delegation_list(facts: MeetingFacts) -> Draft:
     if left:
         names = "、".join(facts.names[pk] for pk in left)
         lines.append(f"尚未编入代表团的代表（{len(left)}人）：{names}")
-    return Draft(
+    return MeetingDraft(
         title=facts.title("代表团名单" if facts.is_session else "参会成员名单"),
         subtitle=f"（尚有{len(left)}名代表未编团）" if left else "",
         body=facts.text("called", {"名单": "\n".join(lines)}),
     )
 
 
-def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> Draft:
+def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
     names = sort_by_strokes(map(str, result.item.candidates.all()))
     rows = (
         "　".join(names[at : at + NAMES_PER_LINE]) for at in range(0, len(names), NAMES_PER_LINE)
     )
     listed = "\n".join([f"共{len(names)}人，按姓名笔画排列：", *rows])
-    return Draft(
+    return MeetingDraft(
         title=facts.title(result.item.get_topic_display()),
         subtitle=describe_adoption(facts, result),
         body=facts.text("slate", {"名单": listed}),
     )
 
 
-def build_nominee_list(facts: MeetingFacts) -> Draft:
+def build_nominee_list(facts: MeetingFacts) -> MeetingDraft:
     """The candidates of every post, with their occupations and who nominated them."""
     posts, parts = _present_posts(facts), {}
     for item in facts.elections:
@@ -198,7 +198,7 @@ def build_nominee_list(facts: MeetingFacts) -> Draft:
         parts[f"{item.post}候选人（应选{item.places}名）"] = table(
             ("姓名", "现任职务", "提名"), rows
         )
-    return Draft(
+    return MeetingDraft(
         title=facts.title("候选人名单"),
         subtitle="（按姓名笔画排列）",
         body=sections(parts) if len(parts) > 1 else "\n".join(*parts.items()),
@@ -219,15 +219,15 @@ def _present_posts(facts: MeetingFacts) -> dict[str, str]:
     return posts | {name: post for post, name in holders if is_chair(post) or is_government(post)}
 
 
-def build_counter_list(facts: MeetingFacts) -> Draft:
-    return Draft(
+def build_counter_list(facts: MeetingFacts) -> MeetingDraft:
+    return MeetingDraft(
         title=facts.title("监票人、计票人名单"),
         subtitle=_method_adoption(facts),
         body="\n".join(facts.counter_lists) or facts.counters,
     )
 
 
-def build_project_descriptions(facts: MeetingFacts) -> Draft:
+def build_project_descriptions(facts: MeetingFacts) -> MeetingDraft:
     """The projects on the ballot, each with what its register says of it."""
     items = [r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS]
     listed = [row for item in items for row in nominees(item)]
@@ -238,7 +238,9 @@ def build_project_descriptions(facts: MeetingFacts) -> Draft:
         "名额": sum(item.places or 1 for item in items),
         "项目": sections({row.name: _describe_project(known.get(row.row)) for row in listed}),
     }
-    return Draft(title=facts.title("民生实事候选项目说明"), body=facts.text("projects", values))
+    return MeetingDraft(
+        title=facts.title("民生实事候选项目说明"), body=facts.text("projects", values)
+    )
 
 
 def _describe_project(project: LivelihoodProject | None) -> str:
@@ -259,7 +261,7 @@ def _method_adoption(facts: MeetingFacts) -> str:
     )
 
 
-def build_election_rules(facts: MeetingFacts) -> Draft:
+def build_election_rules(facts: MeetingFacts) -> MeetingDraft:
     rows = []
     for item in (r.item for r in facts.results if r.item.deciding == Deciding.ELECTION):
         places = item.places or 1
@@ -276,15 +278,15 @@ def build_election_rules(facts: MeetingFacts) -> Draft:
             )
         )
     body = facts.text("method", {"名额": table(("职务", "应选", "正式候选人", "方式"), rows)})
-    return Draft(title=facts.title("选举办法"), subtitle=_method_adoption(facts), body=body)
+    return MeetingDraft(title=facts.title("选举办法"), subtitle=_method_adoption(facts), body=body)
 
 
-def build_project_voting_rules(facts: MeetingFacts) -> Draft:
+def build_project_voting_rules(facts: MeetingFacts) -> MeetingDraft:
     items = (r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS)
     places = "；".join(
         f"从{len(nominees(item)) or BLANK}个候选项目中选定{item.places}项" for item in items
     )
-    return Draft(
+    return MeetingDraft(
         title=facts.title("民生实事项目票决办法"),
         subtitle=_method_adoption(facts),
         body=facts.text("project_method", {"名额": places}),

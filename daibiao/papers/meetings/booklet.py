@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.papers.meetings.catalogue import Section
-from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.drafts import MeetingDraft
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.meetings.resolution_texts import HEARD_AS
 from daibiao.papers.meetings.versions import PaperState
@@ -26,7 +26,7 @@ def build_booklet(facts: MeetingFacts, states: Sequence[PaperState]) -> Volume:
     leaves: list[Leaf] = []
     contents: list[ContentsLine] = []
     for state in states:
-        if _is_bound(facts, state) and isinstance(draft := state.content(), Draft):
+        if _is_bound(facts, state) and isinstance(draft := state.content(), MeetingDraft):
             contents.append(ContentsLine(state.name, 2, len(leaves)))
             leaves.append(Leaf(replace(draft, letterhead="").paper()))
     contents += _separate_reports(facts, {state.key for state in states if state.paper})

@@ -15,7 +15,7 @@ from daibiao.papers.meetings import (
 )
 from daibiao.papers.meetings.chair_script import build_round_script, build_script
 from daibiao.papers.meetings.drafts import (
-    Draft,
+    MeetingDraft,
 )
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.records.congress.models.agenda import SLATE_POSTS, Deciding, Topic, VoteWay
@@ -23,8 +23,8 @@ from daibiao.records.congress.results import VoteResult
 from daibiao.records.money.models import Subsidy
 from daibiao.records.money.payments import STANDS
 
-Content = Draft | ballots.Forms
-REVIEWS: dict[str, Callable[[MeetingFacts, VoteResult], Draft]] = {
+Content = MeetingDraft | ballots.Forms
+REVIEWS: dict[str, Callable[[MeetingFacts, VoteResult], MeetingDraft]] = {
     Topic.CREDENTIALS: reviews.build_credentials_report,
     Topic.BILLS: reviews.build_bills_report,
     Topic.BUDGET_REVIEW: reviews.build_budget_review,

@@ -6,7 +6,7 @@ from itertools import groupby
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.papers.meetings.ballots import ballot_name, ballot_order
-from daibiao.papers.meetings.drafts import BLANK, Draft, format_moment
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft, format_moment
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.meetings.presidium_business import (
     Business,
@@ -31,7 +31,7 @@ VALIDATION = "（主席团确认后，宣布）经主席团确认，本次选举
 
 def build_script(
     facts: MeetingFacts, sitting: SessionSitting | None, results: Sequence[VoteResult]
-) -> Draft:
+) -> MeetingDraft:
     """The script of one sitting, or of a meeting that has no sittings."""
     plenaries = [
         part for part, _ in facts.parts if part is None or part.kind == SittingKind.PLENARY
@@ -59,7 +59,9 @@ def build_script(
     return _script(facts, sitting, f"{sitting or ''}主持词", lines)
 
 
-def build_round_script(facts: MeetingFacts, result: VoteResult, due: NextVote, index: int) -> Draft:
+def build_round_script(
+    facts: MeetingFacts, result: VoteResult, due: NextVote, index: int
+) -> MeetingDraft:
     """The short script of round `index`, which follows a tie, a failed majority or a void vote."""
     item = result.item
     lines = [_count_line(facts, result, index - 1)]
@@ -82,9 +84,9 @@ def build_round_script(facts: MeetingFacts, result: VoteResult, due: NextVote, i
 
 def _script(
     facts: MeetingFacts, sitting: SessionSitting | None, subject: str, lines: Sequence[str]
-) -> Draft:
+) -> MeetingDraft:
     when = format_moment(sitting) if sitting else facts.span
-    return Draft(
+    return MeetingDraft(
         title=facts.title(subject),
         subtitle=f"（{when}，{facts.host_of(sitting) or NAME_BLANK}主持）",
         addressee="各位成员：" if sitting and not sitting.is_for_all else f"各位{facts.who}：",

@@ -4,10 +4,10 @@ from collections import defaultdict
 
 from daibiao.core.people.models import Award
 from daibiao.lib.numerals import in_chinese
-from daibiao.papers.meetings.drafts import BLANK, Draft, day_or_blank
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft, day_or_blank
 
 
-def build_commendation(award: Award) -> Draft:
+def build_commendation(award: Award) -> MeetingDraft:
     """Return the decision for all awards of this one's day and awarding body, by their titles."""
     together = Award.objects.counted().filter(
         township=award.township_id, awarded_on=award.awarded_on, body=award.body
@@ -19,7 +19,7 @@ def build_commendation(award: Award) -> Draft:
     for number, (title, commended) in enumerate(names.items(), 1):
         lines += [f"{in_chinese(number)}、{title}", "、".join(commended)]
     lines.append("希望受到表彰的集体和个人珍惜荣誉，再接再厉，更好地发挥模范带头作用。")
-    return Draft(
+    return MeetingDraft(
         title=f"关于表彰{'、'.join(names)}的决定",
         body="\n".join(lines),
         issuer=award.body or BLANK,

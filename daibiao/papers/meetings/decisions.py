@@ -4,7 +4,7 @@ from collections import defaultdict
 
 from daibiao.papers.meetings.drafts import (
     BLANK,
-    Draft,
+    MeetingDraft,
     day_or_blank,
     sections,
 )
@@ -26,7 +26,7 @@ def describe_adoption(facts: MeetingFacts, result: VoteResult | None) -> str:
     )
 
 
-def build_resolution(facts: MeetingFacts, result: VoteResult) -> Draft:
+def build_resolution(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
     item = result.item
     subject = (
         item.decision.replace("情况和", "情况和\n")
@@ -34,7 +34,7 @@ def build_resolution(facts: MeetingFacts, result: VoteResult) -> Draft:
         else item.decision
     )
     is_numbered = result.passed and item.number
-    return Draft(
+    return MeetingDraft(
         title=f"{facts.town}人民代表大会\n{subject}" if facts.is_session else item.decision,
         subtitle=describe_adoption(facts, result),
         body=item.text or usual_wording(facts, result),
@@ -78,7 +78,7 @@ def _describe_winners(facts: MeetingFacts, names: str, post: str, *, is_by_elect
     return f"{names}当选为{facts.full_post(post)}。" if post else f"{names}当选。"
 
 
-def build_announcement(facts: MeetingFacts) -> Draft:
+def build_announcement(facts: MeetingFacts) -> MeetingDraft:
     """It has no letterhead, and gets its number when it is issued."""
     winners, titles = _winners_and_decisions(facts)
     resigned = "".join(
@@ -117,7 +117,7 @@ def build_announcement(facts: MeetingFacts) -> Draft:
     has_votes = resigned or adopted or projects or bills
     subject = "表决" if not elected else "选举和表决" if has_votes else "选举"
     values = {"时间": facts.span, "公布事项": subject, "结果": sections(parts) or BLANK}
-    return Draft(
+    return MeetingDraft(
         title=facts.title("公告"),
         body=facts.text("announcement", values),
         issuer=_issuer(facts),
@@ -125,10 +125,10 @@ def build_announcement(facts: MeetingFacts) -> Draft:
     )
 
 
-def build_certificate(facts: MeetingFacts, result: VoteResult, winner: Candidate) -> Draft:
+def build_certificate(facts: MeetingFacts, result: VoteResult, winner: Candidate) -> MeetingDraft:
     day = day_or_blank(facts.timetable.decided_on(result, winner))
     key = "certificate_by_election" if facts.says_by_election(result.item) else "certificate"
-    return Draft(
+    return MeetingDraft(
         title="当选证书",
         addressee=f"{winner}同志：",
         body=facts.text(key, {"日期": day, "职务": facts.full_post(result.item.post)}),

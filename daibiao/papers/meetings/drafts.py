@@ -21,7 +21,7 @@ CELL_PADDING = 2
 
 
 @dataclass(frozen=True, kw_only=True)
-class Draft:
+class MeetingDraft:
     """Each line of `body` is a paragraph; consecutive lines with tabs are a table."""
 
     title: str

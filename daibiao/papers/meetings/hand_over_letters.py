@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from daibiao.core.people.models import HandlingUnit
-from daibiao.papers.meetings.drafts import Draft, day_or_blank
+from daibiao.papers.meetings.drafts import MeetingDraft, day_or_blank
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.handlings import Part
@@ -25,7 +25,7 @@ class _Task:
     handed_over_on: date | None
 
 
-def build_hand_over_letters(facts: MeetingFacts) -> list[Draft]:
+def build_hand_over_letters(facts: MeetingFacts) -> list[MeetingDraft]:
     """Return a letter for each lead or assisting unit; none before anything is handed over."""
     papers = (
         suggestions_of_session(facts.event)
@@ -50,9 +50,9 @@ def _tasks_of(paper: Suggestion) -> Iterator[tuple[HandlingUnit, _Task]]:
             yield unit, _Task(paper, Part.LEAD if unit == paper.lead_unit else Part.ASSIST, day)
 
 
-def _letter(facts: MeetingFacts, unit: HandlingUnit, tasks: Sequence[_Task]) -> Draft:
+def _letter(facts: MeetingFacts, unit: HandlingUnit, tasks: Sequence[_Task]) -> MeetingDraft:
     listed = "\n".join(_list_tasks(tasks))
-    return Draft(
+    return MeetingDraft(
         title="关于交办代表建议的函",
         addressee=f"{unit}：",
         body=facts.text("hand_over", {"件数": len(tasks), "建议": listed}),

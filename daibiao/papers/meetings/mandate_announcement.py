@@ -7,7 +7,7 @@ from daibiao.core.people.models.mandates import EndReason, Level
 from daibiao.core.people.queries import members_on
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_day
-from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft
 from daibiao.papers.meetings.facts import term_name
 
 CAUSES: dict[str, str] = {
@@ -32,7 +32,7 @@ def is_announced(row: object) -> bool:
     )
 
 
-def build_mandate_announcement(change: MandateChange, today: date) -> Draft:
+def build_mandate_announcement(change: MandateChange, today: date) -> MeetingDraft:
     """Return the announcement as of its recorded day; without one, as of today and undated."""
     town, ended_on = change.township, change.seat_ends_on or today
     day = max(change.announced_on or today, ended_on)
@@ -50,7 +50,7 @@ def build_mandate_announcement(change: MandateChange, today: date) -> Draft:
     if term_name(town.pk, day) == term:
         lines.append(f"{congress}现实有代表{members_on(day, town).count()}名。")
     undated = f"{BLANK}年{BLANK}月{BLANK}日"
-    return Draft(
+    return MeetingDraft(
         title=f"{town.name}人民代表大会\n公告",
         body="\n".join([*lines, "特此公告。"]),
         issuer=f"{town.name}人民代表大会主席团",

@@ -14,7 +14,7 @@ from daibiao.lib.paragraph_merge import Content, Take, merge_paragraphs
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.papers.meetings.drafts import (
     BLANK,
-    Draft,
+    MeetingDraft,
     day_or_blank,
     end_sentence,
     format_time,
@@ -142,10 +142,10 @@ def _heading(facts: MeetingFacts, number: int, result: VoteResult) -> str:
     return pattern.format(in_chinese(number)) + result.item.title
 
 
-def build_minutes(facts: MeetingFacts) -> Draft:
+def build_minutes(facts: MeetingFacts) -> MeetingDraft:
     title, _, body = current_minutes(facts).text.partition("\n")
     is_usual = facts.is_session and title == facts.name + _title_suffix(facts)
-    return Draft(title=facts.title(_title_suffix(facts)) if is_usual else title, body=body)
+    return MeetingDraft(title=facts.title(_title_suffix(facts)) if is_usual else title, body=body)
 
 
 def _format_meeting_time(facts: MeetingFacts) -> str:
@@ -302,7 +302,7 @@ def _inquiries(facts: MeetingFacts) -> Iterator[str]:
         )
 
 
-def build_attendance_list(facts: MeetingFacts) -> Draft:
+def build_attendance_list(facts: MeetingFacts) -> MeetingDraft:
     sittings = facts.timetable.general if len(facts.timetable.general) > 1 else []
     marks = {row.who: row.get_presence_display() for row in facts.roll}
     rows = [
@@ -314,14 +314,14 @@ def build_attendance_list(facts: MeetingFacts) -> Draft:
         for pk in sorted(facts.members)
     ]
     listed = table(("姓名", "到会情况", *map(str, sittings)), rows)
-    return Draft(
+    return MeetingDraft(
         title=facts.title("出席情况表"),
         subtitle=f"（{facts.span}）",
         body=facts.text("attendance", {"出席情况": f"{_describe_attendance(facts)}\n{listed}"}),
     )
 
 
-def build_subsidy_list(facts: MeetingFacts) -> Draft:
+def build_subsidy_list(facts: MeetingFacts) -> MeetingDraft:
     payments = [row for row in list_payments(facts.event) if row.standing in STANDS]
     rows = [
         (facts.names.get(row.deputy_id or 0, ""), row.days or "", row.rate or "", row.amount or "")
@@ -329,7 +329,7 @@ def build_subsidy_list(facts: MeetingFacts) -> Draft:
     ]
     listed = table(("姓名", "误工天数", "标准（元/天）", "金额（元）"), rows)
     listed += "".join(f"\n{row.deputy}：{row.deduction_note}。" for row in payments if row.deducted)
-    return Draft(
+    return MeetingDraft(
         title=facts.title("误工补贴清单"),
         subtitle=f"（{facts.span}）",
         body=facts.text(

@@ -11,7 +11,7 @@ from daibiao.lib.text_filter import filter_file_name
 from daibiao.papers.meetings import advance_papers, decisions
 from daibiao.papers.meetings.booklet import build_booklet
 from daibiao.papers.meetings.catalogue import Content
-from daibiao.papers.meetings.drafts import Draft, day_or_blank, numbered
+from daibiao.papers.meetings.drafts import MeetingDraft, day_or_blank, numbered
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.meetings.hand_over_letters import build_hand_over_letters
 from daibiao.papers.meetings.reviews import budgets, build_budget_review
@@ -37,7 +37,7 @@ def render(content: Printable, ending: str) -> bytes:
         return volume_docx.write(content) if ending == "docx" else volume_pdf.write(content)
     if isinstance(content, tuple):
         return form_docx.write(*content) if ending == "docx" else form_pdf.write(*content)
-    paper = content.paper() if isinstance(content, Draft) else content
+    paper = content.paper() if isinstance(content, MeetingDraft) else content
     return docx.write(paper) if ending == "docx" else pdf.write(paper)
 
 
@@ -50,7 +50,7 @@ def find_paper(facts: MeetingFacts, key: str, version: int = 0) -> tuple[str, Pr
     if version:
         rows = facts.event.issued_papers.filter(version=version)
         row = next((row for row in rows if row.key == key), None)
-        return (str(row), Draft(**row.content)) if row else None
+        return (str(row), MeetingDraft(**row.content)) if row else None
     states = {key: state for key, state in paper_states(facts).items() if state.paper}
     if key in states:
         return states[key].name + states[key].draft_mark, states[key].content()
@@ -58,7 +58,7 @@ def find_paper(facts: MeetingFacts, key: str, version: int = 0) -> tuple[str, Pr
         return "会议材料汇编", build_booklet(facts, list(states.values()))
     if key == "script":
         scripts = (state.content() for key, state in states.items() if key.startswith("script-"))
-        first, *others = (draft.paper() for draft in scripts if isinstance(draft, Draft))
+        first, *others = (draft.paper() for draft in scripts if isinstance(draft, MeetingDraft))
         return "主持词", replace(first, annexes=tuple(others))
     if key == Topic.BUDGET_REVIEW and facts.is_session and budgets(facts):
         # An office that keeps no agenda here still has to report on the budget.
@@ -70,13 +70,13 @@ def find_paper(facts: MeetingFacts, key: str, version: int = 0) -> tuple[str, Pr
     return (name, build(facts)) if build else None
 
 
-def _corrections(facts: MeetingFacts) -> Draft:
+def _corrections(facts: MeetingFacts) -> MeetingDraft:
     lines = (
         f"{row.subject}（{day_or_blank(timezone.localdate(row.made_at))}，{row.author}）\n"
         f"更正前：{row.old}\n更正后：{row.new}\n原因：{row.reason}"
         for row in facts.event.corrections.all()
     )
-    return Draft(title=facts.title("更正记录"), body=numbered(lines))
+    return MeetingDraft(title=facts.title("更正记录"), body=numbered(lines))
 
 
 def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Printable]]:
@@ -86,7 +86,7 @@ def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Printable]]:
             yield state.name + state.draft_mark, state.content()
         superseded = state.versions if state.is_outdated else state.versions[:-1]
         for row in superseded:
-            yield f"{row.name}（第{row.version}版，已失效）", Draft(**row.content)
+            yield f"{row.name}（第{row.version}版，已失效）", MeetingDraft(**row.content)
     if facts.event.corrections.exists():
         yield "更正记录", _corrections(facts)
     if facts.is_session:

@@ -16,7 +16,7 @@ from daibiao.office.entries.rating_meetings import (
     subject_name,
 )
 from daibiao.office.entries.register_row import RegisterRow
-from daibiao.papers.meetings.drafts import BLANK, Draft, day_or_blank, end_sentence, numbered
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft, day_or_blank, end_sentence, numbered
 from daibiao.papers.meetings.form_rows import UNDATED, form_row
 from daibiao.papers.meetings.standing_texts import fill, own_texts
 from daibiao.text.documents.printed_form import COLUMNS, SIZE, FormRow, PrintedForm
@@ -110,12 +110,14 @@ def _result(entry: RegisterRow, column: str) -> object:
     return "" if value is None else value
 
 
-def build_feedback_letters(meeting: RatingMeeting, known: TownLookups, today: date) -> list[Draft]:
+def build_feedback_letters(
+    meeting: RatingMeeting, known: TownLookups, today: date
+) -> list[MeetingDraft]:
     """Return a letter for each row that has a result. It tells nobody of the others' results."""
     town, kind = known.township, meeting.kind
     letterhead = own_texts(town.pk).get("letterhead", "")
     return [
-        Draft(
+        MeetingDraft(
             title=f"关于反馈{kind.name.removesuffix('测评')}测评结果的函",
             addressee=f"{_addressee(entry)}：",
             body=f"{_findings(meeting, entry, known)}\n{_closing(entry, known)}",

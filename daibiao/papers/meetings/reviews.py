@@ -13,7 +13,7 @@ from daibiao.lib.strokes import sort_by_strokes
 from daibiao.office.entries.first_session import election_before
 from daibiao.papers.meetings.drafts import (
     BLANK,
-    Draft,
+    MeetingDraft,
     day_or_blank,
     format_span,
     in_ten_thousands,
@@ -54,8 +54,8 @@ END_CAUSES: dict[str, str] = {
 
 def _report(
     facts: MeetingFacts, result: VoteResult | None, subject: str, body: str, issuer: str = ""
-) -> Draft:
-    return Draft(
+) -> MeetingDraft:
+    return MeetingDraft(
         title=f"关于{subject}的报告",
         subtitle=f"——在{facts.name}上",
         addressee="各位代表：",
@@ -78,7 +78,7 @@ def _since_last_session(event: Event) -> tuple[date, date]:
     return since, event.ended_on or first
 
 
-def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
+def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
     election = election_before(facts.event)
     changes = _describe_election(facts, election) if election else _describe_changes(facts)
     body = facts.text("credentials", {"变动情况": changes, "代表数": facts.due})
@@ -163,7 +163,7 @@ def check_listed_bills(event: Event, items: Sequence[AgendaItem]) -> list[str]:
     ]
 
 
-def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
+def build_bills_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
     received = _bills_of(facts.event, [each.item for each in facts.results])
     listed = [] if facts.has_former_wording else list(facts.bills.values())
     rows = [
@@ -281,7 +281,7 @@ def _budget_in_force(budget: Budget) -> str:
     return "调整预算" if is_adjusted else "预算"
 
 
-def build_budget_review(facts: MeetingFacts, result: VoteResult | None = None) -> Draft:
+def build_budget_review(facts: MeetingFacts, result: VoteResult | None = None) -> MeetingDraft:
     """On what the session approves: an adjustment, final accounts, or the year's budget.
 
     `result` is the report's item on the agenda; without one it is dated on the last day.

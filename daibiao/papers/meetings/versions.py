@@ -7,7 +7,7 @@ from functools import cached_property
 
 from daibiao.papers.meetings.advance_papers import format_meeting_time, stated_hour
 from daibiao.papers.meetings.catalogue import Content, MeetingPaper, Section, list_meeting_papers
-from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.meetings.written_reports import report_items
 from daibiao.records.congress.models import AgendaItem, IssuedPaper
@@ -71,7 +71,10 @@ class PaperState:
         if self.paper is None:
             return True
         if self.item and self.key == self.item.topic and self.item.report_text:
-            heard, issued = Draft(**self.item.report_text), Draft(**self.versions[-1].content)
+            heard, issued = (
+                MeetingDraft(**self.item.report_text),
+                MeetingDraft(**self.versions[-1].content),
+            )
             return heard.statements != issued.statements
         if self.key in FINAL_ONCE_OPENED and facts.sitting.opened_at:
             return False
@@ -79,14 +82,14 @@ class PaperState:
         if last.texts != facts.texts:
             paper = list_meeting_papers(replace(facts, texts=last.texts))[self.key]
         now = paper.build()
-        if not isinstance(now, Draft):
+        if not isinstance(now, MeetingDraft):
             return False
-        then = Draft(**last.content)
+        then = MeetingDraft(**last.content)
         if last.wording < REWORDED.get(last.kind, 0):
             return self._outcomes_in(now) != self._outcomes_in(then)
         return now.statements != then.statements
 
-    def _outcomes_in(self, draft: Draft) -> set[str]:
+    def _outcomes_in(self, draft: MeetingDraft) -> set[str]:
         """What a reworded paper must still say, such as its winners, in whatever words."""
         if self.key == "notice":  # it used to give the stated hour even after the first sitting
             stated = format_meeting_time(self.facts, stated_hour(self.facts))
@@ -113,7 +116,7 @@ class PaperState:
         if self.section is Section.RESOLUTIONS and self.item:
             is_checked = not self.item.chooses  # a ballot fills its own blanks
         draft = self.content() if is_checked else None
-        return isinstance(draft, Draft) and BLANK in draft.body
+        return isinstance(draft, MeetingDraft) and BLANK in draft.body
 
     @property
     def draft_mark(self) -> str:
@@ -134,9 +137,9 @@ class PaperState:
         A paper with a `draft_mark` has no letterhead, number or date of issue.
         """
         if self.paper is None or (self.versions and not self.is_outdated):
-            return Draft(**self.versions[-1].content)
+            return MeetingDraft(**self.versions[-1].content)
         now = self.paper.build()
-        if not (self.draft_mark and isinstance(now, Draft)):
+        if not (self.draft_mark and isinstance(now, MeetingDraft)):
             return now
         return replace(
             now,

@@ -9,14 +9,14 @@ from django.utils import timezone
 
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.papers.meetings.drafts import Draft, day_or_blank
+from daibiao.papers.meetings.drafts import MeetingDraft, day_or_blank
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.reports.drafts.draft import Draft as ReportText
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sentences.time_words import years_in_words
 from daibiao.papers.reports.writing.totals.reporting_year import year_heard_at_session
@@ -118,11 +118,11 @@ def has_text(facts: MeetingFacts, item: AgendaItem) -> bool:
     return item.topic == Topic.SUGGESTIONS or bool(item.report_text or find_report(facts, item))
 
 
-def build_report(facts: MeetingFacts, result: VoteResult) -> Draft:
+def build_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
     """The text that was heard, else the office's report, else one drafted from the register."""
     item = result.item
     if item.report_text:
-        return Draft(**item.report_text)
+        return MeetingDraft(**item.report_text)
     if report := find_report(facts, item):
         return _build_own_report(facts, report)
     return _draft_on_suggestions(facts, result)
@@ -133,7 +133,7 @@ def reported_year(facts: MeetingFacts) -> int:
     return year_heard_at_session(facts.event.township_id, facts.days[0])
 
 
-def _build_own_report(facts: MeetingFacts, report: Report) -> Draft:
+def _build_own_report(facts: MeetingFacts, report: Report) -> MeetingDraft:
     """The last signed edition, or else the text so far, marked as a draft."""
     edition = report.editions.order_by("number").last()
     draft = _as_draft(facts, from_stored((edition or report).paragraphs))
@@ -162,8 +162,8 @@ def lacks_suggestions(facts: MeetingFacts) -> bool:
     return not any(find_report(facts, item) for item in items)
 
 
-def _draft_on_suggestions(facts: MeetingFacts, result: VoteResult) -> Draft:
-    scope = Scope(facts.event.township, _reported_period(facts))
+def _draft_on_suggestions(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
+    scope = ReportScope(facts.event.township, _reported_period(facts))
     draft = _as_draft(facts, draft_paper(BY_SLUG["suggestions"], scope, is_final=True).draft)
     return replace(
         draft,
@@ -177,13 +177,13 @@ def _lines(paper: Paper) -> list[str]:
     return [block.text for block in paper.blocks if block.kind is not Kind.PICTURE]
 
 
-def _as_draft(facts: MeetingFacts, text: ReportText) -> Draft:
+def _as_draft(facts: MeetingFacts, text: ReportText) -> MeetingDraft:
     """The words and tables of a report, without its pictures."""
     paper = paper_of(text)
     lines = _lines(paper)
     for annex in paper.annexes:
         lines += [f"附件：{annex.title_text}", *_lines(annex)]
-    return Draft(
+    return MeetingDraft(
         title=text_of(paper.title),
         subtitle="\n".join(map(text_of, paper.subtitles)) or f"——在{facts.name}上",
         addressee=text_of(paper.addressee),

@@ -26,7 +26,7 @@ from daibiao.papers.reports.drafts.chip_values import (
 )
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
-from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.review import blank_at
@@ -43,7 +43,7 @@ from daibiao.papers.reports.editing.paragraph_edits import (
 )
 from daibiao.papers.reports.editing.settling import dismiss, settle
 from daibiao.papers.reports.editing.storage import (
-    Conflict,
+    DraftConflict,
     UndoableAction,
     log_report_event,
     store_fields,
@@ -51,11 +51,11 @@ from daibiao.papers.reports.editing.storage import (
     write_draft,
     write_keeping_links,
 )
-from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import follow_lists
 from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
-from daibiao.papers.reports.links import Link, Linker, Links, Operand
+from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import (
     chip_values_of,
@@ -74,7 +74,7 @@ from daibiao.papers.reports.values import FigureValue, format_for_slot
 from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.writing.facts.queries import confirmed
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
@@ -82,7 +82,7 @@ from daibiao.papers.reports.writing.sentences.catalogue import subjects
 _PROGRAM = Author(name="按台账自动更新", townships=None)
 
 
-class Gone(Refused):
+class TargetGone(Refused):
     """What was pressed is no longer in the text."""
 
     def __init__(self) -> None:
@@ -101,7 +101,9 @@ def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Repo
     return report
 
 
-def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool = False) -> Remark:
+def mend(
+    *, report: Report, version: int, identity: str, by: Author, stays: bool = False
+) -> DraftFinding:
     """Apply a finding's one-click fix and return its remark. Raises Gone or Conflict.
 
     A marked matter of last year is deleted with its sentence, or only unmarked if `stays`.
@@ -109,7 +111,7 @@ def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool
     remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
     after = (remark.unmarked if stays else remark.mended) if remark else None
     if remark is None or after is None:
-        raise Gone
+        raise TargetGone
     write_keeping_links(report, version, after, by, f"改好“{remark.finding.quote[:20]}”")
     return remark
 
@@ -126,7 +128,7 @@ def mend_all(*, report: Report, version: int, identities: Collection[str], by: A
         if remark.identity in identities and remark.mended and finding.end <= limit:
             draft, count, limit = apply_fix(draft, finding) or draft, count + 1, finding.start
     if not count:
-        raise Gone
+        raise TargetGone
     write_keeping_links(report, version, draft, by, f"已改好{count}处字词")
     return count
 
@@ -145,7 +147,7 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
     draft, figure = draft_of_report(report), figure_of(code)
     counted = wanted(report.place, report.year, period_of(report), [code])
     if figure is None or code not in counted.values:
-        raise Gone
+        raise TargetGone
     existing = draft.chip_at(place.start, place.end)
     pieces = _pieces_for_slot(report, place, counted.values[code]) if existing is None else None
     if existing is not None:
@@ -172,9 +174,9 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Link
     """Return the clerk's link for the value at `start`, where a model's might overrule the chip."""
     if not (report.links or own_spans(draft_of_report(report), stored_notes(report.paragraphs))):
         return {}
-    places = reader_of(draft, recent_facts(Scope.of_report(report))).places.values()
+    places = reader_of(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
-    return {one.key: Link(Linker.CLERK, (Operand(code),)) for one in chosen}
+    return {one.key: Link(LinkAuthor.CLERK, (Operand(code),)) for one in chosen}
 
 
 def _pieces_for_slot(
@@ -187,7 +189,7 @@ def _pieces_for_slot(
         open_or_loose = {(p.start, p.end): p for p in (*review.open, *review.loose)}
         slot = open_or_loose.get((place.start, place.end))
     if slot is None or slot.slot is None:
-        raise Gone
+        raise TargetGone
     words = format_for_slot(slot.slot, counted, slot.per)
     if words and slot.per:
         return (chip(counted.code, words, slot.per),)
@@ -199,7 +201,7 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
     draft = draft_of_report(report)
     placed = draft.chip_at(place.start, place.end)
     if placed is None:
-        raise Gone
+        raise TargetGone
     shown = next(s for s in review_of(report).chips if s.placed == placed)
     is_name = placed.chip.cites_record and not placed.chip.is_quantity
     pieces = (placed.chip.text, shown.unit, "" if is_name else UNCHECKED)
@@ -235,12 +237,12 @@ def follow_records(report: Report) -> None:
 
     What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
     """
-    followed = recent_facts(Scope.of_report(report)).derived.setdefault("followed drafts", {})
+    followed = recent_facts(ReportScope.of_report(report)).derived.setdefault("followed drafts", {})
     if followed.get(report.pk) == report.paragraphs:
         return
     if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
         return
-    with suppress(Conflict, TooManyRows):  # the pane of the lists says why they stand still
+    with suppress(DraftConflict, TooManyRows):  # the pane of the lists says why they stand still
         write_stored_sheet(report, _PROGRAM)
         follow_lists(report, _PROGRAM)
     draft, changes, reworded = _by_todays_records(report, is_asked=False)
@@ -250,7 +252,7 @@ def follow_records(report: Report) -> None:
         action = UndoableAction(words=words, changes=moved, is_automatic=True)
         try:
             write_draft(report, report.version, draft, _PROGRAM, action, is_verified=True)
-        except Conflict:
+        except DraftConflict:
             report.refresh_from_db()
             if report.deleted_at is None:
                 follow_records(report)
@@ -258,7 +260,7 @@ def follow_records(report: Report) -> None:
 
 
 def _record_is_gone(report: Report) -> bool:
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     return scope.is_of_event and not confirmed(report.book, scope).filter(pk=report.row).exists()
 
 
@@ -272,7 +274,7 @@ def _by_todays_records(
     so that a release with other wordings leaves a draft alone.
     """
     with snapshot():
-        facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
+        facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
         own = own_spans(old, stored_notes(report.paragraphs))
         counted, held = (
             chip_values_of(report, facts),
@@ -324,7 +326,7 @@ def take_in_statements(*, report: Report, codes: Collection[str], by: Author) ->
     if not is_by_program(report):
         refresh(report=report, version=report.version, by=by)
         return
-    facts, old = recent_facts(Scope.of_report(report)), draft_of_report(report)
+    facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
     # An answer that the text has already needs no paragraph, and brings back no deleted one.
     new = {c for c in codes if not c.startswith("year.") or facts.answer(c) not in old.text}
     keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & new]
@@ -348,7 +350,7 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
     """Undo the last action if nothing was written since. Raises Gone or Conflict."""
     pressed = report.pressed
     if not pressed or pressed["version"] != version or report.moved:
-        raise Gone
+        raise TargetGone
     own = None
     if pressed.get("has_notes"):
         own = stored_notes(pressed["before"])
@@ -363,7 +365,7 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
     review = review_of(report)
     remark = next((r for r in (*review.remarks, *review.errors) if r.identity == identity), None)
     if remark is None:
-        raise Gone
+        raise TargetGone
     with transaction.atomic():
         return dismiss(report, remark, reason, by)
 
@@ -380,7 +382,7 @@ def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> 
         report.township_id,
     )
     if not settled:
-        raise Gone
+        raise TargetGone
     return settled
 
 
@@ -397,7 +399,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
     """Insert a chart at the end of a section. Raises NoNumber, Gone or Conflict."""
     chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
     if chart is None:
-        raise Gone
+        raise TargetGone
     if not nonzero_bars(chart, counted):
         raise NoNumber(f"“{chart.name}”在这段时间没有数，没有加图。")
     changed = with_chart(draft_of_report(report), chart, after, counted)
@@ -405,7 +407,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
 
 
 @transaction.atomic
-def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
+def dress_report(*, report: Report, dress: ReportLetterhead, by: Author) -> None:
     """Save the letterhead and closing used for exports, without changing the text.
 
     A signed edition keeps its own, so with another the report can be signed again.

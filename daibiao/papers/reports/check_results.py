@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import StrEnum
 from hashlib import sha256
 
-from daibiao.papers.reports.links import IN_BULK, Linker
+from daibiao.papers.reports.links import IN_BULK, LinkAuthor
 
 DIGEST_LENGTH = 8
 NEWS_LABEL = "当天的信息稿（“将”是当时的打算）："
@@ -16,7 +16,7 @@ _NEWS_LABEL_IN_DIGESTS = "信息稿原文："  # stored digests were taken of th
 
 
 @dataclass(frozen=True, kw_only=True)
-class Total:
+class FactTotal:
     """The number of a fact that counts records. `name` is the fact's words, with # for it.
 
     `code` is what a chip can follow, and is empty for a remainder. `said` and `per` are that chip's
@@ -53,7 +53,7 @@ class Fact:
     story: str = ""
     source: str = field(default="", repr=False)
     is_unsolved: bool = False
-    total: Total | None = None
+    total: FactTotal | None = None
     address: tuple[str, int] | None = None
     town: str = ""
     columns: tuple[str, ...] = field(default=(), compare=False)
@@ -90,7 +90,7 @@ class ValueKind(StrEnum):
     PERSON = "person"
 
 
-class Verdict(StrEnum):
+class ValueVerdict(StrEnum):
     AGREES = "agrees"
     DIFFERS = "differs"
     NOT_COMPARED = "not_compared"
@@ -112,12 +112,12 @@ class CheckedValue:
     start: int
     end: int
     words: str
-    verdict: Verdict
+    verdict: ValueVerdict
     counterpart: Fact | None = None
     message: str = ""
     correction: str = ""
     likely: tuple[Fact, ...] = ()
-    linker: Linker = Linker.PROGRAM
+    linker: LinkAuthor = LinkAuthor.PROGRAM
     recorded: str = ""
     operands: tuple[Fact, ...] = ()
     is_question: bool = False
@@ -131,23 +131,23 @@ class CheckedValue:
 
     @property
     def is_error(self) -> bool:
-        return self.verdict is Verdict.DIFFERS and not self.is_question
+        return self.verdict is ValueVerdict.DIFFERS and not self.is_question
 
     def as_question(self) -> CheckedValue:
         """Return it as a guess, which asks and corrects nothing."""
-        return replace(self, verdict=Verdict.DIFFERS, is_question=True, correction="")
+        return replace(self, verdict=ValueVerdict.DIFFERS, is_question=True, correction="")
 
     @property
     def facts(self) -> tuple[Fact, ...]:
         return (self.counterpart,) if self.counterpart else self.operands
 
 
-class Level(StrEnum):
+class ProblemLevel(StrEnum):
     ERROR = "error"  # blocks the sign-off until it is mended, or kept with a reason
     LOOK = "look"  # takes a tick
 
 
-class Cause(StrEnum):
+class ProblemCause(StrEnum):
     NUMBER = "number"
     DATE = "date"
     NAME = "name"
@@ -164,11 +164,11 @@ class Cause(StrEnum):
 
 
 @dataclass(frozen=True)
-class Problem:
+class SentenceProblem:
     """`start` and `end` are offsets in the sentence; they are equal if no words are to blame."""
 
-    level: Level
-    cause: Cause
+    level: ProblemLevel
+    cause: ProblemCause
     message: str
     start: int = 0
     end: int = 0
@@ -188,7 +188,7 @@ class CheckedSentence:
     start: int
     end: int
     facts: tuple[Fact, ...] = ()
-    problems: tuple[Problem, ...] = ()
+    problems: tuple[SentenceProblem, ...] = ()
     values: tuple[CheckedValue, ...] = ()
     found: frozenset[str] = frozenset()
     model: str = ""
@@ -196,13 +196,13 @@ class CheckedSentence:
     has_second_reading: bool = False
 
     @property
-    def level(self) -> Level | None:
+    def level(self) -> ProblemLevel | None:
         levels = {problem.level for problem in self.problems}
-        return next((level for level in Level if level in levels), None)
+        return next((level for level in ProblemLevel if level in levels), None)
 
     @property
     def uncompared(self) -> tuple[CheckedValue, ...]:
-        return tuple(value for value in self.values if value.verdict is Verdict.NOT_COMPARED)
+        return tuple(value for value in self.values if value.verdict is ValueVerdict.NOT_COMPARED)
 
     @property
     def unproved(self) -> tuple[range, ...]:
@@ -211,14 +211,14 @@ class CheckedSentence:
         return tuple(
             range(self.start + value.start, shift + value.end)
             for value in self.values
-            if value.kind is ValueKind.AMOUNT and value.verdict is not Verdict.AGREES
+            if value.kind is ValueKind.AMOUNT and value.verdict is not ValueVerdict.AGREES
         )
 
     @property
     def lacks_only_source(self) -> bool:
-        return {problem.cause for problem in self.problems} == {Cause.NO_SOURCE}
+        return {problem.cause for problem in self.problems} == {ProblemCause.NO_SOURCE}
 
-    def words_of(self, problem: Problem) -> str:
+    def words_of(self, problem: SentenceProblem) -> str:
         return self.text[problem.start : problem.end]
 
     def proves(self, start: int, end: int) -> bool:
@@ -240,8 +240,8 @@ class VerdictCounts:
     def of(cls, sentences: Iterable[CheckedSentence]) -> VerdictCounts:
         values = [value for sentence in sentences for value in sentence.values]
         counts = Counter(value.verdict for value in values if not value.is_question)
-        agreeing, differing, not_compared = (counts[verdict] for verdict in Verdict)
-        filled = sum(value.is_filled and value.verdict is Verdict.AGREES for value in values)
+        agreeing, differing, not_compared = (counts[verdict] for verdict in ValueVerdict)
+        filled = sum(value.is_filled and value.verdict is ValueVerdict.AGREES for value in values)
         return cls(agreeing - filled, differing, not_compared, len(values) - counts.total(), filled)
 
     def __str__(self) -> str:

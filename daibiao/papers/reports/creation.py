@@ -14,13 +14,13 @@ from daibiao.core.places.models import County, Township
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, with_notes
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import as_stored
@@ -41,16 +41,16 @@ from daibiao.papers.reports.filling.renewal import renew_for, renew_report, temp
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, earlier_of
 from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.uploads.renewing.compose import Job, is_template
+from daibiao.papers.reports.uploads.renewing.compose import RenewalOptions, is_template
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.carry_over import carry_over
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form
@@ -64,7 +64,7 @@ from daibiao.text.prose.reported_year import Basis
 
 
 @dataclass(frozen=True, kw_only=True)
-class Start:
+class ReportStart:
     """The request for a new report of a town or county.
 
     It starts from an `earlier` report of the same place, the `words` of a file or a built-in
@@ -90,9 +90,9 @@ class Start:
     brought: Mapping[str, Picture] = field(default_factory=dict)
     word_file: Attachment | None = None
     form: str = ""
-    span: Span | None = None
+    span: ReportSpan | None = None
     name: str = ""
-    length: Length = Length.USUAL
+    length: ParagraphLength = ParagraphLength.USUAL
     book: str = ""
     row: int | None = None
     written: Draft | None = None
@@ -110,10 +110,10 @@ class Start:
         return replace(source, template=digest_of(self.pattern) if self.pattern else "")
 
     @property
-    def job(self) -> Job:
+    def job(self) -> RenewalOptions:
         is_own_file = self.word_file is not None
         if not self.only_fills:
-            return Job(is_own_file=is_own_file)
+            return RenewalOptions(is_own_file=is_own_file)
         return template_job(self.words, self.year, is_own_file=is_own_file)
 
     @property
@@ -129,7 +129,7 @@ class Start:
         return document.reported_year(Basis.STATED) == self.year and not has_blanks
 
 
-def start_report(*, start: Start, by: Author) -> Report:
+def start_report(*, start: ReportStart, by: Author) -> Report:
     """A new report with its numbers counted. Raises NotAllowed, Refused, ValidationError."""
     start = _from_own_file(start)
     report = Report(
@@ -149,7 +149,7 @@ def start_report(*, start: Start, by: Author) -> Report:
     if start.earlier and start.earlier.place != report.place:
         raise NotAllowed(NotAllowed.__doc__)
     with snapshot():
-        scope = Scope(report.place, start.period, start.book, start.row)
+        scope = ReportScope(report.place, start.period, start.book, start.row)
         form = open_form(start.words, start.carried, scope, by)
         drafted = _initial_draft(start, form, scope, by)
         generated = {sentence.identity for sentence in sentences_of(drafted.draft)}
@@ -195,7 +195,7 @@ def _with_lists(
 
 
 @transaction.atomic
-def _store(report: Report, start: Start, drafted: DraftedPaper, by: Author) -> None:
+def _store(report: Report, start: ReportStart, drafted: DraftedPaper, by: Author) -> None:
     report.save()
     log_report_event(
         report, "add", by, {"name": report.name, "first": report.first, "last": report.last}
@@ -214,7 +214,7 @@ def _store(report: Report, start: Start, drafted: DraftedPaper, by: Author) -> N
         )
 
 
-def _from_own_file(start: Start) -> Start:
+def _from_own_file(start: ReportStart) -> ReportStart:
     """Return the start with the empty form in place of an earlier paper on it."""
     earlier = start.earlier
     if not (earlier and earlier.form_key and earlier.township == start.township):
@@ -238,11 +238,13 @@ def _from_own_file(start: Start) -> Start:
     )
 
 
-def _initial_draft(start: Start, form: OpenedForm, scope: Scope, by: Author) -> DraftedPaper:
+def _initial_draft(
+    start: ReportStart, form: OpenedForm, scope: ReportScope, by: Author
+) -> DraftedPaper:
     place = scope.place
     if start.written:
         return DraftedPaper(hide_in_draft(start.written, mask_id_numbers), recent_facts(scope))
-    facts = Facts(scope)
+    facts = ReportFacts(scope)
     if start.earlier:
         return _from_earlier(start.earlier, start.year, scope)
     if start.words:
@@ -255,7 +257,9 @@ def _initial_draft(start: Start, form: OpenedForm, scope: Scope, by: Author) -> 
             draft = with_shortcomings_marked(with_current_occasion(draft, facts))
         return DraftedPaper(draft, facts)
     if start.form == OTHER.slug:
-        sheet = Sheet.of_paper(described_form(start.about, start.book, start.requirement), scope)
+        sheet = CurrentFactSheet.of_paper(
+            described_form(start.about, start.book, start.requirement), scope
+        )
         sheet.require_records()
         return sheet.paper
     if start.form in BY_SLUG:
@@ -265,13 +269,13 @@ def _initial_draft(start: Start, form: OpenedForm, scope: Scope, by: Author) -> 
     return DraftedPaper(Draft((Paragraph("title", title),)), facts)
 
 
-def _from_earlier(report: Report, year: int, scope: Scope) -> DraftedPaper:
+def _from_earlier(report: Report, year: int, scope: ReportScope) -> DraftedPaper:
     form, earlier = BY_SLUG.get(report.form), earlier_of(report)
     if form and report.book:
         # Nothing of a paper on one record holds for another time.
         return draft_paper(form, replace(scope, row=report.row))
     scope = replace(scope, register_slug=report.book, row=report.row)
-    facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
+    facts = ReportFacts(replace(scope, period=period_for(form, scope)) if form else scope)
     draft = renew_report(facts.scope, year, earlier)
     draft = carry_over(earlier, draft, facts, None if form and form.books else form)
     return DraftedPaper(with_shortcomings_marked(draft) if report.year < year else draft, facts)

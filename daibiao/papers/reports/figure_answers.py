@@ -35,7 +35,7 @@ _BETWEEN_QUESTIONS = re.compile(
 
 
 @dataclass(frozen=True)
-class Value:
+class AnsweredValue:
     """`text` is empty where the registers give no value; `note` explains its `basis`."""
 
     figure: Figure
@@ -44,7 +44,7 @@ class Value:
     note: str = ""
 
     @classmethod
-    def of(cls, total: FigureResult) -> Value:
+    def of(cls, total: FigureResult) -> AnsweredValue:
         return cls(total.figure, format_value(total.value), total.basis, total.note)
 
     @property
@@ -59,7 +59,7 @@ class Value:
 
 
 @dataclass(frozen=True)
-class Answer:
+class FigureAnswer:
     """One figure if the question names it plainly (`is_sure`); else the likeliest, or none.
 
     `unclear_time` holds the words of a time that was not understood; `period` is then the year.
@@ -67,7 +67,7 @@ class Answer:
 
     question: str
     period: Period
-    values: tuple[Value, ...]
+    values: tuple[AnsweredValue, ...]
     is_sure: bool
     unclear_time: str = ""
 
@@ -77,12 +77,12 @@ class Answer:
         return f"{format_day(self.period.first)}至{format_day(last)}"
 
 
-def answer_questions(text: str, town: Township, year: int) -> list[Answer]:
+def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]:
     """Return an answer for each part of the text that names a figure or asks how many.
 
     A year or a part of one holds from where it is named. Plain words get no guesses.
     """
-    answers: list[Answer] = []
+    answers: list[FigureAnswer] = []
     period, unclear_time = None, ""
     for question in _split_questions(text):
         named = _read_time(question)
@@ -98,11 +98,11 @@ def answer_questions(text: str, town: Township, year: int) -> list[Answer]:
         if figures or HOW_MANY.search(named.rest):
             period = period or period_of(town, year)
             values = tuple(count_values(figures[:MAX_OFFERS], town, period))
-            answers.append(Answer(question, period, values, is_sure, unclear_time))
+            answers.append(FigureAnswer(question, period, values, is_sure, unclear_time))
     return answers
 
 
-def unanswered_parts(text: str, answers: Sequence[Answer]) -> list[str]:
+def unanswered_parts(text: str, answers: Sequence[FigureAnswer]) -> list[str]:
     """Return the parts of a message of several questions that were not understood as one."""
     answered = {answer.question for answer in answers}
     others = (part for part in _split_questions(text) if part not in answered)
@@ -146,19 +146,21 @@ def _period_meant(named: NamedPeriod, town: Township, year: int, earlier: Period
     return named.part_of(year) or period_of(town, year)
 
 
-def count_values(figures: Sequence[Figure], town: Township, period: Period) -> Iterator[Value]:
+def count_values(
+    figures: Sequence[Figure], town: Township, period: Period
+) -> Iterator[AnsweredValue]:
     totals = totals_of(town, period, figures) if figures else {}
-    return map(Value.of, totals.values())
+    return map(AnsweredValue.of, totals.values())
 
 
-def _in_context(figures: list[Figure], earlier: Sequence[Answer]) -> list[Figure]:
+def _in_context(figures: list[Figure], earlier: Sequence[FigureAnswer]) -> list[Figure]:
     """After 收了多少条, 办结多少 is asked of the same register."""
     before = earlier[-1].values[0].figure.source if earlier and earlier[-1].is_sure else None
     same = [figure for figure in figures if figure.source == before]
     return same if len(same) == 1 else figures
 
 
-def sentence_to_copy(answers: Sequence[Answer], town: Township) -> str:
+def sentence_to_copy(answers: Sequence[FigureAnswer], town: Township) -> str:
     """Return the sure answers as a reply, each with its days; nothing if none is sure."""
     by_days: dict[str, list[str]] = {}
     for answer in answers:

@@ -14,7 +14,7 @@ IN_BULK = "一并填上，没有逐个选"
 UNREAD_QUERY = "大模型写的查询没能采用，请选定或填写"
 
 
-class Linker(StrEnum):
+class LinkAuthor(StrEnum):
     """Who made a link, the strongest first."""
 
     CLERK = "clerk"
@@ -43,7 +43,7 @@ class Link:
     One that `is_in_bulk` was taken by one press for several places, and not chosen for its own.
     """
 
-    linker: Linker
+    linker: LinkAuthor
     operands: tuple[Operand, ...] = ()
     formula: str = ""
     has_filled: bool = field(default=False, compare=False)
@@ -57,7 +57,7 @@ NO_LINKS: Links = {}
 
 def load_links(stored: Mapping[str, Any]) -> dict[str, Link]:
     return {
-        place: Link(Linker(linker), tuple(Operand(*one) for one in operands), formula, *marks)
+        place: Link(LinkAuthor(linker), tuple(Operand(*one) for one in operands), formula, *marks)
         for place, (linker, operands, formula, *marks) in stored.items()
     }
 
@@ -80,10 +80,10 @@ def merge_links(earlier: Links, later: Links) -> dict[str, Link]:
     """
     merged = dict(earlier)
     for place, link in later.items():
-        is_chosen = place in earlier and earlier[place].linker is Linker.CLERK
-        if link.linker is Linker.PROGRAM:
+        is_chosen = place in earlier and earlier[place].linker is LinkAuthor.CLERK
+        if link.linker is LinkAuthor.PROGRAM:
             merged.pop(place, None)
-        elif link.linker is Linker.CLERK or not is_chosen:
+        elif link.linker is LinkAuthor.CLERK or not is_chosen:
             has_filled = link.has_filled or (place in earlier and earlier[place].has_filled)
             merged[place] = replace(link, has_filled=has_filled)
     return merged

@@ -14,7 +14,7 @@ QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
 
 
 @dataclass(frozen=True, kw_only=True)
-class Span:
+class ReportSpan:
     """`title` is how a report's title says it."""
 
     key: str
@@ -26,24 +26,24 @@ class Span:
     def is_term(self) -> bool:
         return self.key.startswith("term")
 
-    def cut(self, day: date) -> Span:
+    def cut(self, day: date) -> ReportSpan:
         """Return the span ending on `day` at the latest. Raises ValueError before its start."""
         return replace(self, period=Period(self.period.first, min(day, self.period.last)))
 
 
-def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[Span]:
+def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[ReportSpan]:
     """What a report of that year may speak of. `sessions` are the last days of the sessions."""
     title = f"{year}年"
-    yield Span(key="office", name=f"{title}统计期间", period=office, title=title)
+    yield ReportSpan(key="office", name=f"{title}统计期间", period=office, title=title)
     if Period.year(year) != office:
-        yield Span(key="year", name=f"{title}全年", period=Period.year(year), title=title)
+        yield ReportSpan(key="year", name=f"{title}全年", period=Period.year(year), title=title)
     yield from _between_sessions(year, sessions)
-    yield Span(key="h1", name="上半年", period=first_half(year), title=f"{title}上半年")
+    yield ReportSpan(key="h1", name="上半年", period=first_half(year), title=f"{title}上半年")
     second_half = Period(date(year, 7, 1), date(year, 12, 31))
-    yield Span(key="h2", name="下半年", period=second_half, title=f"{title}下半年")
+    yield ReportSpan(key="h2", name="下半年", period=second_half, title=f"{title}下半年")
     for number, name in enumerate(QUARTERS):
         full_title = f"{title}{name}"
-        yield Span(
+        yield ReportSpan(
             key=f"q{number + 1}",
             name=name,
             period=quarter(year, number),
@@ -51,16 +51,18 @@ def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[Sp
         )
 
 
-def month_spans(year: int) -> Iterator[Span]:
+def month_spans(year: int) -> Iterator[ReportSpan]:
     """The months, for which a county also collects figures."""
     for month in range(1, 13):
         days = Period(date(year, month, 1), date(year, month, monthrange(year, month)[1]))
-        yield Span(key=f"m{month}", name=f"{month}月", period=days, title=f"{year}年{month}月")
+        yield ReportSpan(
+            key=f"m{month}", name=f"{month}月", period=days, title=f"{year}年{month}月"
+        )
 
 
-def last_year_span(year: int, office: Period) -> Span:
+def last_year_span(year: int, office: Period) -> ReportSpan:
     """The office's whole period of `year`, offered beside the spans of the year after it."""
-    return Span(key="last-year", name=f"{year}年度", period=office, title=f"{year}年")
+    return ReportSpan(key="last-year", name=f"{year}年度", period=office, title=f"{year}年")
 
 
 def first_half(year: int) -> Period:
@@ -90,8 +92,8 @@ def describe_period(period: Period) -> str:
     return f"{format_day(period.first)}—{last}"
 
 
-def custom_span(first: date, last: date) -> Span:
-    return Span(
+def custom_span(first: date, last: date) -> ReportSpan:
+    return ReportSpan(
         key="own",
         name="自己定",
         period=Period(first, last),
@@ -99,19 +101,19 @@ def custom_span(first: date, last: date) -> Span:
     )
 
 
-def term_span(number: int, period: Period) -> Span:
+def term_span(number: int, period: Period) -> ReportSpan:
     """The years of one congress: what its presidium reports on to the next."""
     name = f"第{in_chinese(number)}届"
-    return Span(key=f"term{number}", name=f"{name}任期", period=period, title=name)
+    return ReportSpan(key=f"term{number}", name=f"{name}任期", period=period, title=name)
 
 
-def _between_sessions(year: int, sessions: Sequence[date]) -> Iterator[Span]:
+def _between_sessions(year: int, sessions: Sequence[date]) -> Iterator[ReportSpan]:
     """From the day after a session closed to the day before the next; the last one runs on."""
     ends = [*sorted(sessions), date(year, 12, 31) + timedelta(days=1)]
     for number, (closed, following) in enumerate(pairwise(ends)):
         first, last = closed + timedelta(days=1), following - timedelta(days=1)
         if first <= last and year in {first.year, last.year}:
-            yield Span(
+            yield ReportSpan(
                 key=f"session{number}",
                 name=f"{format_month(closed)}人代会到下一次"
                 if following in sessions

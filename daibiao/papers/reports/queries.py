@@ -18,9 +18,9 @@ from daibiao.figures.count import FigureResult
 from daibiao.figures.leads import Leads
 from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Cause, CheckedSentence, Verdict
+from daibiao.papers.reports.check_results import CheckedSentence, ProblemCause, ValueVerdict
 from daibiao.papers.reports.checking.borrowing.lookup import (
-    Borrowed,
+    BorrowedWords,
     find_borrowed,
     sentences_from_elsewhere,
 )
@@ -32,17 +32,17 @@ from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
-from daibiao.papers.reports.drafts.review import Review, review, text_to_bind
+from daibiao.papers.reports.drafts.review import DraftReview, review, text_to_bind
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.template_places import left_spans
-from daibiao.papers.reports.export.letterhead import Dress
-from daibiao.papers.reports.links import Linker, load_links
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
+from daibiao.papers.reports.links import LinkAuthor, load_links
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
-from daibiao.papers.reports.periods import Span, last_year_span, spans_of, term_span
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.periods import ReportSpan, last_year_span, spans_of, term_span
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import codes_to_count, name_figures
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.setting import TownSetting
@@ -54,8 +54,8 @@ from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
 from daibiao.papers.reports.writing.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts, is_prose
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts, is_prose
 from daibiao.papers.reports.writing.facts.totals_to_confirm import values_of, withheld_totals
 from daibiao.papers.reports.writing.facts.town_setting import held_sessions, town_setting
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
@@ -80,11 +80,16 @@ def wanted(
     `codes` may name parts, sums and lists. A county's are those of all its towns together; its
     text names no village or person by which a figure could be narrowed.
     """
-    return wanted_in(Scope(place, period), year, codes, text)
+    return wanted_in(ReportScope(place, period), year, codes, text)
 
 
 def wanted_in(
-    scope: Scope, year: int, codes: Iterable[str] = (), text: str = "", *, is_past: bool = False
+    scope: ReportScope,
+    year: int,
+    codes: Iterable[str] = (),
+    text: str = "",
+    *,
+    is_past: bool = False,
 ) -> ReportContext:
     """Return the same for a paper of any scope; one that `is_past` is an earlier year's."""
     names = load_place_names(scope.place, scope.period) if text else {}
@@ -92,7 +97,7 @@ def wanted_in(
 
 
 def _context(
-    scope: Scope,
+    scope: ReportScope,
     year: int,
     codes: Iterable[str],
     given: str,
@@ -145,7 +150,7 @@ def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int)
     return list(codes)
 
 
-def asked_in(text: str, town: TownSetting, bindings: Sequence[Binding]) -> Iterator[str]:
+def asked_in(text: str, town: TownSetting, bindings: Sequence[NumberBinding]) -> Iterator[str]:
     """Yield the codes that a text needs: settled figures, offers and the parts of rates."""
     yield from codes_to_count(bindings)
     if text and town.remembered:
@@ -247,17 +252,17 @@ def earlier_of(report: Report) -> EarlierReport:
 
 
 def wanted_of(
-    report: Report, codes: Iterable[str] = (), facts: Facts | None = None
+    report: Report, codes: Iterable[str] = (), facts: ReportFacts | None = None
 ) -> ReportContext:
     """Every figure, and the parts of figures and the records that the report or `codes` name."""
-    facts = facts or recent_facts(Scope.of_report(report))
+    facts = facts or recent_facts(ReportScope.of_report(report))
     checked = check_report(report, facts)
     context = wanted_for_draft(draft_of_report(report), facts, report.year, codes, checked)
     agreeing = frozenset(
         (one.start + value.start, one.start + value.end)
         for one in _check_with_carried(report, facts)[0]
         for value in one.values
-        if value.verdict is Verdict.AGREES and value.facts
+        if value.verdict is ValueVerdict.AGREES and value.facts
     )
     unrecorded = (*context.unrecorded, *(one.finding for one in borrowed_in(report, facts)))
     return replace(
@@ -269,14 +274,14 @@ def wanted_of(
     )
 
 
-def borrowed_in(report: Report, facts: Facts) -> list[Borrowed]:
+def borrowed_in(report: Report, facts: ReportFacts) -> list[BorrowedWords]:
     """Return the words from a template, an earlier report or a model that the records lack."""
     draft, source = draft_of_report(report), PaperSource.load(report.source)
     sentences = sentences_from_elsewhere(draft, stored_notes(report.paragraphs), source)
     return find_borrowed(draft, facts, sentences, source.writer)
 
 
-def check_report(report: Report, facts: Facts) -> tuple[CheckedSentence, ...]:
+def check_report(report: Report, facts: ReportFacts) -> tuple[CheckedSentence, ...]:
     """Check the sentences that a person or a model wrote against their facts.
 
     A sentence that was carried over from another paper is among them if one of its values differs
@@ -287,7 +292,7 @@ def check_report(report: Report, facts: Facts) -> tuple[CheckedSentence, ...]:
 
 
 def _check_with_carried(
-    report: Report, facts: Facts
+    report: Report, facts: ReportFacts
 ) -> tuple[Sequence[CheckedSentence], Collection[str]]:
     """Return all sentences that were checked, and the identities of those written here."""
     draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
@@ -306,9 +311,9 @@ def _check_with_carried(
 
 
 def _needs_reading(carried: CheckedSentence) -> bool:
-    has_remark = any(problem.cause is Cause.SECOND_READER for problem in carried.problems)
+    has_remark = any(problem.cause is ProblemCause.SECOND_READER for problem in carried.problems)
     return has_remark or any(
-        value.verdict is Verdict.DIFFERS or value.linker is not Linker.PROGRAM
+        value.verdict is ValueVerdict.DIFFERS or value.linker is not LinkAuthor.PROGRAM
         for value in carried.values
     )
 
@@ -337,7 +342,7 @@ def _second_readings(report: Report) -> dict[str, str]:
 
 def wanted_for_draft(
     draft: Draft,
-    facts: Facts,
+    facts: ReportFacts,
     year: int,
     codes: Iterable[str] = (),
     checked: tuple[CheckedSentence, ...] = (),
@@ -356,13 +361,13 @@ def wanted_for_draft(
     )
 
 
-def chip_values_of(report: Report, facts: Facts) -> ReportContext:
+def chip_values_of(report: Report, facts: ReportFacts) -> ReportContext:
     """Return what the report's chips should say now, without reading its typed numbers."""
     return _with_chips(draft_of_report(report), facts, report.year, (), "")
 
 
 def _with_chips(
-    draft: Draft, facts: Facts, year: int, codes: Iterable[str], text: str
+    draft: Draft, facts: ReportFacts, year: int, codes: Iterable[str], text: str
 ) -> ReportContext:
     named = [*(placed.chip.code for placed in draft.chips), *codes]
     counted = _context(facts.scope, year, named, text, facts.town_names if text else {})
@@ -378,7 +383,7 @@ def kept_of(report: Report) -> dict[str, KeptFinding]:
     return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
 
 
-def review_of(report: Report, counted: ReportContext | None = None) -> Review:
+def review_of(report: Report, counted: ReportContext | None = None) -> DraftReview:
     """Review the stored report against the current registers."""
     draft = draft_of_report(report)
     return review(
@@ -390,7 +395,7 @@ def review_of(report: Report, counted: ReportContext | None = None) -> Review:
     )
 
 
-def spans(township: Township, year: int, office: Period) -> list[Span]:
+def spans(township: Township, year: int, office: Period) -> list[ReportSpan]:
     """Return the periods that a report of that year can cover, the office's own first."""
     days = (
         held_sessions(township)
@@ -422,8 +427,8 @@ def places_of(place: Township | County) -> dict[Holds, list[str]]:
     }
 
 
-def dress_of(paper: Report | Edition) -> Dress:
-    return Dress(**paper.dress)
+def dress_of(paper: Report | Edition) -> ReportLetterhead:
+    return ReportLetterhead(**paper.dress)
 
 
 def is_borrowed(template: Template) -> bool:

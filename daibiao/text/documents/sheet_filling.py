@@ -10,7 +10,7 @@ from decimal import Decimal
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import UnreadableFile
 from daibiao.lib.sheets.cell_writer import Number, Percentage, set_cells
-from daibiao.lib.sheets.row_insertion import Insertion, insert_rows
+from daibiao.lib.sheets.row_insertion import RowInsertion, insert_rows
 from daibiao.lib.sheets.sheet_xml import STYLES, EditedWorkbook, edit_workbook, sheet_data
 from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.blanks import BLANK, is_spare_row
@@ -47,7 +47,7 @@ def fill_workbook(
         by_line[bisect_right(starts, one.start) - 1].append(one)
     runs = [(_spare_rows(lines, bisect_right(starts, one.start) - 1), one) for one in lists]
     insertions = [
-        Insertion(run[0].sheet, run[0].row + 1, run[-1].row + 1, len(one.rows) - len(run))
+        RowInsertion(run[0].sheet, run[0].row + 1, run[-1].row + 1, len(one.rows) - len(run))
         for run, one in runs
         if len(one.rows) > len(run)
     ]

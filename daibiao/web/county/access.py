@@ -20,7 +20,7 @@ from daibiao.county.models import Circular
 from daibiao.county.queries import collections_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.periods import Span, month_spans, spans_of
+from daibiao.papers.reports.periods import ReportSpan, month_spans, spans_of
 from daibiao.papers.reports.writing.totals.reporting_year import most_reported_year
 from daibiao.web.identity import NoDesk, get_user_scope
 
@@ -46,7 +46,7 @@ class CountyContext:
     years: tuple[int, ...]
     year: int
     period: Period
-    spans: tuple[Span, ...] = ()
+    spans: tuple[ReportSpan, ...] = ()
     wrong: str = ""
 
     @property
@@ -59,7 +59,7 @@ class CountyContext:
         return [*collections_of(self.county).defer("words")]
 
     @property
-    def span(self) -> Span | None:
+    def span(self) -> ReportSpan | None:
         return next((span for span in self.spans if span.period == self.period), None)
 
     @property
@@ -117,7 +117,7 @@ def _chosen_year(request: HttpRequest, periods: dict[int, Period]) -> int | None
     return chosen if chosen in periods else None
 
 
-def _chosen_span(request: HttpRequest, spans: Sequence[Span], usual: Period) -> Period:
+def _chosen_span(request: HttpRequest, spans: Sequence[ReportSpan], usual: Period) -> Period:
     """Return the period from the chosen first day on. A chosen span also sets the cut-off day."""
     # The calendar year is listed only where it is not the usual period.
     by_key = {"year": spans[0]} | {one.key: one for one in spans}

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import reports_of, reports_of_other_years
@@ -32,7 +32,7 @@ USUAL = "usual"
 BLANK = "blank"
 
 
-class NewReportForm(forms.Form):
+class NewCountyReportForm(forms.Form):
     """`source` is a file, the usual form, a blank page, or a report of the county by its key."""
 
     source = forms.CharField(required=False)
@@ -84,9 +84,9 @@ class NewReportForm(forms.Form):
         self.form = "county"
         return "", SourceStructure()
 
-    def start(self) -> Start:
+    def start(self) -> ReportStart:
         cleaned = self.cleaned_data
-        return Start(
+        return ReportStart(
             county=self.here.county,
             year=cleaned["last"].year,
             period=Period(cleaned["first"], cleaned["last"]),
@@ -103,7 +103,7 @@ class NewReportForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_reports(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    form = NewReportForm(posted_data(request), request.FILES or None, here=office)
+    form = NewCountyReportForm(posted_data(request), request.FILES or None, here=office)
     if request.method == "POST" and form.is_valid():
         start = form.start()
         created = start_report(start=start, by=office.author)

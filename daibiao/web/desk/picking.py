@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.stories.hints import Hint, HintKind
-from daibiao.papers.reports.writing.stories.sources import Source
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.stories.hints import HintKind, PrivacyHint
+from daibiao.papers.reports.writing.stories.sources import StorySource
 from daibiao.text.prose.segmentation import STATEMENT
 
 HINT_TITLES = {
@@ -37,13 +37,13 @@ class PickableText:
     into: str = ""
 
 
-def highlighted(text: str, facts: Facts) -> list[Words]:
+def highlighted(text: str, facts: ReportFacts) -> list[Words]:
     return _split(text, 0, len(text), facts.hints_in(text))
 
 
 def pickable(
-    source: Source,
-    facts: Facts,
+    source: StorySource,
+    facts: ReportFacts,
     into: str = "",
     origins: Mapping[str, str] | None = None,
     *,
@@ -79,7 +79,7 @@ def _mark_origin(sentences: list[list[Words]], words: str, name: str) -> None:
                 return
 
 
-def _split(text: str, start: int, end: int, hints: Sequence[Hint]) -> list[Words]:
+def _split(text: str, start: int, end: int, hints: Sequence[PrivacyHint]) -> list[Words]:
     words, at = [], start
     for hint in hints:
         if start <= hint.start and hint.end <= end:

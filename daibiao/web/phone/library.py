@@ -13,7 +13,7 @@ from daibiao.core.registers.actions import save
 from daibiao.lib.laws import ARTICLES
 from daibiao.office.dossier.models import Acknowledgement, Handout, Response
 from daibiao.papers.meetings.catalogue import Section
-from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.drafts import MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.versions import PaperState, paper_states
 from daibiao.records.events.models import Event, EventKind
@@ -114,7 +114,7 @@ def _issued_papers(event: Event) -> dict[str, PaperState]:
 
 def _paper_context(state: PaperState) -> dict[str, object]:
     """Return the last issued text: changes that the office has not issued are not shown."""
-    draft = Draft(**state.versions[-1].content)
+    draft = MeetingDraft(**state.versions[-1].content)
     blocks = [
         (
             block.text,

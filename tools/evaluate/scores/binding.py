@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from daibiao.papers.reports.reader.paper import name_figures
-from daibiao.papers.reports.reader.setting import Frame, TownSetting
+from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
 from daibiao.text.prose.document import parse
 from tests.support import blanks
 from tests.support.labelled import Label, Labelled, labelled_in
@@ -54,7 +54,7 @@ def tally(paper: Labelled) -> Iterator[str]:
     yield from ("answerable" for label in paper.labels if label.is_whole)
     is_whole_paper = len(paper.text) > MIN_CHARS_OF_A_PAPER
     year = parse(paper.text).reported_year() if is_whole_paper else YEAR_OF_EXCERPTS
-    for binding in name_figures(paper.text, TownSetting(frame=Frame(year=year))):
+    for binding in name_figures(paper.text, TownSetting(frame=CountedYears(year=year))):
         if (label := paper.at(binding.slot)) is None:
             continue
         are_right = [_is_right(label, code) for code in binding.codes]

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.check_results import ProblemLevel
 from tools.evaluate.scores.share import Share
 from tools.evaluate.speeches.samples import DEVELOPED_ON, in_their_towns, trial_of
 
@@ -14,7 +14,7 @@ def measure() -> Iterator[Share]:
         trials = [*map(trial_of, DEVELOPED_ON)]
         for has_marks, way in ((True, "with marks"), (False, "without marks")):
             true = [one for trial in trials for one in trial.check_true(has_marks=has_marks)]
-            for level, bound in ((Level.ERROR, 0.0), (Level.LOOK, 0.08)):
+            for level, bound in ((ProblemLevel.ERROR, 0.0), (ProblemLevel.LOOK, 0.08)):
                 alarms = [(one.text, one.problems) for one in true if one.level is level]
                 name = f"true sentences {way}, {level}"
                 yield Share(name, len(alarms), len(true), at_most=bound, details=alarms)

@@ -10,7 +10,7 @@ import argparse
 from collections import Counter
 
 from tests.support.standalone import FOLDER
-from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.check_results import ProblemLevel
 from tests.clock import DEFAULT_DAY, clock_on
 from tools.evaluate.speeches.samples import DEVELOPED_ON, SET_ASIDE, in_their_towns, trial_of
 from tools.evaluate.speeches.trial import Outcome, Trial
@@ -43,7 +43,7 @@ def _measure(
     name: str, trial: Trial, args: argparse.Namespace, *, has_marks: bool
 ) -> list[Outcome]:
     true = trial.check_true(has_marks=has_marks)
-    errors, looks = (sum(sentence.level is level for sentence in true) for level in Level)
+    errors, looks = (sum(sentence.level is level for sentence in true) for level in ProblemLevel)
     outcomes = [*trial.check_changes(has_marks=has_marks, share=args.share)]
     shown, wrong = sum(o.is_shown for o in outcomes), sum(o.is_error for o in outcomes)
     marks = "yes" if has_marks else "no"

@@ -10,15 +10,15 @@ from rapidfuzz import fuzz, process
 
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
-from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.period_records import PeriodRecords
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.answer import read_answer
-from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
 from daibiao.papers.reports.writing.sheet.period_facts import period_facts
 from tools.evaluate.speeches.changes import Change, changes_of
 
@@ -41,7 +41,7 @@ class Trial:
     def __init__(self, stem: Path, year: int) -> None:
         code, _, form = stem.name.partition("-")
         town = Township.objects.get(code=code)
-        sheet = Sheet.of_paper(BY_SLUG[form], Scope(town, period_of(town, year)))
+        sheet = CurrentFactSheet.of_paper(BY_SLUG[form], ReportScope(town, period_of(town, year)))
         self._book = PeriodRecords.of(sheet.paper.facts).book
         request = stem.with_suffix(".request.txt").read_text("utf-8")
         # The numbers of today's sheet may be others, so each fact is found again by its words.
@@ -49,7 +49,7 @@ class Trial:
         entries, self._facts = {}, {}
         for number, text in _FACT.findall(request):
             key = process.extract(text, today, scorer=fuzz.ratio, limit=1)[0][2]
-            entries[int(number)], self._facts[key] = Entry(int(number), key), text
+            entries[int(number)], self._facts[key] = FactSheetEntry(int(number), key), text
         answer = stem.with_suffix(".answer.txt").read_text("utf-8")
         paper = read_answer(answer, entries, sheet.paper.draft, self._book, PASTED)
         self._draft = paper.draft

@@ -4,12 +4,14 @@ import pytest
 
 from daibiao.lib.sheets import NotAWorkbook, read_bytes
 from daibiao.lib.sheets.model import Sheet
-from daibiao.lib.sheets.ocr import Word, build_sheet, is_askew
+from daibiao.lib.sheets.ocr import RecognisedWord, build_sheet, is_askew
 from daibiao.lib.sheets.sign_in import find_signatures
 
 
-def word(left: float, top: float, text: str, sure: float = 0.99, width: float = 0) -> Word:
-    return Word(left, top, left + (width or 20 * len(text)), top + 20, text, sure)
+def word(
+    left: float, top: float, text: str, sure: float = 0.99, width: float = 0
+) -> RecognisedWord:
+    return RecognisedWord(left, top, left + (width or 20 * len(text)), top + 20, text, sure)
 
 
 TITLE = word(150, 0, "群众意见登记簿")

@@ -17,23 +17,23 @@ from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of, stored_notes
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper, draft_paper
 from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.models import UNSORTED_NEWS, FactSheet, RecordNote, Report
 from daibiao.papers.reports.writing.facts.material import state_facts
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import described_form, is_described
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper, read_answer
-from daibiao.papers.reports.writing.sheet.cases import Case
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
 from daibiao.papers.reports.writing.sheet.cleared_news import release_news
 from daibiao.papers.reports.writing.sheet.entries import (
     DECLINED,
-    Entry,
+    FactSheetEntry,
     dump_entries,
     load_entries,
     renumbered,
@@ -41,16 +41,16 @@ from daibiao.papers.reports.writing.sheet.entries import (
 )
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.left_out_items import with_items_left_out
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.past_report import PastReport, find_past_report
 from daibiao.papers.reports.writing.sheet.request import (
-    Commission,
     NumberedFact,
+    WritingBrief,
     day_of_speech,
     request_text,
     usual_line,
 )
-from daibiao.papers.reports.writing.sheet.selection import Offer, offers_for
+from daibiao.papers.reports.writing.sheet.selection import OfferedFact, offers_for
 
 PASTED = "大模型"  # the name of a model whose answer was pasted
 MAX_PROPOSED_CASES = 12  # of each register
@@ -61,7 +61,7 @@ class NoSheet(Refused):
     """The paper has no sheet, or can have none."""
 
 
-def form_of(report: Report) -> ReportForm | None:
+def form_of(report: Report) -> PaperOutline | None:
     """Return the form by which a model writes the report; one begun from a file has the usual."""
     if report.is_described:
         return described_form(report.about, report.book, report.requirement)
@@ -80,7 +80,7 @@ class HeldWords:
 
 
 @dataclass
-class Sheet:
+class CurrentFactSheet:
     """A paper's facts as the records are now, with the numbers that are stored for them.
 
     `stored` is unsaved until `make_sheet` has run. `also_chosen` are the keys of cases that leave
@@ -88,16 +88,16 @@ class Sheet:
     that has an outline; a described one has them in its form.
     """
 
-    form: ReportForm
+    form: PaperOutline
     paper: DraftedPaper
     stored: FactSheet
     also_chosen: Collection[str] = ()
     line: str = ""
     told: str = ""
-    _gate: tuple[object, Outgoing] | None = field(default=None, init=False, repr=False)
+    _gate: tuple[object, OutgoingFilter] | None = field(default=None, init=False, repr=False)
 
     @classmethod
-    def of_paper(cls, form: ReportForm, scope: Scope) -> Sheet:
+    def of_paper(cls, form: PaperOutline, scope: ReportScope) -> CurrentFactSheet:
         """Raises NoSheet, NoSuchRecord."""
         if form.slug == _WITHOUT_PROSE:
             raise NoSheet("统计表只有数字，不用请大模型起草。")
@@ -115,8 +115,8 @@ class Sheet:
         return cls(form, paper, FactSheet.objects.filter(**fields).first() or FactSheet(**fields))
 
     @classmethod
-    def of_report(cls, report: Report) -> Sheet:
-        sheet = cls.of_paper(form_of(report) or BY_SLUG[report.form], Scope.of_report(report))
+    def of_report(cls, report: Report) -> CurrentFactSheet:
+        sheet = cls.of_paper(form_of(report) or BY_SLUG[report.form], ReportScope.of_report(report))
         sheet.line, sheet.told = report.about, report.requirement
         return sheet
 
@@ -129,19 +129,19 @@ class Sheet:
         return find_past_report(self.stored.past_report, self.paper.facts.scope)
 
     @property
-    def entries(self) -> list[Entry]:
+    def entries(self) -> list[FactSheetEntry]:
         return with_items_left_out(load_entries(self.stored.entries), self.book)
 
     @property
-    def outgoing(self) -> Outgoing:
+    def outgoing(self) -> OutgoingFilter:
         """The gate for the present choices. It keeps what it has worded until they change."""
         choices = (self.stored.entries, self.also_chosen)
         if self._gate is None or self._gate[0] != choices:
-            earlier = self._gate[1] if self._gate else Outgoing(self.book)
+            earlier = self._gate[1] if self._gate else OutgoingFilter(self.book)
             self._gate = choices, earlier.with_choices(self.entries, self.also_chosen)
         return self._gate[1]
 
-    def offers(self, *, with_others: bool = False) -> list[Offer]:
+    def offers(self, *, with_others: bool = False) -> list[OfferedFact]:
         """Return the facts in their order; those that the clerk has added are always among them."""
         with_others |= any(entry.choice for entry in self.entries)
         return offers_for(self.form, self.paper.draft, self.book, with_others=with_others)
@@ -153,10 +153,10 @@ class Sheet:
         if not (has_records or any(note.material for note in self.paper.facts.notes.values())):
             raise NoSheet("这段时间还没有记录，请先登记活动、放进信息稿，或者换一段时间。")
 
-    def is_current(self, offers: list[Offer]) -> bool:
+    def is_current(self, offers: list[OfferedFact]) -> bool:
         return bool(self.stored.pk) and renumbered(self.entries, offers) == self.entries
 
-    def numbered(self, offers: list[Offer]) -> list[NumberedFact]:
+    def numbered(self, offers: list[OfferedFact]) -> list[NumberedFact]:
         """Return the facts that leave the office."""
         numbers = {entry.key: entry.number for entry in self.entries if entry.is_sent}
         sent = (offer for offer in offers if offer.fact.key in numbers)
@@ -179,12 +179,12 @@ class Sheet:
         )
         return self.book.words("（{$as_of}）") if is_open else ""
 
-    def cases(self, offers: list[Offer]) -> list[Case]:
+    def cases(self, offers: list[OfferedFact]) -> list[OutgoingCase]:
         """Return every case that the clerk may choose, the weightiest first."""
         outgoing, by_weight = self.outgoing, sorted(offers, key=lambda offer: offer.weight)
         return [case for offer in by_weight if (case := outgoing.case(offer.fact))]
 
-    def proposed_cases(self, offers: list[Offer]) -> list[Case]:
+    def proposed_cases(self, offers: list[OfferedFact]) -> list[OutgoingCase]:
         """Return the few that the program would tell."""
         cases = self.cases([offer for offer in offers if offer.is_taken])
         taken: Counter[str] = Counter()
@@ -195,7 +195,7 @@ class Sheet:
                 proposed.append(case)
         return proposed
 
-    def held_back(self, offers: list[Offer], viewer: Author) -> list[HeldWords]:
+    def held_back(self, offers: list[OfferedFact], viewer: Author) -> list[HeldWords]:
         """Return what the sheet's facts lack; of news items only for who may read originals."""
         outgoing, facts = self.outgoing, self.paper.facts
         keys = outgoing.sent_keys
@@ -217,20 +217,20 @@ class Sheet:
         absent = (replace(one, words=_not_sent(one.words, request)) for one in held)
         return [*{one.words: one for one in absent if one.words}.values()]
 
-    def opening_line(self, offers: list[Offer]) -> str:
+    def opening_line(self, offers: list[OfferedFact]) -> str:
         """Return the clerk's line on the paper, or else the one that its kind fills in."""
         if is_described(self.form):
             return self.form.about
         if self.line:
             return self.line
         unread = sum(len(one.material) for one in self._unread_news)  # the page has them ticked
-        length = Length(self.stored.length)
+        length = ParagraphLength(self.stored.length)
         return usual_line(self.form, length, self.numbered(offers), self.book, unread)
 
-    def request(self, offers: list[Offer]) -> str:
-        length = Length(self.stored.length)
+    def request(self, offers: list[OfferedFact]) -> str:
+        length = ParagraphLength(self.stored.length)
         past = self.past_report if self.past_report and self.past_report.is_ticked else None
-        commission = Commission(self.form, self.paper.draft, length, self.line, self.told, past)
+        commission = WritingBrief(self.form, self.paper.draft, length, self.line, self.told, past)
         return request_text(commission, self.numbered(offers), self.outgoing)
 
     def read(self, answer: str, model: str = PASTED, draft: Draft | None = None) -> AnsweredPaper:
@@ -245,7 +245,7 @@ class Sheet:
         return replace(paper, draft=linked, notes=notes)
 
     @property
-    def citable(self) -> dict[int, Entry]:
+    def citable(self) -> dict[int, FactSheetEntry]:
         """By number. What the clerk left out must not reach the second reader by a citation."""
         return {entry.number: entry for entry in self.entries if entry.choice is not False}
 
@@ -272,23 +272,23 @@ def _not_sent(words: str, request: str) -> str:
     return "。".join(one for one in statements if one.rpartition("：")[2] not in request)
 
 
-def outgoing_of(report: Report) -> Outgoing:
+def outgoing_of(report: Report) -> OutgoingFilter:
     """Return what every request about this report may hold."""
     if form_of(report):
-        outgoing = Sheet.of_report(report).outgoing
+        outgoing = CurrentFactSheet.of_report(report).outgoing
     else:
-        outgoing = Outgoing(FactBook(recent_facts(Scope.of_report(report))))
+        outgoing = OutgoingFilter(FactBook(recent_facts(ReportScope.of_report(report))))
     return outgoing.with_draft(from_stored(report.paragraphs), stored_notes(report.paragraphs))
 
 
 def make_sheet(
     *,
-    sheet: Sheet,
+    sheet: CurrentFactSheet,
     by: Author,
-    length: Length | None = None,
+    length: ParagraphLength | None = None,
     ticked: Collection[str] | None = None,
     cases: Collection[str] | None = None,
-) -> list[Offer]:
+) -> list[OfferedFact]:
     """Number today's facts, store the numbers and return the offers. Raises NotAllowed.
 
     `ticked` are the keys of all facts that the clerk wants on it, if she has chosen, and
@@ -331,7 +331,7 @@ def describe_again(*, report: Report, line: str, requirement: str, by: Author) -
     Raises NotAllowed, Refused.
     """
     report.must_be_written_by(by)
-    old = Sheet.of_report(report)
+    old = CurrentFactSheet.of_report(report)
     usual = "" if report.is_described else replace(old, line="").opening_line(old.offers())
     form = described_form(line.strip() or usual, report.book, requirement)
     # The usual line is not stored, so that it follows the session's day and the speaker.
@@ -341,14 +341,16 @@ def describe_again(*, report: Report, line: str, requirement: str, by: Author) -
         # The title, the check and the facts' "as of" all take the day from this one statement.
         state_facts(scope=old.paper.facts.scope, values={"speech.day": day}, by=by)
     report.refresh_from_db()
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     if not sheet.stored.pk:
         sheet.stored.entries, sheet.stored.length = old.stored.entries, old.stored.length
         sheet.stored.past_report = old.stored.past_report
     make_sheet(sheet=sheet, by=by)
 
 
-def _case_choices(sheet: Sheet, offers: list[Offer], marks: Collection[str]) -> dict[str, str]:
+def _case_choices(
+    sheet: CurrentFactSheet, offers: list[OfferedFact], marks: Collection[str]
+) -> dict[str, str]:
     cases, outgoing = sheet.cases(offers), sheet.outgoing
     if not {case.mark for case in cases}.issuperset(marks):
         raise Refused("勾选的事例刚有改动，没有保存。请看过现在的文字再勾选。")
@@ -357,7 +359,7 @@ def _case_choices(sheet: Sheet, offers: list[Offer], marks: Collection[str]) -> 
 
 
 @transaction.atomic
-def clear_news(*, sheet: Sheet, keys: Collection[int], by: Author) -> None:
+def clear_news(*, sheet: CurrentFactSheet, keys: Collection[int], by: Author) -> None:
     """Record that the clerk has read these news items as they would leave. Raises NotAllowed."""
     waiting = {one.pk: one for one in sheet.uncleared_news(by)}
     for key in keys:

@@ -9,18 +9,22 @@ from daibiao.core.people.visibility import may_see_all
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.hidden_names import remember_answers
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, describe_again, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import (
+    CurrentFactSheet,
+    describe_again,
+    make_sheet,
+)
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
 from daibiao.papers.reports.writing.facts.material import save_note
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
-    Corrections,
+    MaskingChoices,
     release_news,
 )
 from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord, doubtful_words, text_mark
 from daibiao.papers.reports.writing.sheet.fact_book import is_item_key
-from daibiao.papers.reports.writing.sheet.selection import Offer
+from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 
 
 @dataclass(frozen=True)
@@ -42,7 +46,7 @@ class ListedItem:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Choices:
+class RequestChoices:
     """The page as she sent it. `items`, `facts` and `cases` are the ticked marks and keys.
 
     Of the `listed_words`, the `masked_words` were ticked; `more_words` she typed. `parts` has the
@@ -61,7 +65,9 @@ class Choices:
     with_past_report: bool = False
 
 
-def list_items(sheet: Sheet, offers: Sequence[Offer], viewer: Author) -> list[ListedItem]:
+def list_items(
+    sheet: CurrentFactSheet, offers: Sequence[OfferedFact], viewer: Author
+) -> list[ListedItem]:
     """Return the items, the unread first. Those are ticked, but none on a person in need."""
     book, sent = sheet.book, sheet.outgoing.sent_keys
     unread = []
@@ -81,7 +87,10 @@ def list_items(sheet: Sheet, offers: Sequence[Offer], viewer: Author) -> list[Li
 
 
 def list_words(
-    sheet: Sheet, offers: Sequence[Offer], items: Iterable[ListedItem], viewer: Author
+    sheet: CurrentFactSheet,
+    offers: Sequence[OfferedFact],
+    items: Iterable[ListedItem],
+    viewer: Author,
 ) -> list[DoubtfulWord]:
     """Return each possible name in the texts and cases once; only the clerk may read them."""
     town, lines = sheet.paper.facts.scope.town, sheet.outgoing.lines
@@ -98,7 +107,12 @@ def list_words(
 
 
 def save_choices(
-    *, report: Report, sheet: Sheet, offers: Sequence[Offer], choices: Choices, by: Author
+    *,
+    report: Report,
+    sheet: CurrentFactSheet,
+    offers: Sequence[OfferedFact],
+    choices: RequestChoices,
+    by: Author,
 ) -> None:
     """Store the whole page, or nothing of it. `sheet` and `offers` are as the page showed them.
 
@@ -127,10 +141,10 @@ def save_choices(
             remember_answers(town=report.township, answers=remembered, by=by)
             for item in items:
                 _save_item(item, choices, answers, by)
-    make_sheet(sheet=Sheet.of_report(report), by=by)
+    make_sheet(sheet=CurrentFactSheet.of_report(report), by=by)
 
 
-def _answers(words: Iterable[DoubtfulWord], choices: Choices) -> dict[str, bool]:
+def _answers(words: Iterable[DoubtfulWord], choices: RequestChoices) -> dict[str, bool]:
     """Return whether each word is masked, for those that she was asked or has changed."""
     ticks = {word: word.text in choices.masked_words for word in words}
     return {
@@ -142,10 +156,10 @@ def _answers(words: Iterable[DoubtfulWord], choices: Choices) -> dict[str, bool]
 
 
 def _save_ticks(
-    sheet: Sheet,
-    offers: Sequence[Offer],
+    sheet: CurrentFactSheet,
+    offers: Sequence[OfferedFact],
     items: Iterable[ListedItem],
-    choices: Choices,
+    choices: RequestChoices,
     answers: Mapping[str, bool],
     by: Author,
 ) -> None:
@@ -165,7 +179,9 @@ def _save_ticks(
     make_sheet(sheet=sheet, by=by, ticked=ticked, cases=choices.cases)
 
 
-def _save_item(item: ListedItem, choices: Choices, answers: Mapping[str, bool], by: Author) -> None:
+def _save_item(
+    item: ListedItem, choices: RequestChoices, answers: Mapping[str, bool], by: Author
+) -> None:
     corrections = _corrected(item.news, choices, answers)
     part = item.note.part if item.has_record else choices.parts.get(item.note.pk, item.note.part)
     is_released = item.note.is_released or item.mark in choices.items
@@ -181,7 +197,9 @@ def _save_item(item: ListedItem, choices: Choices, answers: Mapping[str, bool], 
         save_note(note=note, by=by)
 
 
-def _corrected(news: ClearedNews, choices: Choices, answers: Mapping[str, bool]) -> Corrections:
+def _corrected(
+    news: ClearedNews, choices: RequestChoices, answers: Mapping[str, bool]
+) -> MaskingChoices:
     """Return the text's corrections with her answers on its words, and the words that she typed."""
     own = {name.text: answers[name.text] for name in news.names if name.text in answers}
     own |= {word: True for word in choices.more_words if word in news.original}

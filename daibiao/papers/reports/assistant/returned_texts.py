@@ -10,16 +10,16 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
-from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, form_of
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet, form_of
 from daibiao.papers.reports.assistant.revision_orders import last_order
 from daibiao.papers.reports.assistant.revisions.chip_restore import (
-    Revision,
+    RevisedParagraph,
     apply_revisions,
     relink,
 )
 from daibiao.papers.reports.assistant.revisions.comparison import (
-    Change,
-    Comparison,
+    DraftComparison,
+    ParagraphChange,
     compare,
     lines_of,
     tie_to_conflicts,
@@ -27,7 +27,7 @@ from daibiao.papers.reports.assistant.revisions.comparison import (
 from daibiao.papers.reports.assistant.revisions.matching import likeness
 from daibiao.papers.reports.assistant.revisions.order import RevisionOrder, fingerprints_of
 from daibiao.papers.reports.assistant.revisions.outline import spoken_length
-from daibiao.papers.reports.assistant.revisions.placeholders import Placeholders
+from daibiao.papers.reports.assistant.revisions.placeholders import PrivacyPlaceholders
 from daibiao.papers.reports.assistant.revisions.text_comparison import (
     NotPlaced,
     compare_text,
@@ -48,7 +48,7 @@ from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.papers.reports.editing.authorship import has_sentences_by_model
 from daibiao.papers.reports.editing.storage import (
-    Conflict,
+    DraftConflict,
     UndoableAction,
     store_fields,
     write_draft,
@@ -60,7 +60,7 @@ from daibiao.papers.reports.models import Report, WordExport
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.headings import kinds_within, with_headings_below_parts
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
@@ -105,7 +105,7 @@ def remember_export(report: Report, word_file: bytes) -> None:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Origin:
+class TextOrigin:
     """The `part` that a text is meant for, its `model`, and the `order` that it answers."""
 
     part: range | None = None
@@ -113,7 +113,7 @@ class Origin:
     order: RevisionOrder | None = None
 
 
-def compare_file(report: Report, file: bytes, origin: Origin) -> Comparison:
+def compare_file(report: Report, file: bytes, origin: TextOrigin) -> DraftComparison:
     """Return the changes and comments in a file. Raises Refused.
 
     An edited export is merged three ways, so the clerk's later edits stay. Any other file is text.
@@ -161,7 +161,7 @@ def _export_behind(returned: Sequence[str], report: Report) -> list[str] | None:
     return exported if max(ratios) >= needed else None
 
 
-def _as_note(comment: Comment, draft: Draft, comparison: Comparison) -> MarginNote:
+def _as_note(comment: Comment, draft: Draft, comparison: DraftComparison) -> MarginNote:
     """Place the comment at the paragraph most like its own, as that is or as he rewrote it."""
     last = len(draft.paragraphs) - 1
     texts = [
@@ -173,13 +173,15 @@ def _as_note(comment: Comment, draft: Draft, comparison: Comparison) -> MarginNo
     return MarginNote(NoteKind.COMMENT, identity_of(text, comment.paragraph), index, text)
 
 
-def compare_pasted(report: Report, text: str, origin: Origin) -> Comparison:
+def compare_pasted(report: Report, text: str, origin: TextOrigin) -> DraftComparison:
     """Return the changes of a text, be it whole or a part, marked or not. Raises Refused."""
     draft, order = draft_of_report(report), origin.order or last_order(report)
     people = ResidentNames(report.towns).people_in(draft.text)
     prose, rows = split_off_tables(text, draft)
     parse_lines(prose)  # a pasted request is named as such, before its placeholders are missed
-    lines = parse_lines(Placeholders(draft, people, order.hidden if order else ()).restore(prose))
+    lines = parse_lines(
+        PrivacyPlaceholders(draft, people, order.hidden if order else ()).restore(prose)
+    )
     kinds = kinds_within(draft, [line.kind for line in lines], [line.text for line in lines])
     lines = [replace(line, kind=kind) for line, kind in zip(lines, kinds, strict=True)]
     model = origin.model or (PASTED if any(line.has_mark for line in lines) else "")
@@ -206,7 +208,7 @@ def compare_pasted(report: Report, text: str, origin: Origin) -> Comparison:
     return comparison
 
 
-def _unseen_edits(report: Report, words: str, origin: Origin) -> set[int]:
+def _unseen_edits(report: Report, words: str, origin: TextOrigin) -> set[int]:
     """Return the paragraphs with a person's edit that the writer of `words` seems not to know."""
     draft = draft_of_report(report)
     own = own_notes(draft, stored_notes(report.paragraphs))
@@ -242,24 +244,26 @@ def adopt_answer(
 ) -> AnsweredPaper:
     """Replace the program's draft by a model's whole paper. Raises Conflict, Refused."""
     with snapshot():
-        paper = Sheet.of_report(report).read(text, model, draft_of_report(report))
+        paper = CurrentFactSheet.of_report(report).read(text, model, draft_of_report(report))
     require_no_new_masks(paper.draft.text, draft_of_report(report).text)
     action = UndoableAction(words="采用了大模型起草的全文")
     write_draft(report, version, paper.draft, by, action, is_verified=True, own=paper.notes)
     return paper
 
 
-def check_revisions(report: Report, revisions: Sequence[Revision]) -> list[list[CheckedSentence]]:
+def check_revisions(
+    report: Report, revisions: Sequence[RevisedParagraph]
+) -> list[list[CheckedSentence]]:
     """Return for each revision its new sentences, checked as if all were accepted."""
     revised, notes = _revised(report, revisions)
-    book = FactBook(recent_facts(Scope.of_report(report)))
+    book = FactBook(recent_facts(ReportScope.of_report(report)))
     checked = check_draft(revised, notes, book, links=load_links(report.links))
     present = {sentence.identity for sentence in sentences_of(draft_of_report(report))}
     new = [sentence for sentence in checked if sentence.identity not in present]
     return [[one for one in new if one.paragraph == index] for index in _new_indexes(revisions)]
 
 
-def _new_indexes(revisions: Sequence[Revision]) -> list[int | None]:
+def _new_indexes(revisions: Sequence[RevisedParagraph]) -> list[int | None]:
     """Return where each revision's paragraph stands afterwards; None if it goes."""
     indexes, shift = [], 0
     for revision in revisions:
@@ -268,7 +272,9 @@ def _new_indexes(revisions: Sequence[Revision]) -> list[int | None]:
     return indexes
 
 
-def _revised(report: Report, revisions: Sequence[Revision]) -> tuple[Draft, list[MarginNote]]:
+def _revised(
+    report: Report, revisions: Sequence[RevisedParagraph]
+) -> tuple[Draft, list[MarginNote]]:
     """Return the new draft, with the notes that say who wrote each sentence from which facts."""
     draft, stored = draft_of_report(report), stored_notes(report.paragraphs)
     revised = with_edits_unmarked(apply_revisions(draft, revisions), draft)
@@ -281,7 +287,7 @@ def _revised(report: Report, revisions: Sequence[Revision]) -> tuple[Draft, list
         return revised, sentence_notes_after(draft, revised, stored, is_by_hand=True)
     cited = {index: change.cited for index, change in by_model.items()}
     has_marks = any(any(numbers) for numbers in cited.values())
-    entries = Sheet.of_report(report).citable if has_marks and form_of(report) else {}
+    entries = CurrentFactSheet.of_report(report).citable if has_marks and form_of(report) else {}
     model, kept = next(iter(by_model.values())).model, own_notes(draft, stored)
     written = {
         note.identity: note
@@ -300,10 +306,12 @@ def _as_exported(report: Report) -> list[str]:
     return lines_of(parse_document(docx.write(paper)).text)
 
 
-def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by: Author) -> None:
+def apply_changes(
+    *, report: Report, version: int, changes: Sequence[ParagraphChange], by: Author
+) -> None:
     """Write the changes. Raises Conflict, Refused."""
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     draft = draft_of_report(report)
     if not all(0 <= c.index < len(draft.paragraphs) + c.is_new for c in changes):
         raise NotThisReport("这些改动不属于这份报告，没有采用。请重新上传。")
@@ -312,7 +320,7 @@ def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by
     )
     require_no_new_masks(revised.text, draft.text)  # the file may have been exported with stars
     with snapshot():
-        book = FactBook(recent_facts(Scope.of_report(report)))
+        book = FactBook(recent_facts(ReportScope.of_report(report)))
         unchanged = {sentence.identity for sentence in sentences_of(draft)}
         revised, notes = link_numbers(revised, notes, book, unchanged, load_links(report.links))
     action = UndoableAction(words=f"采用了{len(changes)}处修改")

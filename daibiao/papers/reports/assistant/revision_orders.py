@@ -3,7 +3,7 @@
 from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.revisions.order import (
     RevisionOrder,
     RevisionRequest,
@@ -30,7 +30,11 @@ def place_order(*, report: Report, instruction: str, part: range | None, by: Aut
     Raises NotAllowed, NoSheet.
     """
     report.must_be_written_by(by)
-    sheet, draft, earlier = Sheet.of_report(report), draft_of_report(report), last_order(report)
+    sheet, draft, earlier = (
+        CurrentFactSheet.of_report(report),
+        draft_of_report(report),
+        last_order(report),
+    )
     make_sheet(sheet=sheet, by=by)
     order = RevisionOrder(
         instruction=mask_id_numbers(instruction),
@@ -50,7 +54,7 @@ def request_text_of(report: Report, order: RevisionOrder) -> str:
     """Return the order's request again. Raises OutdatedOrder, NoSheet."""
     if not order.is_current(draft_of_report(report)):
         raise OutdatedOrder
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     request = _request_for(report, sheet)
     text = request.text(order, sheet.form.name)
     if not set(request.hidden) <= set(order.hidden):
@@ -58,7 +62,7 @@ def request_text_of(report: Report, order: RevisionOrder) -> str:
     return text
 
 
-def _request_for(report: Report, sheet: Sheet) -> RevisionRequest:
+def _request_for(report: Report, sheet: CurrentFactSheet) -> RevisionRequest:
     offers = sheet.offers()
     if not sheet.is_current(offers):
         raise OutdatedOrder

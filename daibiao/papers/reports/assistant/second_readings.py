@@ -30,7 +30,7 @@ from daibiao.papers.reports.models import Report, SecondReading
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 
 def request_for_links(
@@ -38,7 +38,7 @@ def request_for_links(
 ) -> LinkRequest | None:
     """Return all that would leave the office; None if the program wrote every value itself."""
     notes = stored_notes(report.paragraphs)
-    reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+    reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     sentences = _sentences_to_read(report, reader, notes)
     if not sentences:
         return None
@@ -88,7 +88,7 @@ def take_answer(
     report.must_be_written_by(by)
     draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
     with snapshot():
-        reader = reader_of(draft, recent_facts(Scope.of_report(report)))
+        reader = reader_of(draft, recent_facts(ReportScope.of_report(report)))
         read = read_link_answer(answer, questions, reader)
         links = merge_links(load_links(report.links), read.links)
         guessed = () if report.form else _guessed_chips(report, draft, notes)

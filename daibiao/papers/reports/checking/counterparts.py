@@ -51,7 +51,7 @@ _OF_ONE_OCCASION = frozenset({"day", "session", ValueKind.VILLAGE, ValueKind.PER
 
 
 @dataclass(frozen=True, kw_only=True)
-class Statement:
+class SentenceClues:
     """A sentence with all that hints at its facts.
 
     `cited` are those of its marks and chips, or of the sentence that it replaced, and `nearby`
@@ -121,7 +121,7 @@ class RankedCounterpart:
 
 
 def rank_counterparts(
-    mention: ValueMention, statement: Statement, index: FactIndex
+    mention: ValueMention, statement: SentenceClues, index: FactIndex
 ) -> list[RankedCounterpart]:
     """Return the recorded values of the mention's kind, the likeliest first."""
     return _Ranking(mention, statement, index).candidates()
@@ -132,7 +132,7 @@ def _flattened(score: float, knee: float) -> float:
 
 
 class _Ranking:
-    def __init__(self, mention: ValueMention, statement: Statement, index: FactIndex) -> None:
+    def __init__(self, mention: ValueMention, statement: SentenceClues, index: FactIndex) -> None:
         self._mention, self._statement, self._index = mention, statement, index
         text = statement.text
         own_kind = f"{mention.kind}:"

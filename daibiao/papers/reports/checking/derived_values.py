@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
-from daibiao.papers.reports.links import Linker
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.links import LinkAuthor
 from daibiao.text.proofreading.arithmetic import rates, sums
 from daibiao.text.proofreading.arithmetic.check import explain, holds, holds_as_read
 from daibiao.text.proofreading.arithmetic.relation import Operation, Relation
@@ -38,7 +38,7 @@ def _judge_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]
         return {}
     share, part, whole = (amounts[quantity.start] for quantity in _quantities(relation))
     is_contradicted = relation.level is not Level.HINT and not holds(relation)
-    is_of_record = whole.verdict is Verdict.AGREES and part.verdict is not Verdict.DIFFERS
+    is_of_record = whole.verdict is ValueVerdict.AGREES and part.verdict is not ValueVerdict.DIFFERS
     if share.is_error or not (is_contradicted or (_is_open(share) and is_of_record)):
         return {}
     at, calculation = relation.stated.start, explain(relation)
@@ -46,19 +46,19 @@ def _judge_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]
         _unlinked(share), recorded=calculation, operands=(*part.facts, *whole.facts), likely=()
     )
     if holds_as_read(relation):
-        return {at: replace(derived, verdict=Verdict.AGREES, message="")}
+        return {at: replace(derived, verdict=ValueVerdict.AGREES, message="")}
     is_its_whole = is_of_record and bool(part.facts) and _register(part) == _register(whole)
     if not (is_its_whole or is_contradicted):
         return {}
     right = calculation.rpartition("=")[2] if is_its_whole else ""
     message = f"照前文算是{calculation}，不是“{share.words}”"
-    return {at: replace(derived, verdict=Verdict.DIFFERS, message=message, correction=right)}
+    return {at: replace(derived, verdict=ValueVerdict.DIFFERS, message=message, correction=right)}
 
 
 def _judge_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
     """One part that no record has is what the others leave of the whole."""
     whole, *parts = (quantity.start for quantity in _quantities(relation))
-    unproved = [at for at in (whole, *parts) if amounts[at].verdict is not Verdict.AGREES]
+    unproved = [at for at in (whole, *parts) if amounts[at].verdict is not ValueVerdict.AGREES]
     if not unproved or any(amounts[at].is_error for at in unproved):
         return {}
     at, calculation = unproved[-1], explain(relation)
@@ -66,12 +66,12 @@ def _judge_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
         _unlinked(amounts[at]), recorded=calculation, operands=amounts[whole].facts, likely=()
     )
     if holds_as_read(relation):
-        agreeing = replace(derived, verdict=Verdict.AGREES, message="")
+        agreeing = replace(derived, verdict=ValueVerdict.AGREES, message="")
         return {at: agreeing} if unproved == [at] and at != whole and _is_open(amounts[at]) else {}
     if relation.level is Level.HINT or holds(relation):
         return {}
     message = f"各项相加是{calculation}，与总数“{amounts[whole].words}”不符，其中有一项写错了"
-    return {at: replace(derived, verdict=Verdict.DIFFERS, message=message)}
+    return {at: replace(derived, verdict=ValueVerdict.DIFFERS, message=message)}
 
 
 def _unlinked(value: CheckedValue) -> CheckedValue:
@@ -85,8 +85,10 @@ def _quantities(relation: Relation) -> tuple[Quantity, ...]:
 
 def _is_open(value: CheckedValue) -> bool:
     """The clerk's word that no record has a value stands; a model's leaves arithmetic to do."""
-    is_guess = value.is_question and value.linker is Linker.PROGRAM
-    return is_guess or (value.verdict is Verdict.NOT_COMPARED and value.linker is not Linker.CLERK)
+    is_guess = value.is_question and value.linker is LinkAuthor.PROGRAM
+    return is_guess or (
+        value.verdict is ValueVerdict.NOT_COMPARED and value.linker is not LinkAuthor.CLERK
+    )
 
 
 def _register(value: CheckedValue) -> str:

@@ -5,17 +5,17 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from daibiao.papers.reports.check_results import (
-    Cause,
     CheckedSentence,
     CheckedValue,
     Fact,
-    Level,
-    Problem,
+    ProblemCause,
+    ProblemLevel,
+    SentenceProblem,
     ValueKind,
-    Verdict,
+    ValueVerdict,
 )
 from daibiao.papers.reports.checking import wording
-from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.derived_values import derived_verdicts
 from daibiao.papers.reports.checking.fact_index import RecordedValue
 from daibiao.papers.reports.checking.head_counts import head_count_problems
@@ -32,7 +32,7 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, piece_text
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
-from daibiao.papers.reports.links import NO_LINKS, Link, Linker, Links, Operand
+from daibiao.papers.reports.links import NO_LINKS, Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.writing.facts.typed_values import TYPED
 from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
 from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS
@@ -45,10 +45,10 @@ SENTENCE_BEFORE = 0.25
 EARLIER_WORDS = 0.12
 MAX_NEIGHBOURS = 8  # on each side; a text without line breaks is one long paragraph
 _CAUSES = {
-    ValueKind.AMOUNT: Cause.NUMBER,
-    ValueKind.ALL: Cause.NUMBER,
-    ValueKind.ORDINAL: Cause.NUMBER,
-    ValueKind.TIME: Cause.DATE,
+    ValueKind.AMOUNT: ProblemCause.NUMBER,
+    ValueKind.ALL: ProblemCause.NUMBER,
+    ValueKind.ORDINAL: ProblemCause.NUMBER,
+    ValueKind.TIME: ProblemCause.DATE,
 }
 
 
@@ -95,7 +95,7 @@ def _with_derived_values(
     derived = derived_verdicts(draft.text, amounts)
     for one in checked:
         values = tuple(derived.get(one.start + value.start, value) for value in one.values)
-        errors = (_problem_of(value) for value in values if value.verdict is Verdict.DIFFERS)
+        errors = (_problem_of(value) for value in values if value.verdict is ValueVerdict.DIFFERS)
         yield replace(one, values=values, problems=tuple(dict.fromkeys((*errors, *one.problems))))
 
 
@@ -120,7 +120,9 @@ def _with_reading(
     remark = readings.get(key, readings.get(_earlier_reading_key(sentence)))
     problems = sentence.problems
     if remark:
-        problems += (Problem(Level.LOOK, Cause.SECOND_READER, f"复核意见：{remark}"),)
+        problems += (
+            SentenceProblem(ProblemLevel.LOOK, ProblemCause.SECOND_READER, f"复核意见：{remark}"),
+        )
     return replace(sentence, problems=problems, has_second_reading=remark is not None)
 
 
@@ -129,7 +131,7 @@ class _Compared:
     """A sentence with its verdicts. `told` are the facts that its words tell, cited or not."""
 
     sentence: DraftSentence
-    statement: Statement
+    statement: SentenceClues
     values: tuple[CheckedValue, ...] = ()
     told: tuple[Fact, ...] = ()
 
@@ -173,7 +175,7 @@ class _Checker:
             records_before = []
             if earlier and not any(mention.time for mention in text.mentions[:1]):
                 records_before = [fact for fact in earlier[-1].told if not fact.total]
-            statement = Statement(
+            statement = SentenceClues(
                 text=text,
                 cited=cited[position],
                 nearby=(*covering, *records_before),
@@ -201,7 +203,7 @@ class _Checker:
             return {}
         return self._reader.figures_in(sentence)
 
-    def _compare(self, sentence: DraftSentence, statement: Statement) -> _Compared:
+    def _compare(self, sentence: DraftSentence, statement: SentenceClues) -> _Compared:
         if sentence.identity not in self._own:
             return _Compared(sentence, replace(statement, event=None), told=tuple(statement.cited))
         values: list[CheckedValue] = []
@@ -218,11 +220,15 @@ class _Checker:
             place = by_offset.get(mention.start)
             if place and place.key in self._links:
                 value = self._linked(value, place)
-            elif mention.time and mention.time.is_rough and value.verdict is Verdict.NOT_COMPARED:
+            elif (
+                mention.time
+                and mention.time.is_rough
+                and value.verdict is ValueVerdict.NOT_COMPARED
+            ):
                 continue  # 年初 names no day that a record could confirm
             elif place and value.is_question and self._was_typed_here(place):
                 value = _uncompared(mention)
-            elif place and value.verdict is Verdict.NOT_COMPARED and not statement.is_plan:
+            elif place and value.verdict is ValueVerdict.NOT_COMPARED and not statement.is_plan:
                 value = self._against_typed(place) or value
             values.append(value)
             event = event_after(mention, value, statement.text, statement.event, self._index)
@@ -237,9 +243,9 @@ class _Checker:
         """Return the link's verdict; the program's stays only where a model's link has lapsed."""
         link, records = self._links[place.key], self._period.records
         value = compare_linked(place.mention, link, records)
-        if value is None and link.linker is Linker.CLERK:
-            value = compare_linked(place.mention, Link(Linker.CLERK), records)
-        elif link.linker is Linker.MODEL and not link.operands:
+        if value is None and link.linker is LinkAuthor.CLERK:
+            value = compare_linked(place.mention, Link(LinkAuthor.CLERK), records)
+        elif link.linker is LinkAuthor.MODEL and not link.operands:
             value = _without_record(by_program, value or by_program)
         value = _unless_it_agrees(value or by_program, by_program)
         return replace(value, is_filled=link.has_filled, is_in_bulk=link.is_in_bulk)
@@ -257,14 +263,14 @@ class _Checker:
         key = TYPED + self._reader.phrase_of(place)
         if key not in self._book.facts.typed or place.mention.amount is None:
             return None
-        link = Link(Linker.PROGRAM, (Operand(key),))
+        link = Link(LinkAuthor.PROGRAM, (Operand(key),))
         value = compare_linked(place.mention, link, self._period.records)
         if value and value.is_error:
             return value.as_question()
         return None if self._book.facts.typed[key][1] == self._draft.title else value
 
     def _compare_chip(
-        self, chip: Chip, mention: ValueMention, statement: Statement, *, is_by_model: bool
+        self, chip: Chip, mention: ValueMention, statement: SentenceClues, *, is_by_model: bool
     ) -> CheckedValue:
         """A chip is its value's link: the recount compares it with its figure or record.
 
@@ -275,7 +281,7 @@ class _Checker:
         fact, figure = self._book.fact(chip.code), statement.figure_of(mention)
         if chip.is_quantity and figure.is_certain and fact not in figure.names:
             named = compare_value(mention, statement, self._period.records)
-            if named.verdict is Verdict.DIFFERS:
+            if named.verdict is ValueVerdict.DIFFERS:
                 return named if is_by_model else named.as_question()
         values = self._index.entry(fact).values if fact else []
         if (
@@ -292,7 +298,7 @@ class _Checker:
             start=mention.start,
             end=mention.end,
             words=mention.words,
-            verdict=Verdict.AGREES,
+            verdict=ValueVerdict.AGREES,
             counterpart=fact,
             recorded=next((one.name for one in values if mention.says(one.mention)), ""),
         )
@@ -306,13 +312,13 @@ class _Checker:
         ]
         if len(sentence.text) > MAX_SENTENCE_CHARS:
             message = f"这一句超过{MAX_SENTENCE_CHARS}字，没有核对，请分成几句"
-            problems.append(Problem(Level.LOOK, Cause.WORDS, message))
+            problems.append(SentenceProblem(ProblemLevel.LOOK, ProblemCause.WORDS, message))
         elif not (one.statement.is_plan or self._layout.is_heading(sentence)):
             problems += self._wording_problems(one, neighbours)
             wrong = {value.start for value in one.values if value.is_error}
             mentions = [m for m in one.statement.text.mentions if m.start not in wrong]
             problems += head_count_problems(sentence.text, mentions, self._book.facts.scope)
-        chosen = [f for v in one.values if v.linker is not Linker.PROGRAM for f in v.facts]
+        chosen = [f for v in one.values if v.linker is not LinkAuthor.PROGRAM for f in v.facts]
         return CheckedSentence(
             identity=sentence.identity,
             text=sentence.text,
@@ -327,25 +333,29 @@ class _Checker:
             is_by_person=note.is_by_person,
         )
 
-    def _fact_problems(self, sentence: DraftSentence, note: MarginNote) -> Iterator[Problem]:
+    def _fact_problems(
+        self, sentence: DraftSentence, note: MarginNote
+    ) -> Iterator[SentenceProblem]:
         linked = {chip.code for chip in sentence.chips}
         for key, digest in note.facts or ():
             fact = self._book.fact(key)
             if fact is None and key not in linked:
-                yield Problem(Level.ERROR, Cause.LOST_FACT, self._book.why_missing(key))
+                yield SentenceProblem(
+                    ProblemLevel.ERROR, ProblemCause.LOST_FACT, self._book.why_missing(key)
+                )
             elif fact and fact.key != SETTING and digest and not fact.is_unchanged_since(digest):
                 # A value that has changed with it is an error of its own.
                 message = "写成这句话以后，依据的记录改过，请照现在的记录核对"
-                yield Problem(Level.LOOK, Cause.CHANGED_FACT, message)
+                yield SentenceProblem(ProblemLevel.LOOK, ProblemCause.CHANGED_FACT, message)
 
-    def _resident_problems(self, text: str) -> Iterator[Problem]:
+    def _resident_problems(self, text: str) -> Iterator[SentenceProblem]:
         for start, end in self._period.resident_spans(text):
             message = f"“{text[start:end]}”是群众的姓名，请改成“一位村民”等说法"
-            yield Problem(Level.ERROR, Cause.RESIDENT, message, start, end)
+            yield SentenceProblem(ProblemLevel.ERROR, ProblemCause.RESIDENT, message, start, end)
 
     def _wording_problems(
         self, one: _Compared, neighbours: Sequence[_Compared]
-    ) -> Iterator[Problem]:
+    ) -> Iterator[SentenceProblem]:
         sentence, statement = one.sentence, one.statement
         quoted = [(at.start, at.stop) for chip, at in _chip_spans(sentence) if not chip.is_quantity]
         text, is_row = blanked(sentence.text, quoted), not self._layout.is_prose(sentence)
@@ -372,7 +382,7 @@ class _Checker:
         ):
             # Among marked sentences, a value that no fact has was not taken from the sheet.
             has_value = self._has_marks and any(
-                value.verdict is Verdict.NOT_COMPARED for value in one.values
+                value.verdict is ValueVerdict.NOT_COMPARED for value in one.values
             )
             yield from wording.source_problems(text, nearby, has_value=has_value)
 
@@ -383,22 +393,24 @@ def _uncompared(mention: ValueMention) -> CheckedValue:
         start=mention.start,
         end=mention.end,
         words=mention.words,
-        verdict=Verdict.NOT_COMPARED,
+        verdict=ValueVerdict.NOT_COMPARED,
         message=f"“{mention.words}”是人工填报的，没能核对",
     )
 
 
-def _problem_of(value: CheckedValue) -> Problem:
+def _problem_of(value: CheckedValue) -> SentenceProblem:
     if value.is_question:
-        return Problem(Level.LOOK, Cause.QUESTION, value.message, value.start, value.end)
-    cause = _CAUSES.get(value.kind, Cause.NAME)
-    return Problem(Level.ERROR, cause, value.message, value.start, value.end)
+        return SentenceProblem(
+            ProblemLevel.LOOK, ProblemCause.QUESTION, value.message, value.start, value.end
+        )
+    cause = _CAUSES.get(value.kind, ProblemCause.NAME)
+    return SentenceProblem(ProblemLevel.ERROR, cause, value.message, value.start, value.end)
 
 
 def _unless_it_agrees(linked: CheckedValue, by_program: CheckedValue) -> CheckedValue:
     """A model's link raises no error against a number that agrees with what its words name."""
-    is_rival = by_program.verdict is Verdict.AGREES and by_program.recorded
-    if not (linked.is_error and linked.linker is Linker.MODEL and is_rival):
+    is_rival = by_program.verdict is ValueVerdict.AGREES and by_program.recorded
+    if not (linked.is_error and linked.linker is LinkAuthor.MODEL and is_rival):
         return linked
     message = (
         f"写的是“{linked.words}”，大模型对应的是“{linked.recorded}”，"
@@ -414,7 +426,7 @@ def _without_record(by_program: CheckedValue, unlinked: CheckedValue) -> Checked
     question.
     """
     fact = by_program.counterpart
-    if by_program.verdict is Verdict.NOT_COMPARED:
+    if by_program.verdict is ValueVerdict.NOT_COMPARED:
         return unlinked
     if fact is None or fact.total is None or "@" in fact.key:
         return by_program

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from math import fsum, log
 
-from daibiao.papers.reports.check_results import NEWS_LABEL, OTHER_WORDS, Fact, Total
+from daibiao.papers.reports.check_results import NEWS_LABEL, OTHER_WORDS, Fact, FactTotal
 from daibiao.papers.reports.checking.mentions import MentionReader, ValueMention, amount_mention
 from daibiao.papers.reports.checking.terms import Closeness, ReadText, Terms, strength, terms_of
 from daibiao.papers.reports.writing.sheet.contents import NUMBER
@@ -97,7 +97,7 @@ class IndexedFact:
         is_only = told.mention.amount is not None and in_item == [told]
         return next((one for one in untold if is_only and label & one.label), None)
 
-    def _total_values(self, total: Total) -> Iterator[RecordedValue]:
+    def _total_values(self, total: FactTotal) -> Iterator[RecordedValue]:
         """Yield the number once for each of its names; what precedes a stop is only the subject."""
         words, bound = total.said + total.per + total.unit, Bound.EXACT
         if total.is_lower_bound:

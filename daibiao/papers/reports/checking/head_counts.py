@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from daibiao.core.people.models import Mandate
 from daibiao.core.registers.rules import describe_excess
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.check_results import Cause, Level, Problem
+from daibiao.papers.reports.check_results import ProblemCause, ProblemLevel, SentenceProblem
 from daibiao.papers.reports.checking.mentions import ValueMention
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.quantities.amounts import Bound
 
 _ATTENDING = lazy_re("(?:[镇乡]级?)?(?:人大)?代表(?:参加|出席|到会|参训|参会)")
@@ -19,8 +19,8 @@ _NOT_ONE_OWN_EVENT = lazy_re(
 
 
 def head_count_problems(
-    text: str, mentions: Sequence[ValueMention], scope: Scope
-) -> Iterator[Problem]:
+    text: str, mentions: Sequence[ValueMention], scope: ReportScope
+) -> Iterator[SentenceProblem]:
     """Yield an error for 30名代表参加 where fewer held a seat in the whole period."""
     for mention in mentions:
         amount = mention.amount
@@ -30,10 +30,12 @@ def head_count_problems(
         if scope.town is None or not is_plain or _NOT_ONE_OWN_EVENT.search(text):
             continue
         if message := describe_excess(int(amount.value), _count_seated(scope)):
-            yield Problem(Level.ERROR, Cause.NUMBER, message, mention.start, mention.end)
+            yield SentenceProblem(
+                ProblemLevel.ERROR, ProblemCause.NUMBER, message, mention.start, mention.end
+            )
 
 
-def _count_seated(scope: Scope) -> int:
+def _count_seated(scope: ReportScope) -> int:
     seats = Mandate.objects.counted().filter(person__township=scope.town)
     seats = seats.exclude(started_on__gt=scope.period.last).exclude(ended_on__lt=scope.period.first)
     return seats.values("person").distinct().count()

@@ -10,13 +10,20 @@ from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
-from daibiao.papers.reports.drafts.draft import CutsAChip, Draft, Piece, Placed, chip, piece_text
+from daibiao.papers.reports.drafts.draft import (
+    CutsAChip,
+    Draft,
+    Piece,
+    PlacedChip,
+    chip,
+    piece_text,
+)
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.drafts.template_places import BLANK, TemplatePlace, blank_for
-from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Links, merge_links
+from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, merge_links
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import MULTIPLES
@@ -29,7 +36,7 @@ _PER = {times: word for word, times in MULTIPLES}
 
 
 @dataclass(frozen=True)
-class Filling:
+class BlankFilling:
     """`pieces` take the place of `start:end`. Without a `linked` value it is unfilled again."""
 
     start: int
@@ -50,7 +57,7 @@ class FilledDraft:
 
     draft: Draft
     notes: list[MarginNote]
-    fillings: list[Filling]
+    fillings: list[BlankFilling]
 
     def marked(self, links: Links) -> dict[str, Link]:
         """Return those of the links that filled a place, marked as such."""
@@ -87,7 +94,7 @@ def fill_as_chosen(
     notes: Sequence[MarginNote],
     earlier: Links,
     chosen: Links,
-    typed: Sequence[Filling] = (),
+    typed: Sequence[BlankFilling] = (),
     *,
     template: Sequence[TemplatePlace] = (),
 ) -> FilledDraft:
@@ -119,7 +126,7 @@ def without_fillings(
         if place.is_blank or not (is_linked or (placed and place.mention.amount)):
             continue
         if placed and place.sentence.identity in own and not is_linked:
-            changes.append(Filling(placed.start, placed.end, (placed.chip.text,)))
+            changes.append(BlankFilling(placed.start, placed.end, (placed.chip.text,)))
         else:
             changes += _as_blank(place, before)
     draft = _changed(before, _as_in_template(changes, before, template))
@@ -127,8 +134,8 @@ def without_fillings(
 
 
 def _as_in_template(
-    changes: Iterable[Filling], draft: Draft, template: Sequence[TemplatePlace]
-) -> list[Filling]:
+    changes: Iterable[BlankFilling], draft: Draft, template: Sequence[TemplatePlace]
+) -> list[BlankFilling]:
     """Return the changes, with each reopened blank as the template had it."""
     return [
         replace(one, pieces=(blank_for(draft.text, one.start, one.end, template),))
@@ -138,21 +145,21 @@ def _as_in_template(
     ]
 
 
-def _changed(draft: Draft, changes: Sequence[Filling]) -> Draft:
+def _changed(draft: Draft, changes: Sequence[BlankFilling]) -> Draft:
     for change in sorted(changes, key=lambda one: -one.start):
         with suppress(CutsAChip):
             draft = draft.changed(change.start, change.end, change.pieces)
     return draft
 
 
-def _as_blank(place: ValueSpan, draft: Draft) -> list[Filling]:
+def _as_blank(place: ValueSpan, draft: Draft) -> list[BlankFilling]:
     said, (start, end) = place.mention, place.span_in(draft)
     if placed := _chip_in(draft, start, end):
-        return [Filling(placed.start, placed.end, (BLANK,))]
+        return [BlankFilling(placed.start, placed.end, (BLANK,))]
     if said.amount:
         first, last = (start + at - said.start for at in said.amount.number)
-        return [Filling(first, last, (BLANK,))]
-    return [Filling(start, end, (BLANK_DAY,))] if said.time else []
+        return [BlankFilling(first, last, (BLANK,))]
+    return [BlankFilling(start, end, (BLANK_DAY,))] if said.time else []
 
 
 def _filled(
@@ -160,7 +167,7 @@ def _filled(
     notes: Sequence[MarginNote],
     links: Links,
     places: Sequence[ValueSpan],
-    fillings: list[Filling],
+    fillings: list[BlankFilling],
 ) -> FilledDraft:
     before, own = reader.draft, own_notes(reader.draft, notes)
     unchanged = [
@@ -178,7 +185,7 @@ def _filled(
 
 def _refillings(
     reader: PaperReader, notes: Sequence[MarginNote], earlier: Links, place: ValueSpan, link: Link
-) -> list[Filling]:
+) -> list[BlankFilling]:
     """Return the change to a value that was filled in, now that the clerk has chosen its link.
 
     It takes the new link's value, or is a blank again. What somebody wrote is only compared.
@@ -191,13 +198,13 @@ def _refillings(
         return []
     linked = resolve(link, said, records) if link.operands else None
     if linked and (words := linked.words_like(said, records.period.book_year)):
-        return [Filling(start, end, _pieces(words, place, linked), linked, place.key)]
+        return [BlankFilling(start, end, _pieces(words, place, linked), linked, place.key)]
     return _as_blank(place, draft)
 
 
 def _fillings(
     reader: PaperReader, places: Sequence[ValueSpan], links: Links, guessed: Collection[int]
-) -> Iterator[Filling]:
+) -> Iterator[BlankFilling]:
     draft, records = reader.draft, reader.period.records
     for place in places:
         link, said, (start, end) = links[place.key], place.mention, place.span_in(draft)
@@ -209,20 +216,26 @@ def _fillings(
         linked = resolve(link, said, records) if link.operands else None
         words = linked.words_like(said, records.period.book_year) if linked else ""
         doubt = (
-            _doubt(linked, link, place, reader) if linked and link.linker is Linker.MODEL else ""
+            _doubt(linked, link, place, reader)
+            if linked and link.linker is LinkAuthor.MODEL
+            else ""
         )
-        if linked and link.linker is not Linker.CLERK and _counts_persons_by_visits(said, linked):
+        if (
+            linked
+            and link.linker is not LinkAuthor.CLERK
+            and _counts_persons_by_visits(said, linked)
+        ):
             words = ""
         if linked and words and not doubt:
             end += len(UNCHECKED) if is_marked else 0
             words += missing_percent_sign(draft.text, start, linked.value.mention.family)
-            yield Filling(start, end, _pieces(words, place, linked), linked, place.key)
+            yield BlankFilling(start, end, _pieces(words, place, linked), linked, place.key)
         elif placed and is_guess and (linked or _withdraws(link, placed, reader)):
             why = UNREAD_QUERY if link.is_unread else doubt
-            yield Filling(placed.start, placed.end, (BLANK,), why=why)
+            yield BlankFilling(placed.start, placed.end, (BLANK,), why=why)
 
 
-def _withdraws(link: Link, placed: Placed, reader: PaperReader) -> bool:
+def _withdraws(link: Link, placed: PlacedChip, reader: PaperReader) -> bool:
     """Whether the link says "no record" of a total that the request held."""
     return not link.operands and reader.period.book.fact(placed.chip.code) is not None
 
@@ -265,18 +278,20 @@ def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, .
     return chip_and_unit(total.code, words)
 
 
-def _unlinked_chips(draft: Draft, places: Sequence[ValueSpan], links: Links) -> Iterator[Filling]:
+def _unlinked_chips(
+    draft: Draft, places: Sequence[ValueSpan], links: Links
+) -> Iterator[BlankFilling]:
     """Yield as plain words each chip of another figure than its link's; a recount would move it."""
     for place in places:
         placed = _chip_in(draft, *place.span_in(draft))
         if placed and not _links_to(links[place.key], placed):
-            yield Filling(placed.start, placed.end, (placed.chip.text,))
+            yield BlankFilling(placed.start, placed.end, (placed.chip.text,))
 
 
-def _chip_in(draft: Draft, start: int, end: int) -> Placed | None:
+def _chip_in(draft: Draft, start: int, end: int) -> PlacedChip | None:
     inside = (one for one in draft.chips if start <= one.start and one.end <= end)
     return next((one for one in inside if not one.chip.cites_record), None)
 
 
-def _links_to(link: Link, placed: Placed) -> bool:
+def _links_to(link: Link, placed: PlacedChip) -> bool:
     return not link.formula and [operand.key for operand in link.operands] == [placed.chip.code]

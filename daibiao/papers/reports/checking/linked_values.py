@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from decimal import ROUND_HALF_UP, Decimal
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.check_results import CheckedValue, Fact, Verdict
+from daibiao.papers.reports.check_results import CheckedValue, Fact, ValueVerdict
 from daibiao.papers.reports.checking.agreement import (
     contradicts,
     correction,
@@ -18,9 +18,9 @@ from daibiao.papers.reports.checking.agreement import (
 from daibiao.papers.reports.checking.fact_index import FactIndex, RecordedValue
 from daibiao.papers.reports.checking.formulas import PERCENT, calculate
 from daibiao.papers.reports.checking.mentions import ValueMention, amount_mention
-from daibiao.papers.reports.checking.verdicts import Records
+from daibiao.papers.reports.checking.verdicts import ComparedRecords
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Operand
+from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Operand
 from daibiao.text.prose.quantities.amounts import Amount, Bound
 
 SELECTOR_LENGTH = 6
@@ -83,7 +83,7 @@ def may_stand_for(said: ValueMention, recorded: ValueMention) -> bool:
     return families.isdisjoint(_MEASURES) and not ("次" in families and units & _PAPERS)
 
 
-def resolve(link: Link, said: ValueMention, records: Records) -> LinkedValue | None:
+def resolve(link: Link, said: ValueMention, records: ComparedRecords) -> LinkedValue | None:
     """Return None if a record is gone or lacks the value now, or if it cannot be the said one."""
     values = []
     for operand in link.operands:
@@ -96,7 +96,9 @@ def resolve(link: Link, said: ValueMention, records: Records) -> LinkedValue | N
         return _calculated(link.formula, values, said)
     if len(values) != 1 or not may_stand_for(said, values[0].mention):
         return None
-    is_chosen_sum = records.is_of_county and link.linker is Linker.CLERK and values[0].fact.total
+    is_chosen_sum = (
+        records.is_of_county and link.linker is LinkAuthor.CLERK and values[0].fact.total
+    )
     return LinkedValue(values[0], (values[0].fact,), is_taken_in_part=bool(is_chosen_sum))
 
 
@@ -123,14 +125,14 @@ def _calculated(
     return LinkedValue(value, tuple(dict.fromkeys(one.fact for one in values)), result)
 
 
-def compare_linked(said: ValueMention, link: Link, records: Records) -> CheckedValue | None:
+def compare_linked(said: ValueMention, link: Link, records: ComparedRecords) -> CheckedValue | None:
     """Return the verdict that the link gives; None if it has lapsed."""
     unsure = CheckedValue(
         kind=said.kind,
         start=said.start,
         end=said.end,
         words=said.words,
-        verdict=Verdict.NOT_COMPARED,
+        verdict=ValueVerdict.NOT_COMPARED,
         message=f"“{said.words}”没能核对：{UNREAD_QUERY if link.is_unread else '台账里没有'}",
         linker=link.linker,
     )
@@ -152,12 +154,12 @@ def compare_linked(said: ValueMention, link: Link, records: Records) -> CheckedV
         asked = replace(known, counterpart=counterpart, message=disagreement_message(said, column))
         return replace(asked.as_question(), recorded=column.name)
     if _agrees(said, linked):
-        return replace(known, verdict=Verdict.AGREES, counterpart=counterpart)
+        return replace(known, verdict=ValueVerdict.AGREES, counterpart=counterpart)
     if not _differs(said, linked):
         return replace(known, message=f"“{said.words}”没能核对：台账里是“{value.name}”")
     return replace(
         known,
-        verdict=Verdict.DIFFERS,
+        verdict=ValueVerdict.DIFFERS,
         counterpart=counterpart,
         message=difference_message(said, value),
         correction=linked.words_like(said, records.period.book_year),

@@ -8,9 +8,9 @@ from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.links import Link
-from daibiao.papers.reports.reader.binding import Binding, link_to
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.paper import NONE_CHOSEN, Chosen, name_figures
-from daibiao.papers.reports.reader.selection import SESSIONS_HELD, Selection
+from daibiao.papers.reports.reader.selection import SESSIONS_HELD, RowSelection
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.uploads.renewing.doubts import CLASS_C
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
@@ -46,7 +46,7 @@ class NamedFigure:
     offers: tuple[Link, ...] = ()
     codes: tuple[str, ...] = ()
     why: str = ""
-    selection: Selection = Selection()  # noqa: RUF009 - it is immutable
+    selection: RowSelection = RowSelection()  # noqa: RUF009 - it is immutable
     compared: tuple[Fact, ...] = ()
     is_change: bool = False
     rivals: tuple[Fact, ...] = ()
@@ -77,7 +77,9 @@ class FigureNamer:
         bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
         return {one.slot.start: self._named(one, context) for one in bindings}
 
-    def _context(self, text: str, bindings: Sequence[Binding], town: TownSetting) -> ReportContext:
+    def _context(
+        self, text: str, bindings: Sequence[NumberBinding], town: TownSetting
+    ) -> ReportContext:
         facts = self._book.facts
         named = (
             code
@@ -102,7 +104,7 @@ class FigureNamer:
         has_its_year = not is_of_last_year or facts.scope.town is None or facts.has_last_year
         return has_its_year and figure_of(code) is not None
 
-    def _named(self, binding: Binding, context: ReportContext) -> NamedFigure:
+    def _named(self, binding: NumberBinding, context: ReportContext) -> NamedFigure:
         code, comparison = binding.best, binding.best.partition(AGAINST)[2]
         # In last year's paper, the number beside a comparison is last year's. Here it is not.
         why = (
@@ -139,12 +141,12 @@ class FigureNamer:
         )
 
 
-def _rivals(binding: Binding) -> Sequence[str]:
+def _rivals(binding: NumberBinding) -> Sequence[str]:
     is_written_guess = not (binding.figure or binding.slot.is_placeholder)
     return binding.codes[1:2] if is_written_guess else ()
 
 
-def _compared(binding: Binding) -> str:
+def _compared(binding: NumberBinding) -> str:
     """Return the code of last year's total, if the number is a comparison with that."""
     counted, _, comparison = binding.best.partition(AGAINST)
     return f"{counted}{AGAINST}{LAST_YEAR}" if comparison in YEAR_COMPARISONS else ""

@@ -4,7 +4,12 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.lib.round_numbers import QUANTITY
-from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, ValueKind, Verdict
+from daibiao.papers.reports.check_results import (
+    CheckedSentence,
+    CheckedValue,
+    ValueKind,
+    ValueVerdict,
+)
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
@@ -61,7 +66,7 @@ def _chips_for(sentence: CheckedSentence) -> Iterator[tuple[int, Chip]]:
 def _chip_for(value: CheckedValue) -> Chip | None:
     """Return the number with the 近 or 余 that make it true; None if it cannot be a chip."""
     total = value.counterpart.total if value.counterpart else None
-    if value.kind is not ValueKind.AMOUNT or value.verdict is not Verdict.AGREES:
+    if value.kind is not ValueKind.AMOUNT or value.verdict is not ValueVerdict.AGREES:
         return None
     number = QUANTITY.match(value.words)
     if total is None or not total.code or number is None or number[0] == "一":

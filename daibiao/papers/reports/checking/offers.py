@@ -2,7 +2,11 @@
 
 from collections.abc import Iterator
 
-from daibiao.papers.reports.checking.counterparts import MIN_CLEAR_FIT, Statement, rank_counterparts
+from daibiao.papers.reports.checking.counterparts import (
+    MIN_CLEAR_FIT,
+    SentenceClues,
+    rank_counterparts,
+)
 from daibiao.papers.reports.checking.linked_values import operands_of
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
@@ -13,7 +17,7 @@ def offered_by_words(place: ValueSpan, reader: PaperReader) -> Iterator[Operand]
     """Yield the likeliest value, if any is likely. A record's column goes before its news item."""
     sentence, index = place.sentence, reader.period.records.index
     mentions = [one.mention for one in reader.places_in(sentence)]
-    statement = Statement(text=ReadText(sentence.text, mentions))
+    statement = SentenceClues(text=ReadText(sentence.text, mentions))
     has_total = not reader.figure_at(place).selection.narrows
     ranked = [
         candidate

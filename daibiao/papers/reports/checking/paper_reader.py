@@ -28,7 +28,7 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.tables.form_cells import cells_without_count
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS
 from daibiao.text.documents.outline import parse_numbering
 from daibiao.text.prose.cells import is_blank_cell
@@ -279,7 +279,7 @@ class PaperReader:
         return "" if find_amounts(heading) else heading  # a table may have no row of headings
 
 
-def reader_of(draft: Draft, facts: Facts) -> PaperReader:
+def reader_of(draft: Draft, facts: ReportFacts) -> PaperReader:
     """Return a reader of the draft. Asking, taking an answer and checking share the last one."""
     reader: PaperReader | None = facts.derived.get("last reader")
     if reader is None or reader.draft != draft:

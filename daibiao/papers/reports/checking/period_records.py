@@ -8,9 +8,9 @@ from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
-from daibiao.papers.reports.checking.verdicts import Records
+from daibiao.papers.reports.checking.verdicts import ComparedRecords
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.period_facts import Lines, period_facts
@@ -44,7 +44,7 @@ def _still_worded(book: FactBook) -> _Worded | None:
 
 
 class PeriodRecords:
-    def __init__(self, facts: Facts) -> None:
+    def __init__(self, facts: ReportFacts) -> None:
         self.book = FactBook(facts)
         self.namer = FigureNamer(self.book)
         scope, people = facts.scope, facts.residents.people
@@ -63,12 +63,12 @@ class PeriodRecords:
         )
         cut_off = max(scope.period.first, scope.cut_off)
         period = Period(scope.period.first, cut_off)
-        self.records = Records(
+        self.records = ComparedRecords(
             index, period, self.book.fact, scope.subject_name, is_of_county=scope.town is None
         )
 
     @classmethod
-    def of(cls, facts: Facts) -> PeriodRecords:
+    def of(cls, facts: ReportFacts) -> PeriodRecords:
         """Return those that were built from these facts before, or build them."""
         if cls.__name__ not in facts.derived:
             facts.derived[cls.__name__] = cls(facts)

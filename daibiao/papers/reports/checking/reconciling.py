@@ -4,17 +4,17 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.checking.agreement import contradicts, question_message
-from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.fact_index import FactIndex
-from daibiao.papers.reports.links import Linker
+from daibiao.papers.reports.links import LinkAuthor
 
 _CONVENES = lazy_re("召开|举行|开幕")
 
 
 def reconcile(
-    values: Sequence[CheckedValue], statement: Statement, index: FactIndex
+    values: Sequence[CheckedValue], statement: SentenceClues, index: FactIndex
 ) -> list[CheckedValue]:
     """Return the values in order, some with another verdict."""
     return [
@@ -25,9 +25,9 @@ def reconcile(
 def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> CheckedValue:
     """In 补选代表3名，现有代表50名 the roster's 50 is told, so it says nothing against the 3."""
     fact = value.counterpart
-    if not (value.verdict is Verdict.DIFFERS and value.linker is Linker.PROGRAM):
+    if not (value.verdict is ValueVerdict.DIFFERS and value.linker is LinkAuthor.PROGRAM):
         return value
-    told = (one.counterpart for one in values if one.verdict is Verdict.AGREES)
+    told = (one.counterpart for one in values if one.verdict is ValueVerdict.AGREES)
     if fact is None or fact.total is None or fact not in told:
         return value
     return CheckedValue(
@@ -35,22 +35,22 @@ def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> Checked
         start=value.start,
         end=value.end,
         words=value.words,
-        verdict=Verdict.NOT_COMPARED,
+        verdict=ValueVerdict.NOT_COMPARED,
         message=f"“{value.words}”没能核对",
     )
 
 
 def _against_session(
-    value: CheckedValue, values: Sequence[CheckedValue], statement: Statement, index: FactIndex
+    value: CheckedValue, values: Sequence[CheckedValue], statement: SentenceClues, index: FactIndex
 ) -> CheckedValue:
     """Compare the day on which a sentence convenes a numbered session with that session's."""
     mentions = statement.text.mentions
     days = [one for one in mentions if one.family == "day"]
     numbers = {one.start for one in mentions if one.family == "session"}
-    is_open = value.verdict is Verdict.NOT_COMPARED and value.linker is Linker.PROGRAM
+    is_open = value.verdict is ValueVerdict.NOT_COMPARED and value.linker is LinkAuthor.PROGRAM
     if not is_open or [one.start for one in days] != [value.start] or len(numbers) != 1:
         return value
-    named = (one for one in values if one.start in numbers and one.verdict is Verdict.AGREES)
+    named = (one for one in values if one.start in numbers and one.verdict is ValueVerdict.AGREES)
     sessions = [f for one in named for f in one.facts if f.address and f.address[0] == "sessions"]
     if not sessions or statement.is_plan or not _CONVENES.search(statement.text.text):
         return value

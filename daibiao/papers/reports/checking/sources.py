@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.terms import Terms
 from daibiao.papers.reports.checking.wording import WITH_A_STATE, says_done, unknown_words
@@ -16,7 +16,7 @@ MIN_SCORE = 2.0
 _ITEM = lazy_re(r"[^，。；：！？,;:!?、\t]+")
 
 
-def find_sources(statement: Statement, known: Sequence[Fact], index: FactIndex) -> list[Fact]:
+def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactIndex) -> list[Fact]:
     """Return the `known` facts, then one for each clause that they leave unexplained."""
     text, facts = statement.text, [*known]
     around = {**statement.context, **dict.fromkeys(text.terms, REST_OF_SENTENCE)}

@@ -13,7 +13,7 @@ from functools import cached_property
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import CheckedValue, Fact, ValueKind, Verdict
+from daibiao.papers.reports.check_results import CheckedValue, Fact, ValueKind, ValueVerdict
 from daibiao.papers.reports.checking.agreement import (
     MAX_QUOTED_CHARS,
     are_kindred,
@@ -29,7 +29,7 @@ from daibiao.papers.reports.checking.counterparts import (
     MIN_CLEAR_FIT,
     WHOLE_PERIOD,
     RankedCounterpart,
-    Statement,
+    SentenceClues,
     rank_counterparts,
 )
 from daibiao.papers.reports.checking.fact_index import NEWS_WEIGHT, FactIndex, RecordedValue
@@ -74,7 +74,7 @@ _OF_THE_TOWN = frozenset({"", "镇", "乡", "人大", "镇人大", "乡人大"})
 
 
 @dataclass(frozen=True)
-class Records:
+class ComparedRecords:
     """What a value is compared with. `fact` returns the fact of a key.
 
     `subject` is the name of the deputy, group or home that the paper is about.
@@ -87,7 +87,9 @@ class Records:
     is_of_county: bool = False
 
 
-def compare_value(mention: ValueMention, statement: Statement, records: Records) -> CheckedValue:
+def compare_value(
+    mention: ValueMention, statement: SentenceClues, records: ComparedRecords
+) -> CheckedValue:
     """Return the verdict on one value of the statement."""
     return _Comparison(mention, statement, records).verdict()
 
@@ -99,7 +101,9 @@ def _best_of_each_fact(ranked: Sequence[RankedCounterpart]) -> list[RankedCounte
 
 
 class _Comparison:
-    def __init__(self, mention: ValueMention, statement: Statement, records: Records) -> None:
+    def __init__(
+        self, mention: ValueMention, statement: SentenceClues, records: ComparedRecords
+    ) -> None:
         self._mention, self._statement, self._records = mention, statement, records
         self._text, self._figure = statement.text.text, statement.figure_of(mention)
         self._marked = set[str]().union(*(contents().told_with(f.key) for f in statement.cited))
@@ -136,13 +140,13 @@ class _Comparison:
         mention, statement = self._mention, self._statement
         is_subject = not (mention.amount or mention.time) and mention.words in self._records.subject
         if is_subject or self._is_papers_own_time(mention):
-            return self._result(Verdict.AGREES)
+            return self._result(ValueVerdict.AGREES)
         if statement.is_plan:
             return self._not_compared("这是今后的打算，不同台账比")
         if mention.amount and mention.amount.bound is not Bound.VAGUE and self._figure.names:
             totals = [self._records.index.entry(fact).values[0] for fact in self._figure.names]
             if agreeing := next((total for total in totals if says_total(mention, total)), None):
-                return self._result(Verdict.AGREES, agreeing)
+                return self._result(ValueVerdict.AGREES, agreeing)
             if self._figure.is_certain or self._figure.is_likely:
                 return self._differing_from_figure(totals)
         best = self._alike[0].value.fact if self._alike else None
@@ -156,7 +160,7 @@ class _Comparison:
         total, event = totals[0], statement.event_of(mention, totals[0].fact)
         own = self._compare_with_event(event) if event else self._compare(self._counterparts())
         # A mark on another total is a reason to ask, but does not overrule the reader.
-        other = own.counterpart if own.verdict is Verdict.AGREES else None
+        other = own.counterpart if own.verdict is ValueVerdict.AGREES else None
         if other and self._is_named(other) and not (other.total and self._figure.is_certain):
             return own
         if event and own.is_error and not self._figure.is_certain:
@@ -196,7 +200,7 @@ class _Comparison:
         best = fitting[0]
         rivals = [c.value for c in fitting if c.score >= best.score * EQUAL_FIT_OF_AMOUNTS]
         if agreeing := next((v for v in rivals if says_in_kindred_words(mention, v)), None):
-            return self._objection(agreeing, rivals) or self._result(Verdict.AGREES, agreeing)
+            return self._objection(agreeing, rivals) or self._result(ValueVerdict.AGREES, agreeing)
         if _WHOLE_TOWN.search(self._text, 0, mention.start):
             return self._not_compared("可能是全镇的数，不是这一次的")
         is_of_another = any(
@@ -240,20 +244,22 @@ class _Comparison:
         kindred = (v for v in counterparts if v.fact.total and says_in_kindred_words(mention, v))
         agreeing = next(same, None) or next(kindred, None)
         if agreeing:
-            return self._objection(agreeing, counterparts) or self._result(Verdict.AGREES, agreeing)
+            return self._objection(agreeing, counterparts) or self._result(
+                ValueVerdict.AGREES, agreeing
+            )
         if mention.may_be_a_word or (mention.time and mention.time.is_rough):
             return self._not_compared()
         is_clear = bool(counterparts) and self._is_clear(counterparts[0])
         if mention.amount:
             is_total = is_clear and counterparts[0].fact.total
             if not is_total and self._counts_list(mention.amount, of_cited=not is_clear):
-                return self._result(Verdict.AGREES)
+                return self._result(ValueVerdict.AGREES)
             if self._may_be_a_sum(mention.amount):
                 return self._not_compared("可能是几个数的合计")
         if is_clear:
             return self._differing(counterparts)
         if self._is_lacking_in_cited():
-            lacking = self._result(Verdict.DIFFERS, message=f"依据里没有“{mention.words}”")
+            lacking = self._result(ValueVerdict.DIFFERS, message=f"依据里没有“{mention.words}”")
             # A news item tells much in its own way: two names may be all it says of 2名.
             cites_news = any(fact.is_news for fact in self._statement.cited)
             return lacking.as_question() if cites_news else lacking
@@ -317,7 +323,7 @@ class _Comparison:
 
     def _asking(self, value: RecordedValue, message: str = "") -> CheckedValue:
         message = message or question_message(self._mention, value)
-        return self._result(Verdict.DIFFERS, value, message).as_question()
+        return self._result(ValueVerdict.DIFFERS, value, message).as_question()
 
     def _is_papers_own_time(self, mention: ValueMention) -> bool:
         """Whether it is the paper's year, period or cut-off day, or the year of its plans."""
@@ -439,7 +445,7 @@ class _Comparison:
         message = f"依据里的“{self._mention.words}”只是一件事的数，不是全年总数"
         is_sum, is_adjacent = claims[-1][0] == "全年" or _SUM.search(between), "，" not in between
         if is_sum and is_adjacent and not value.sentence and self._is_named(value.fact):
-            return self._result(Verdict.DIFFERS, value, message)
+            return self._result(ValueVerdict.DIFFERS, value, message)
         return self._not_compared(message) if is_sum or is_adjacent else None
 
     def _counts_list(self, amount: Amount, *, of_cited: bool) -> bool:
@@ -547,18 +553,20 @@ class _Comparison:
         part = value.fact.total
         if part is None:
             is_same_matter = self._is_named(value.fact) or self._explains_label(value)
-            return self._result(Verdict.AGREES, value) if is_same_matter else self._not_compared()
+            return (
+                self._result(ValueVerdict.AGREES, value) if is_same_matter else self._not_compared()
+            )
         whole = self._records.fact(contents().wholes[value.fact.key])
         if whole is None or whole.total is None or whole.total.is_lower_bound:
             return self._not_compared()
         if part.value == whole.total.value:
-            return self._result(Verdict.AGREES, value)
+            return self._result(ValueVerdict.AGREES, value)
         return self._not_compared(f"台账里共{whole.total.said}{part.unit}，{value.name}")
 
     def _compare_words(self, counterparts: Sequence[RecordedValue]) -> CheckedValue:
         for value in counterparts:
             if value.mention.words == self._mention.words:
-                return self._result(Verdict.AGREES, value)
+                return self._result(ValueVerdict.AGREES, value)
         return self._not_compared()
 
     def _differing(self, counterparts: Sequence[RecordedValue]) -> CheckedValue:
@@ -576,7 +584,9 @@ class _Comparison:
         is_reversed = value.fact.total is not None and value.fact.total.value < 0
         is_usable = len(corrections) == 1 and not (value.sentence or is_reversed)
         right = corrections.pop() if is_usable else ""
-        return self._result(Verdict.DIFFERS, value, difference_message(self._mention, value), right)
+        return self._result(
+            ValueVerdict.DIFFERS, value, difference_message(self._mention, value), right
+        )
 
     def _is_certain(self, value: RecordedValue) -> bool:
         """Whether a mark names the counterpart, or the sentence does in its own words and unit."""
@@ -617,12 +627,12 @@ class _Comparison:
         reason = reason or self._figure.why
         message = f"“{self._mention.words}”没能核对{reason and '：'}{reason}"
         return self._result(
-            Verdict.NOT_COMPARED, message=message, likely=tuple(likely[:MAX_LIKELY_FACTS])
+            ValueVerdict.NOT_COMPARED, message=message, likely=tuple(likely[:MAX_LIKELY_FACTS])
         )
 
     def _result(
         self,
-        verdict: Verdict,
+        verdict: ValueVerdict,
         value: RecordedValue | None = None,
         message: str = "",
         right: str = "",

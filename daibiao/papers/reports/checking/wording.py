@@ -10,7 +10,13 @@ from itertools import groupby, pairwise
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
-from daibiao.papers.reports.check_results import NEWS_LABEL, Cause, Fact, Level, Problem
+from daibiao.papers.reports.check_results import (
+    NEWS_LABEL,
+    Fact,
+    ProblemCause,
+    ProblemLevel,
+    SentenceProblem,
+)
 from daibiao.papers.reports.checking.agreement import MAX_QUOTED_CHARS
 from daibiao.papers.reports.checking.stock_wording import is_stock, stock_words
 from daibiao.papers.reports.drafts.evidence.effects import added_effects
@@ -103,7 +109,7 @@ def _new_titles(text: str, cited: str) -> Iterator[tuple[int, int]]:
             yield title.span()
 
 
-def word_problems(text: str, cited: str) -> Iterator[Problem]:
+def word_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
     """Yield the clauses of a sentence with facts that say more than these, or claim an effect."""
     effects = ((text.index(c), text.index(c) + len(c)) for c in added_effects(text, cited))
     spans = sorted({*new_clauses(text, cited), *effects, *_new_titles(text, cited)})
@@ -111,19 +117,23 @@ def word_problems(text: str, cited: str) -> Iterator[Problem]:
         if not any(
             other != (start, end) and other[0] <= start < end <= other[1] for other in spans
         ):
-            yield Problem(Level.LOOK, Cause.WORDS, f"依据里没有“{text[start:end]}”", start, end)
+            yield SentenceProblem(
+                ProblemLevel.LOOK, ProblemCause.WORDS, f"依据里没有“{text[start:end]}”", start, end
+            )
 
 
-def claim_problems(text: str, cited: str) -> Iterator[Problem]:
+def claim_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
     """Yield the titles, honours and powers that the text `cited` lacks. No retelling adds one."""
     claims = (match for words in (_HONOUR, _POWERS) for match in words.finditer(text))
     has_honour = _HONOUR.search(cited) is not None
     new = (m for m in claims if m[0] not in cited and not (has_honour and _HONOUR.match(m[0])))
     for start, end in sorted({*_new_titles(text, cited), *(match.span() for match in new)}):
-        yield Problem(Level.LOOK, Cause.WORDS, f"依据里没有“{text[start:end]}”", start, end)
+        yield SentenceProblem(
+            ProblemLevel.LOOK, ProblemCause.WORDS, f"依据里没有“{text[start:end]}”", start, end
+        )
 
 
-def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[Problem]:
+def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[SentenceProblem]:
     """Yield the first clause that says done or satisfied, where the cited news items do not."""
     source = "。".join(fact.text for fact in cited)
     for clause in CLAUSE.finditer(text):
@@ -133,7 +143,7 @@ def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[Problem]:
             is_satisfied and _SATISFIED not in source
         ):
             message = f"写的是“{clause[0]}”，信息稿里没有这样说，请对照原文看一看"
-            yield Problem(Level.LOOK, Cause.UNSOLVED, message, *clause.span())
+            yield SentenceProblem(ProblemLevel.LOOK, ProblemCause.UNSOLVED, message, *clause.span())
             return
 
 
@@ -148,7 +158,7 @@ def _tells_done(source: str, text: str) -> bool:
     )
 
 
-def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[Problem]:
+def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[SentenceProblem]:
     """Yield a sentence without facts, unless it is stock wording or sums up the facts `nearby`."""
     is_stock_wording = all(
         len(unknown) < MIN_UNKNOWN_WORDS and share < MAX_SHARE_IN_STOCK
@@ -156,7 +166,9 @@ def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[Prob
     )
     is_new = not is_stock_wording and (has_value or states_result(text))
     if is_new or names_other_power(text, nearby) or added_effects(text, nearby):
-        yield Problem(Level.LOOK, Cause.NO_SOURCE, "台账里没有找到这句话的依据", 0, len(text))
+        yield SentenceProblem(
+            ProblemLevel.LOOK, ProblemCause.NO_SOURCE, "台账里没有找到这句话的依据", 0, len(text)
+        )
 
 
 def says_not_yet(text: str) -> bool:
@@ -169,7 +181,7 @@ def says_done(clause: str) -> bool:
 
 def unsolved_problems(
     text: str, facts: Sequence[Fact], cited: Sequence[Fact], *, is_row: bool
-) -> Iterator[Problem]:
+) -> Iterator[SentenceProblem]:
     """Yield the clause that calls a matter done whose record is open.
 
     It is an error if the sentence cites that record or has its name, and else only a doubt.
@@ -189,8 +201,12 @@ def unsolved_problems(
         if is_row or tells_event(clause[0]):
             matter = excerpt((sure or unsolved)[0].text, MAX_QUOTED_CHARS)
             message = f"写成了已经办成，台账里这件事还没有办成（依据：{matter}）"
-            level = Level.ERROR if sure and not _tells_solved_matter(facts) else Level.LOOK
-            yield Problem(level, Cause.UNSOLVED, message, *clause.span())
+            level = (
+                ProblemLevel.ERROR
+                if sure and not _tells_solved_matter(facts)
+                else ProblemLevel.LOOK
+            )
+            yield SentenceProblem(level, ProblemCause.UNSOLVED, message, *clause.span())
             return
 
 
@@ -205,7 +221,7 @@ def _tells_solved_matter(facts: Sequence[Fact]) -> bool:
     return any(f.address and f.address[0] in WITH_A_STATE and not f.is_unsolved for f in facts)
 
 
-def negation_problems(text: str, cited: str) -> Iterator[Problem]:
+def negation_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
     """Yield words that the facts only deny and the sentence affirms, or the other way round."""
     for one, other, is_denied_here in ((cited, text, False), (text, cited, True)):
         for negation in _NEGATION.finditer(one):
@@ -217,7 +233,7 @@ def negation_problems(text: str, cited: str) -> Iterator[Problem]:
                 end = negation.end() + 2 if is_denied_here else start + 2
                 has_it = (clause for clause in CLAUSE.findall(cited) if words in clause)
                 message = f"依据里是“{next(has_it)}”，意思可能写反了"
-                yield Problem(Level.LOOK, Cause.NEGATION, message, start, end)
+                yield SentenceProblem(ProblemLevel.LOOK, ProblemCause.NEGATION, message, start, end)
 
 
 def _affirms(text: str, words: str) -> bool:

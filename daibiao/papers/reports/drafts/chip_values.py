@@ -8,10 +8,10 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.papers.reports.drafts.draft import (
     Chip,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
-    Placed,
+    PlacedChip,
     chip,
     piece_text,
 )
@@ -38,7 +38,7 @@ class ChipChange:
     paragraph: int
 
 
-def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+def current_text(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:
     """Return the chip's text by today's registers, or None if they have no value.
 
     A true form of the figure, such as 近300 for 298, is returned as it stands.
@@ -58,7 +58,7 @@ def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | 
     return placed.chip.text if is_true else exact
 
 
-def _column_sum(draft: Draft, total: Placed, context: ReportContext) -> str | None:
+def _column_sum(draft: Draft, total: PlacedChip, context: ReportContext) -> str | None:
     """Return the sum of its column, with each chip there as it is counted today."""
     numbers = (one for one in draft.chips if one.chip.is_number and one.chip.code != COLUMN_SUM)
     now = {one.start: current_text(draft, one, context) or one.chip.text for one in numbers}
@@ -84,7 +84,7 @@ def number_of(code: str, per: str, context: ReportContext) -> str | None:
     return format_number(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
 
 
-def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+def _home_names(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:
     """As many names as before; the town-level home is left out where the words name it."""
     before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
     homes = list(context.known.homes)
@@ -94,7 +94,7 @@ def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | N
     return chip(HOMES_FIGURE, "、".join(names)).text or None
 
 
-def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[Placed, str]]:
+def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[PlacedChip, str]]:
     """Yield each number that today's records give otherwise, with what they give."""
     for placed in (one for one in draft.chips if one.chip.is_quantity):
         now = current_text(draft, placed, context)
@@ -112,7 +112,7 @@ def refresh_chips(
     words stays too: only numbers and figures change. The chips at the offsets `held` stay.
     """
 
-    def is_quoted_by_author(placed: Placed) -> bool:
+    def is_quoted_by_author(placed: PlacedChip) -> bool:
         is_quotation = placed.chip.cites_record and not placed.chip.is_quantity
         return is_quotation and any(placed.start in span for span in own)
 
@@ -138,7 +138,7 @@ def _refresh_pieces(
         if isinstance(piece, str):
             at += len(piece)
             yield piece
-        elif isinstance(piece, Inset):
+        elif isinstance(piece, DraftInset):
             yield piece
         else:
             text = current.get(at)

@@ -13,7 +13,7 @@ from daibiao.papers.reports.drafts.draft import (
     NOTE,
     RECORD_PREFIX,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
     chip,
@@ -21,7 +21,7 @@ from daibiao.papers.reports.drafts.draft import (
     piece_text,
     read_line,
 )
-from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import TextPiece
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE
@@ -36,7 +36,7 @@ NO_STRUCTURE = SourceStructure()
 NAME_FIGURES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 
-def draft_of(composed: Composed, structure: SourceStructure = NO_STRUCTURE) -> Draft:
+def draft_of(composed: RenewedText, structure: SourceStructure = NO_STRUCTURE) -> Draft:
     """Convert a composed text. `structure` holds the template's headings, notes and insets."""
     insets = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in structure.held]
     lines = list(_lines(composed, insets))
@@ -73,7 +73,7 @@ def _classified(
             _stripped(finish(line)),
         )
         for n, line in enumerate(lines)
-        if line_texts[n].strip() or any(isinstance(piece, Inset) for piece in line)
+        if line_texts[n].strip() or any(isinstance(piece, DraftInset) for piece in line)
     )
     return Draft(tuple(paragraphs))
 
@@ -90,7 +90,7 @@ def draft_as_written(text: str, structure: SourceStructure, clean: Callable[[str
         while insets and insets[0].at <= line.end():
             inset = insets.popleft()
             pieces += read_line(clean(tidy.text[at : inset.at]))
-            pieces.append(Inset(inset.key, inset.width, inset.joins))
+            pieces.append(DraftInset(inset.key, inset.width, inset.joins))
             at = inset.at
         pieces += read_line(clean(tidy.text[at : line.end()]))
         if any(not isinstance(piece, str) or piece.strip() for piece in pieces):
@@ -103,12 +103,12 @@ def _mark_pictures(line: Iterable[Piece]) -> list[Piece]:
     """Mark each picture: it shows last year's events, so the clerk decides whether it stays."""
     marked: list[Piece] = []
     for piece in line:
-        marked += [piece, MARK] if isinstance(piece, Inset) and piece.key else [piece]
+        marked += [piece, MARK] if isinstance(piece, DraftInset) and piece.key else [piece]
     return marked
 
 
 def _is_merged(line: Iterable[Piece]) -> bool:
-    return any(isinstance(piece, Inset) and piece.joins for piece in line)
+    return any(isinstance(piece, DraftInset) and piece.joins for piece in line)
 
 
 def _is_text(kind: str) -> bool:
@@ -126,7 +126,7 @@ def _kind_of(kind: str | None, line_text: str, number: int, structure: SourceStr
     return f"heading{level}" if level and _is_text(kind) else kind
 
 
-def _source_line_numbers(composed: Composed) -> Iterator[int]:
+def _source_line_numbers(composed: RenewedText) -> Iterator[int]:
     """Yield the source line number of each line of the new text."""
     ends = [number for number, sign in enumerate(composed.tidy.given) if sign == "\n"]
     at = 0
@@ -137,7 +137,7 @@ def _source_line_numbers(composed: Composed) -> Iterator[int]:
         at += len(line) + 1
 
 
-def _lines(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[list[Piece]]:
+def _lines(composed: RenewedText, insets: Sequence[SourceInset]) -> Iterator[list[Piece]]:
     line: list[Piece] = []
     for piece in _pieces(composed, insets):
         if not isinstance(piece, str):
@@ -151,7 +151,7 @@ def _lines(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[list[P
     yield line
 
 
-def _pieces(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[Piece]:
+def _pieces(composed: RenewedText, insets: Sequence[SourceInset]) -> Iterator[Piece]:
     """Yield text and chips, with each inset after the text that it followed in the template."""
     waiting = list(insets)
     for stretch in composed.edited.pieces:
@@ -163,7 +163,7 @@ def _pieces(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[Piece
             if stretch.edit is None:
                 yield text[at - stretch.old_start : inset.at - stretch.old_start]
                 at = inset.at
-            yield Inset(inset.key, inset.width, inset.joins)
+            yield DraftInset(inset.key, inset.width, inset.joins)
         if stretch.edit is None:
             yield text[at - stretch.old_start :]
 

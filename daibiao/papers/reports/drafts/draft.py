@@ -16,7 +16,7 @@ from typing import ClassVar
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.round_numbers import QUANTITY
-from daibiao.papers.reports.drafts.recipe import Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
 
 # A code may carry filters: opinions.received@village=清水村
 _SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]++)*"
@@ -98,7 +98,7 @@ class Chip:
 
 
 @dataclass(frozen=True)
-class Inset:
+class DraftInset:
     """A zero-length piece: a picture (`key`, `width` in mm) or, without a key, a footnote mark.
 
     With `joins` it merges its empty cell with the neighbour to the "left" or "up".
@@ -116,7 +116,7 @@ class Inset:
         return f"【图片#{self.key}/{self.width}】" if self.key else "【注#】"
 
 
-Piece = str | Chip | Inset
+Piece = str | Chip | DraftInset
 
 
 def chip(code: str, text: str, per: str = "") -> Chip:
@@ -134,7 +134,7 @@ class Paragraph:
 
     kind: str
     pieces: tuple[Piece, ...]
-    recipe: Recipe | None = None
+    recipe: ParagraphRecipe | None = None
 
     @cached_property
     def text(self) -> str:
@@ -147,7 +147,7 @@ class Paragraph:
     @property
     def pictures(self) -> list[str]:
         """The keys of its pictures."""
-        return [piece.key for piece in self.pieces if isinstance(piece, Inset) and piece.key]
+        return [piece.key for piece in self.pieces if isinstance(piece, DraftInset) and piece.key]
 
     @property
     def is_pictured(self) -> bool:
@@ -161,7 +161,7 @@ class Paragraph:
 
 
 @dataclass(frozen=True)
-class Placed:
+class PlacedChip:
     """A chip with its offsets in the draft's text."""
 
     chip: Chip
@@ -186,28 +186,28 @@ class Draft:
         return tuple(accumulate(lengths, initial=0))[:-1]
 
     @cached_property
-    def chips(self) -> tuple[Placed, ...]:
+    def chips(self) -> tuple[PlacedChip, ...]:
         return tuple(self._locate_chips())
 
-    def _locate_chips(self) -> Iterator[Placed]:
+    def _locate_chips(self) -> Iterator[PlacedChip]:
         for number, paragraph in enumerate(self.paragraphs):
             at = self.starts[number]
             for piece in paragraph.pieces:
                 start, at = at, at + len(piece_text(piece))
                 if isinstance(piece, Chip):
-                    yield Placed(piece, start, at, number)
+                    yield PlacedChip(piece, start, at, number)
 
     @property
     def pictures(self) -> frozenset[str]:
         return frozenset(key for paragraph in self.paragraphs for key in paragraph.pictures)
 
     @cached_property
-    def insets(self) -> tuple[tuple[int, Inset], ...]:
+    def insets(self) -> tuple[tuple[int, DraftInset], ...]:
         """Each inset with its offset in the text."""
-        insets: list[tuple[int, Inset]] = []
+        insets: list[tuple[int, DraftInset]] = []
         for at, paragraph in zip(self.starts, self.paragraphs, strict=True):
             for piece in paragraph.pieces:
-                if isinstance(piece, Inset):
+                if isinstance(piece, DraftInset):
                     insets.append((at, piece))
                 at += len(piece_text(piece))  # noqa: PLW2901
         return tuple(insets)
@@ -219,7 +219,7 @@ class Draft:
     def paragraph_at(self, place: int) -> int:
         return max(0, sum(start <= place for start in self.starts) - 1)
 
-    def chip_at(self, start: int, end: int) -> Placed | None:
+    def chip_at(self, start: int, end: int) -> PlacedChip | None:
         return next((p for p in self.chips if (p.start, p.end) == (start, end)), None)
 
     def changed(self, start: int, end: int, pieces: Sequence[Piece]) -> Draft:
@@ -229,7 +229,7 @@ class Draft:
         if not at <= start <= end <= at + len(paragraph.text):
             raise CutsAChip
         before, inside, after = _split_pieces(paragraph.pieces, start - at, end - at)
-        insets = [piece for piece in inside if isinstance(piece, Inset)]
+        insets = [piece for piece in inside if isinstance(piece, DraftInset)]
         return self._replace_pieces(number, [*before, *pieces, *insets, *after])
 
     def without(self, start: int, end: int) -> Draft:
@@ -237,14 +237,14 @@ class Draft:
         number = self.paragraph_at(start)
         at, pieces = self.starts[number], self.paragraphs[number].pieces
         before, _, after = _split_pieces(pieces, start - at, end - at)
-        while before and isinstance(before[-1], Inset) and before[-1].key:
+        while before and isinstance(before[-1], DraftInset) and before[-1].key:
             before.pop()
-        while after and isinstance(after[0], Inset):
+        while after and isinstance(after[0], DraftInset):
             after.pop(0)
         shortened = self._replace_pieces(number, [*before, *after])
-        marks = [piece for piece in pieces if piece == Inset()]
-        first = sum(piece == Inset() for piece in before)
-        removed_notes = range(first, len(marks) - sum(piece == Inset() for piece in after))
+        marks = [piece for piece in pieces if piece == DraftInset()]
+        first = sum(piece == DraftInset() for piece in before)
+        removed_notes = range(first, len(marks) - sum(piece == DraftInset() for piece in after))
         first_note = number + 1 + len(shortened.paragraphs) - len(self.paragraphs)
         remaining = (
             paragraph
@@ -278,7 +278,7 @@ def _split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[P
                 raise CutsAChip
             parts[0 if at <= start else 1 if at <= end else 2].append(piece)
             continue
-        if isinstance(piece, Inset):
+        if isinstance(piece, DraftInset):
             parts[0 if at <= start else 1 if at < end else 2].append(piece)
             continue
         low, high = max(0, start - first), max(0, end - first)
@@ -314,6 +314,6 @@ def _with_insets(text: str) -> Iterator[Piece]:
     for token in _INSET.finditer(text):
         yield text[at : token.start()]
         joins = next((side for side, sign in _JOINS.items() if sign == token[3]), "")
-        yield Inset(token[1] or "", int(token[2] or 0), joins)
+        yield DraftInset(token[1] or "", int(token[2] or 0), joins)
         at = token.end()
     yield text[at:]

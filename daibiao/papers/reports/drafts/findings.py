@@ -13,7 +13,7 @@ BORROWED, NOT_RECORDED, OUT_OF_DATE = "borrowed", "R011", "R012"
 
 
 @dataclass(frozen=True)
-class Remark:
+class DraftFinding:
     """A located finding.
 
     `mended` is the draft after its one-click fix, if any; `unmarked` is the draft that keeps a
@@ -33,11 +33,11 @@ def remark_of(
     finding: Finding,
     dismissed: Collection[str],
     fixes: tuple[Draft | None, Draft | None],
-) -> Remark:
+) -> DraftFinding:
     """Build a remark. `fixes` is the pair (mended draft, unmarked draft)."""
     identity = identity_of(draft, finding)
     paragraph = draft.paragraph_at(finding.start)
-    return Remark(finding, identity, paragraph, identity in dismissed, *fixes)
+    return DraftFinding(finding, identity, paragraph, identity in dismissed, *fixes)
 
 
 def identity_of(draft: Draft, finding: Finding) -> str:

@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from daibiao.lib.excerpts import excerpt
-from daibiao.papers.reports.check_results import Cause, CheckedSentence, Level
+from daibiao.papers.reports.check_results import CheckedSentence, ProblemCause, ProblemLevel
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
-from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, identity_of
 from daibiao.text.proofreading.rule import Finding
 
@@ -15,17 +15,17 @@ AGAINST_FACTS = "R006"
 TO_LOOK_AT = "R008"
 NOT_COMPARED = "R010"
 MAX_QUOTE_CHARS = 18
-_CODES = {Level.ERROR: AGAINST_FACTS, Level.LOOK: TO_LOOK_AT, None: TO_READ}
+_CODES = {ProblemLevel.ERROR: AGAINST_FACTS, ProblemLevel.LOOK: TO_LOOK_AT, None: TO_READ}
 
 
-def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> Remark:
+def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> DraftFinding:
     """Return the one decision that a sentence takes; it is asked again if a problem changes.
 
     A chip that differs from the records has a block of its own, which no reason lifts.
     """
-    problems = [p for p in sentence.problems if p.cause is not Cause.CHANGED_CHIP]
+    problems = [p for p in sentence.problems if p.cause is not ProblemCause.CHANGED_CHIP]
     levels = {problem.level for problem in problems}
-    level = next((level for level in Level if level in levels), None)
+    level = next((level for level in ProblemLevel if level in levels), None)
     messages = [problem.message for problem in problems]
     digests = [fact.digest for fact in sentence.facts] if problems else []
     code = _CODES[level]
@@ -38,20 +38,20 @@ def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> Rema
         sentence.end,
         NoteKind.REWORDED,
         code,
-        "error" if level is Level.ERROR else "warning",
+        "error" if level is ProblemLevel.ERROR else "warning",
         sentence.text,
         "；".join(messages) or "请对照依据通读",
         None,
     )
-    return Remark(finding, identity, sentence.paragraph, identity in settled)
+    return DraftFinding(finding, identity, sentence.paragraph, identity in settled)
 
 
 def comment_remarks(
     draft: Draft, notes: Sequence[MarginNote], settled: Collection[str]
-) -> Iterator[Remark]:
+) -> Iterator[DraftFinding]:
     for note in notes:
         if note.kind == NoteKind.COMMENT:
             at, text = draft.starts[note.paragraph], draft.paragraphs[note.paragraph].text
             quote = excerpt(MARKS.sub("", text), MAX_QUOTE_CHARS)
             finding = Finding(at, at, note.kind, COMMENT, "warning", quote, note.text, None)
-            yield Remark(finding, note.identity, note.paragraph, note.identity in settled)
+            yield DraftFinding(finding, note.identity, note.paragraph, note.identity in settled)

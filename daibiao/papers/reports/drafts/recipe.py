@@ -8,14 +8,14 @@ from pydantic import BaseModel, ConfigDict, Field
 MAX_SUBJECTS = 40
 
 
-class Length(IntEnum):
+class ParagraphLength(IntEnum):
     SHORT = 0
     USUAL = 1
     LONG = 2
     FULL = 3  # only single paragraphs are made this long
 
 
-class Reader(StrEnum):
+class Readership(StrEnum):
     """For whom a paragraph selects: the file copy holds everything."""
 
     FILE = "file"
@@ -23,7 +23,7 @@ class Reader(StrEnum):
     COUNTY = "county"
 
 
-class Recipe(BaseModel):
+class ParagraphRecipe(BaseModel):
     """The clerk's choices for one paragraph. It travels through the editor, so it is validated.
 
     A *slot* names one sentence pattern, and for a case also its record. `written` pairs each slot
@@ -35,7 +35,7 @@ class Recipe(BaseModel):
     model_config = ConfigDict(frozen=True)
 
     subjects: tuple[str, ...] = Field(max_length=MAX_SUBJECTS)
-    length: Length = Length.USUAL
+    length: ParagraphLength = ParagraphLength.USUAL
     wording: int = 0
     written: tuple[tuple[str, str], ...] = ()
     pinned: tuple[str, ...] = ()
@@ -45,7 +45,7 @@ class Recipe(BaseModel):
     topics: tuple[tuple[str, str], ...] = ()  # a subject, and what its cases must be about
     is_proposal: bool = False
     continues: bool = False  # a later part of a paragraph that was too long to read aloud
-    reader: Reader = Reader.FILE
+    reader: Readership = Readership.FILE
     highlights: tuple[str, ...] = Field(default=(), max_length=MAX_SUBJECTS)
 
     @property

@@ -7,22 +7,22 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from daibiao.papers.reports.check_results import (
-    Cause,
     CheckedSentence,
-    Level,
-    Problem,
-    Verdict,
+    ProblemCause,
+    ProblemLevel,
+    SentenceProblem,
+    ValueVerdict,
     VerdictCounts,
 )
 from daibiao.papers.reports.drafts.chip_values import current_text
-from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, Placed
-from daibiao.papers.reports.drafts.findings import BORROWED, Remark, remark_of
+from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, PlacedChip
+from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding, remark_of
 from daibiao.papers.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, identity_of
 from daibiao.papers.reports.drafts.note_findings import comment_remarks, sentence_remark
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of, written_spans
 from daibiao.papers.reports.drafts.table_totals import wrong_totals
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.phrases import ChoiceSource, RememberedFigures, phrases_of
 from daibiao.papers.reports.uploads.renewing.cleanup import is_cut_out
 from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
@@ -78,7 +78,7 @@ class OpenPlace:
 class ShownChip:
     """A chip with its current value (`now`), or None if the registers have none."""
 
-    placed: Placed
+    placed: PlacedChip
     now: str | None
     unit: str = ""
     is_prose: bool = False
@@ -110,7 +110,7 @@ class UnseenCase:
 
 
 @dataclass(frozen=True)
-class Review:
+class DraftReview:
     """`open` must be filled by somebody; `loose` are typed numbers without a figure.
 
     `checked` are the sentences that a person or a model wrote. `noted` holds one remark for each
@@ -122,8 +122,8 @@ class Review:
     chips: tuple[ShownChip, ...]
     open: tuple[OpenPlace, ...]
     loose: tuple[OpenPlace, ...]
-    remarks: tuple[Remark, ...]
-    noted: tuple[Remark, ...] = ()
+    remarks: tuple[DraftFinding, ...]
+    noted: tuple[DraftFinding, ...] = ()
     checked: tuple[CheckedSentence, ...] = ()
     unseen_cases: tuple[UnseenCase, ...] = ()
     left: tuple[OpenPlace, ...] = ()
@@ -134,7 +134,7 @@ class Review:
         return tuple(shown for shown in self.chips if shown.is_changed)
 
     @property
-    def stated(self) -> list[Placed]:
+    def stated(self) -> list[PlacedChip]:
         """The chips that rest on the clerk's word and on no record."""
         return [shown.placed for shown in self.chips if shown.is_stated]
 
@@ -149,7 +149,7 @@ class Review:
         return [index for index, recipe in recipes if recipe and recipe.is_proposal]
 
     @property
-    def heeded(self) -> tuple[Remark, ...]:
+    def heeded(self) -> tuple[DraftFinding, ...]:
         """The remarks that have not been dismissed."""
         return tuple(remark for remark in self.remarks if not remark.is_kept)
 
@@ -159,31 +159,31 @@ class Review:
         return sum(remark.finding.level != "hint" for remark in self.heeded)
 
     @property
-    def borrowed(self) -> list[Remark]:
+    def borrowed(self) -> list[DraftFinding]:
         """The words from elsewhere on which the clerk has not decided."""
         return [remark for remark in self.heeded if remark.finding.kind == BORROWED]
 
     @property
-    def kept(self) -> tuple[Remark, ...]:
+    def kept(self) -> tuple[DraftFinding, ...]:
         return tuple(remark for remark in (*self.remarks, *self.noted) if remark.is_kept)
 
     @property
-    def reworded(self) -> list[Remark]:
+    def reworded(self) -> list[DraftFinding]:
         """The checked sentences that wait for a tick."""
         return [remark for _, remark in self.unsettled if remark.finding.level != "error"]
 
     @property
-    def errors(self) -> list[Remark]:
+    def errors(self) -> list[DraftFinding]:
         """The checked sentences that wait to be mended, or kept with a reason."""
         return [remark for _, remark in self.unsettled if remark.finding.level == "error"]
 
     @property
-    def unsettled(self) -> list[tuple[CheckedSentence, Remark]]:
+    def unsettled(self) -> list[tuple[CheckedSentence, DraftFinding]]:
         pairs = zip(self.checked, self.noted, strict=False)
         return [(sentence, remark) for sentence, remark in pairs if not remark.is_kept]
 
     @property
-    def comments(self) -> list[Remark]:
+    def comments(self) -> list[DraftFinding]:
         """The comments that nobody has dealt with."""
         return [r for r in self.noted if r.finding.kind == NoteKind.COMMENT and not r.is_kept]
 
@@ -220,7 +220,7 @@ def review(
     dismissed: Collection[str] = (),
     model_results: TyposByParagraph = NO_MODEL_RESULTS,
     notes: Sequence[MarginNote] = (),
-) -> Review:
+) -> DraftReview:
     """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
     unread = text_to_bind(draft, context.checked)
@@ -260,7 +260,7 @@ def review(
     cases = unseen_cases(draft, context.unseen)
     left = tuple(one for one in blanks if _is_left(one, context.left))
     still_open = tuple(one for one in blanks if not _is_left(one, context.left))
-    return Review(
+    return DraftReview(
         draft,
         chips,
         still_open,
@@ -276,9 +276,9 @@ def review(
 
 def _with_changed_chips(sentence: CheckedSentence, chips: Sequence[ShownChip]) -> CheckedSentence:
     problems = [
-        Problem(
-            Level.ERROR,
-            Cause.CHANGED_CHIP,
+        SentenceProblem(
+            ProblemLevel.ERROR,
+            ProblemCause.CHANGED_CHIP,
             f"台账里现在是“{shown.now}”" if shown.now else "记录已作废或修改",
             shown.placed.start - sentence.start,
             shown.placed.end - sentence.start,
@@ -287,7 +287,7 @@ def _with_changed_chips(sentence: CheckedSentence, chips: Sequence[ShownChip]) -
         if shown.is_changed and sentence.start <= shown.placed.start < sentence.end
     ]
     values = tuple(
-        replace(value, verdict=Verdict.DIFFERS, is_question=False)
+        replace(value, verdict=ValueVerdict.DIFFERS, is_question=False)
         if any(problem.start < value.end and value.start < problem.end for problem in problems)
         else value
         for value in sentence.values
@@ -362,8 +362,8 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
 
 
 def _with_objection(
-    binding: Binding, context: ReportContext, outliers: Mapping[int, str]
-) -> Binding:
+    binding: NumberBinding, context: ReportContext, outliers: Mapping[int, str]
+) -> NumberBinding:
     """The binding with the reason for which its figure was not filled in."""
     why = withholding_reason(binding, context) if binding.figure in context.values else ""
     why = why or outliers.get(binding.slot.start, "")
@@ -391,7 +391,7 @@ def open_places(draft: Draft, left: Collection[tuple[int, int]] = ()) -> tuple[O
     """Return the unfilled places but those that are `left`, without counting or proofreading."""
     has_blank = UNCHECKED in draft.text or any(s.is_placeholder for s in parse(draft.text).slots)
     text = text_to_bind(draft) if has_blank else ""
-    bindings = [Binding(slot=slot, figure=None) for slot in parse(text).slots]
+    bindings = [NumberBinding(slot=slot, figure=None) for slot in parse(text).slots]
     free = _unbound_slots(draft, [binding.slot for binding in bindings])
     blanks, _ = _open_and_loose_places(draft, bindings, free, {})
     return tuple(one for one in blanks if not _is_left(one, left))
@@ -437,10 +437,10 @@ def _unbound_slots(
 
 def _open_and_loose_places(
     draft: Draft,
-    bindings: Sequence[Binding],
+    bindings: Sequence[NumberBinding],
     free: Sequence[int],
     meant: RememberedFigures,
-    cells: Iterable[Binding] = (),
+    cells: Iterable[NumberBinding] = (),
 ) -> tuple[tuple[OpenPlace, ...], tuple[OpenPlace, ...]]:
     text, slots = draft.text, [binding.slot for binding in bindings]
     phrases = phrases_of(text, slots)
@@ -462,7 +462,9 @@ def _open_and_loose_places(
     return tuple(sorted(blanks, key=_start)), tuple(sorted(loose, key=_start))
 
 
-def _bind_text(text: str, context: ReportContext) -> tuple[list[Binding], list[Binding]]:
+def _bind_text(
+    text: str, context: ReportContext
+) -> tuple[list[NumberBinding], list[NumberBinding]]:
     """Return the bindings of numbers with a unit, and of marked table cells without one."""
     bindings = context.figures_in(text)
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))

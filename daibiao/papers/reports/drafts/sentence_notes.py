@@ -26,7 +26,7 @@ MAX_ORIGINALS = 400
 
 
 @dataclass(frozen=True)
-class Original:
+class RemovedSentence:
     """A sentence that has left the text, with the note that it had there."""
 
     sentence: DraftSentence
@@ -87,28 +87,28 @@ def _with_reworded_clause(
             yield sentence.identity, _inherited_note(sentence, [])
 
 
-def _originals(notes: Sequence[MarginNote]) -> list[Original]:
+def _originals(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
     return [
-        Original(DraftSentence(read_line(note.text), note.paragraph), note)
+        RemovedSentence(DraftSentence(read_line(note.text), note.paragraph), note)
         for note in notes
         if note.kind == NoteKind.ORIGINAL
     ]
 
 
-def as_original(sentence: DraftSentence, own: MarginNote | None = None) -> Original:
+def as_original(sentence: DraftSentence, own: MarginNote | None = None) -> RemovedSentence:
     note = own or MarginNote(NoteKind.ORIGINAL, "", sentence.paragraph, "")
     tokens = Paragraph(BODY, sentence.pieces).tokens
-    return Original(
+    return RemovedSentence(
         sentence, replace(note, kind=NoteKind.ORIGINAL, identity=sentence.fingerprint, text=tokens)
     )
 
 
-def replaced_by(text: str, gone: Sequence[Original]) -> list[Original]:
+def replaced_by(text: str, gone: Sequence[RemovedSentence]) -> list[RemovedSentence]:
     """Return the sentences that this one rewords or joins, the most alike first."""
     whole = character_pairs(text)
     left = {old: character_pairs(old.sentence.text) for old in gone}
     unexplained = set(whole)
-    found: list[Original] = []
+    found: list[RemovedSentence] = []
     while left:
         best = max(left, key=lambda old: (len(left[old] & unexplained), -len(left[old])))
         pairs = left.pop(best)
@@ -125,7 +125,7 @@ def replaced_by(text: str, gone: Sequence[Original]) -> list[Original]:
     return found
 
 
-def _inherited_note(sentence: DraftSentence, originals: Sequence[Original]) -> MarginNote:
+def _inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]) -> MarginNote:
     """Its writer has seen the facts as they are now, so no digest is kept."""
     keys = dict.fromkeys(key for old in originals for key in old.keys)
     model = next((old.note.model for old in originals if old.note.model), "")
@@ -194,12 +194,12 @@ def _pair(
 
 def _originals_of(
     sentence: DraftSentence,
-    just_gone: Mapping[DraftSentence, Original],
-    earlier: Sequence[Original],
+    just_gone: Mapping[DraftSentence, RemovedSentence],
+    earlier: Sequence[RemovedSentence],
     in_place: Mapping[DraftSentence, DraftSentence],
     *,
     is_by_hand: bool,
-) -> list[Original]:
+) -> list[RemovedSentence]:
     if not is_by_hand:
         ratios = {gone: fuzz.ratio(old.text, sentence.text) for old, gone in just_gone.items()}
         best = max(ratios, key=ratios.__getitem__, default=None)
@@ -213,7 +213,7 @@ def _originals_of(
 
 
 def _originals_to_keep(
-    pool: Mapping[str, Original], heirs: set[str], after: Draft
+    pool: Mapping[str, RemovedSentence], heirs: set[str], after: Draft
 ) -> list[MarginNote]:
     """Somebody's own words are kept only while they have facts to hand on."""
     present = {sentence.fingerprint for sentence in sentences_of(after)}

@@ -12,16 +12,16 @@ from daibiao.papers.reports.drafts.draft import (
     KINDS,
     Chip,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
     merge_text,
     read_line,
 )
-from daibiao.papers.reports.drafts.recipe import Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
 from daibiao.text.documents.outline import classify_heading
 
-SentLine = tuple[str, str, Recipe | None]
+SentLine = tuple[str, str, ParagraphRecipe | None]
 MAX_TEXT_CHARS = 400_000
 _LINE_BREAK = re.compile(r"\r\n|\r|\n")
 _WHITESPACE = " \u3000\xa0\r"
@@ -42,7 +42,7 @@ def as_stored(draft: Draft) -> list[dict[str, Any]]:
 def _dump_piece(piece: Piece) -> Any:
     if isinstance(piece, str):
         return piece
-    if isinstance(piece, Inset):
+    if isinstance(piece, DraftInset):
         joins = {"joins": piece.joins} if piece.joins else {}
         return {"picture": piece.key, "width": piece.width, **joins}
     return {"figure": piece.code, "said": piece.text, "per": piece.per}
@@ -65,12 +65,12 @@ def _read_piece(stored: Any) -> Piece:
     if isinstance(stored, str):
         return stored
     if "picture" in stored:
-        return Inset(stored["picture"], stored["width"], stored.get("joins", ""))
+        return DraftInset(stored["picture"], stored["width"], stored.get("joins", ""))
     return Chip(stored["figure"], stored["said"], stored["per"])
 
 
-def _read_recipe(stored: object = None) -> Recipe | None:
-    return Recipe.model_validate(stored) if stored else None
+def _read_recipe(stored: object = None) -> ParagraphRecipe | None:
+    return ParagraphRecipe.model_validate(stored) if stored else None
 
 
 def for_page(draft: Draft) -> list[list[Any]]:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.recipe import Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
 from daibiao.papers.reports.drafts.sentences import fingerprint, split_sentences
 
 
@@ -32,7 +32,7 @@ def reassign_recipes(draft: Draft, before: Draft) -> Draft:
     )
 
 
-def _restrict(recipe: Recipe, keys: set[str]) -> Recipe | None:
+def _restrict(recipe: ParagraphRecipe, keys: set[str]) -> ParagraphRecipe | None:
     subjects = tuple(key for key in recipe.subjects if key in keys)
     written = tuple(pair for pair in recipe.written if pair[0].partition(".")[0] in keys)
     has_lead = recipe.has_lead and subjects[:1] == recipe.subjects[:1]
@@ -41,7 +41,7 @@ def _restrict(recipe: Recipe, keys: set[str]) -> Recipe | None:
     )
 
 
-def _merge(first: Recipe | None, second: Recipe) -> Recipe:
+def _merge(first: ParagraphRecipe | None, second: ParagraphRecipe) -> ParagraphRecipe:
     if first is None:
         return second
     lists = ("subjects", "written", "pinned", "skipped")

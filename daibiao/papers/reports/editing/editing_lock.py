@@ -17,22 +17,22 @@ LOCK_TIMEOUT = timedelta(seconds=100)  # the page renews the lock every 40 s
 
 
 @dataclass(frozen=True)
-class Holder:
+class LockHolder:
     """The user who holds the lock, and when their page last renewed it."""
 
     name: str
     seen: datetime
 
 
-def holder_of(report: Report, by: Author) -> Holder | None:
+def holder_of(report: Report, by: Author) -> LockHolder | None:
     """Return the other user who holds the lock, or None."""
     is_others = report.held_user is not None and report.held_user != by.user
     if report.held_at is None or not is_others or timezone.now() - report.held_at > LOCK_TIMEOUT:
         return None
-    return Holder(report.held_by, report.held_at)
+    return LockHolder(report.held_by, report.held_at)
 
 
-def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> Holder | None:
+def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> LockHolder | None:
     """Take the lock, or return its holder. `is_taken` overrides them. Raises NotAllowed."""
     report.must_be_written_by(by)
     now = timezone.now()

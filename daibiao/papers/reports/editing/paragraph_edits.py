@@ -8,15 +8,15 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, merge_text
-from daibiao.papers.reports.drafts.recipe import Length, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe
 from daibiao.papers.reports.drafts.rounding import with_forms_of
 from daibiao.papers.reports.drafts.sentences import opens_item
-from daibiao.papers.reports.editing.storage import Conflict, UndoableAction, write_draft
+from daibiao.papers.reports.editing.storage import DraftConflict, UndoableAction, write_draft
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, outline
 from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, on_whole_paragraphs
 from daibiao.papers.reports.writing.outlines.composer import (
@@ -56,7 +56,7 @@ class NothingToDo(Refused):
 
 
 @dataclass(frozen=True)
-class Decision:
+class ParagraphDecision:
     """`action` is a key of ACTIONS. `values` are subjects, a slot or a sentence, as it needs."""
 
     action: str
@@ -64,16 +64,16 @@ class Decision:
     values: tuple[str, ...] = ()
 
 
-def decide(*, report: Report, version: int, decision: Decision, by: Author) -> str:
+def decide(*, report: Report, version: int, decision: ParagraphDecision, by: Author) -> str:
     """Carry out a decision and return what was done. Raises NothingToDo, Conflict, NotAllowed."""
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     if decision.action not in ACTIONS:
         raise NothingToDo(NOT_THERE)
     act, done = ACTIONS[decision.action]
     with snapshot():
-        facts = recent_facts(Scope.of_report(report))
+        facts = recent_facts(ReportScope.of_report(report))
         editor = _Editor(draft_of_report(report), facts, report.form, decision)
         if decision.action in REWRITING_ACTIONS:
             on_whole = replace(decision, index=index_of_whole(editor.draft, decision.index))
@@ -98,7 +98,7 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
     return draft.spliced(index, index + 1, [paragraph])
 
 
-def rewrite_generated(draft: Draft, facts: Facts, *, may_grow: bool = True) -> Draft:
+def rewrite_generated(draft: Draft, facts: ReportFacts, *, may_grow: bool = True) -> Draft:
     """Return the draft with every written paragraph following today's records.
 
     Unless they `may_grow`, the paragraphs gain no sentence.
@@ -108,7 +108,7 @@ def rewrite_generated(draft: Draft, facts: Facts, *, may_grow: bool = True) -> D
     )
 
 
-def _rewrite_generated(draft: Draft, facts: Facts, *, may_grow: bool) -> Draft:
+def _rewrite_generated(draft: Draft, facts: ReportFacts, *, may_grow: bool) -> Draft:
     draft = with_present_highlights(draft)
     index = len(draft.paragraphs)
     while index > 0:
@@ -121,7 +121,9 @@ def _rewrite_generated(draft: Draft, facts: Facts, *, may_grow: bool) -> Draft:
     return draft
 
 
-def with_added_subjects(draft: Draft, form: str, keys: Collection[str], facts: Facts) -> Draft:
+def with_added_subjects(
+    draft: Draft, form: str, keys: Collection[str], facts: ReportFacts
+) -> Draft:
     """Return the draft with a paragraph on each subject that it lacks and the records can tell."""
     if form in BY_SLUG and follows_outline(draft, BY_SLUG[form]):
         return with_subjects(draft, BY_SLUG[form], keys, facts)
@@ -132,13 +134,15 @@ def with_added_subjects(draft: Draft, form: str, keys: Collection[str], facts: F
     return draft
 
 
-def replanned(draft: Draft, form: str, facts: Facts) -> Draft:
+def replanned(draft: Draft, form: str, facts: ReportFacts) -> Draft:
     """Return the draft with the highlights and directions that are chosen now."""
     is_ours = form in BY_SLUG and follows_outline(draft, BY_SLUG[form])
     return with_year_plan(draft, BY_SLUG[form], facts) if is_ours else draft
 
 
-def _refreshed(old: Paragraph, recipe: Recipe, facts: Facts, *, may_grow: bool) -> Paragraph:
+def _refreshed(
+    old: Paragraph, recipe: ParagraphRecipe, facts: ReportFacts, *, may_grow: bool
+) -> Paragraph:
     """An accepted proposal that now says something new has to be accepted again."""
     new = with_forms_of(old, rewrite_paragraph(old, recipe, facts, may_grow=may_grow))
     new = without_emptied_items(old, new, facts)
@@ -151,9 +155,9 @@ def _refreshed(old: Paragraph, recipe: Recipe, facts: Facts, *, may_grow: bool) 
 @dataclass(frozen=True)
 class _Editor:
     draft: Draft
-    facts: Facts
+    facts: ReportFacts
     form: str
-    decision: Decision
+    decision: ParagraphDecision
 
     @property
     def paragraph(self) -> Paragraph:
@@ -162,7 +166,7 @@ class _Editor:
         return self.draft.paragraphs[self.decision.index]
 
     @property
-    def recipe(self) -> Recipe:
+    def recipe(self) -> ParagraphRecipe:
         if self.paragraph.recipe is None:
             raise NothingToDo(NOT_THERE)
         return self.paragraph.recipe
@@ -170,7 +174,7 @@ class _Editor:
     def _put(self, paragraph: Paragraph) -> Draft:
         return with_paragraph(self.draft, self.decision.index, paragraph)
 
-    def _first_that_differs(self, recipes: Iterable[Recipe], otherwise: str) -> Draft:
+    def _first_that_differs(self, recipes: Iterable[ParagraphRecipe], otherwise: str) -> Draft:
         for recipe in recipes:
             new = rewrite_paragraph(self.paragraph, recipe, self.facts)
             is_whole = new.pieces and without_emptied_items(self.paragraph, new, self.facts) == new
@@ -206,11 +210,11 @@ class _Editor:
         return self._first_that_differs(recipes, "这一段没有其他说法了，可以直接在正文里修改。")
 
     def longer(self) -> Draft:
-        recipes = (self.recipe.changed(length=n) for n in Length if n > self.recipe.length)
+        recipes = (self.recipe.changed(length=n) for n in ParagraphLength if n > self.recipe.length)
         return self._first_that_differs(recipes, "这一段已经写得最详细了。")
 
     def shorter(self) -> Draft:
-        lengths = (n for n in reversed(Length) if n < self.recipe.length)
+        lengths = (n for n in reversed(ParagraphLength) if n < self.recipe.length)
         pinned = (*self.recipe.pinned, *self._commented_cases())
         recipes = (self.recipe.changed(length=n, pinned=pinned) for n in lengths)
         return self._first_that_differs(recipes, "这一段已经最短了，可以直接在正文里删改。")
@@ -262,7 +266,10 @@ class _Editor:
         if self.paragraph.recipe and self.paragraph.recipe.written:
             raise NothingToDo(NOT_THERE)
         keys = tuple(key for key in offered_subjects() if key in self.decision.values)
-        chosen, at = replace(self.paragraph, recipe=Recipe(subjects=keys)), self.decision.index
+        chosen, at = (
+            replace(self.paragraph, recipe=ParagraphRecipe(subjects=keys)),
+            self.decision.index,
+        )
         return self.draft.spliced(at, at + 1, [chosen])
 
     def replace_outdated(self) -> Draft:

@@ -11,7 +11,14 @@ from daibiao.core.files.pictures import Picture, convert_document_picture
 from daibiao.core.files.rules import kind_of
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.drafts.charts import end_of_section
-from daibiao.papers.reports.drafts.draft import BODY, Draft, Inset, Paragraph, Piece, merge_text
+from daibiao.papers.reports.drafts.draft import (
+    BODY,
+    Draft,
+    DraftInset,
+    Paragraph,
+    Piece,
+    merge_text,
+)
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
@@ -25,7 +32,7 @@ NO_CROP = (0.0, 0.0, 0.0, 0.0)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Photo:
+class UploadedPhoto:
     """An upload. It ends the section of paragraph `after`, or replaces the picture `instead`."""
 
     content: bytes
@@ -35,7 +42,7 @@ class Photo:
 
 
 @transaction.atomic
-def add_photo(*, report: Report, version: int, photo: Photo, by: Author) -> None:
+def add_photo(*, report: Report, version: int, photo: UploadedPhoto, by: Author) -> None:
     """Store and place a photo.
 
     Raises FileRejected for a non-image, Refused, NotAllowed or Conflict.
@@ -50,7 +57,7 @@ def add_photo(*, report: Report, version: int, photo: Photo, by: Author) -> None
         attach_picture(
             row=report, township=report.township_id, brought=digest, picture=picture, by=by
         )
-    inset, draft = Inset(digest[:PICTURE_KEY_CHARS], _width(picture)), draft_of_report(report)
+    inset, draft = DraftInset(digest[:PICTURE_KEY_CHARS], _width(picture)), draft_of_report(report)
     if photo.instead:
         changed = _replace_picture(draft, photo.instead, inset)
     else:
@@ -72,7 +79,7 @@ def _width(picture: Picture) -> int:
     return LANDSCAPE_WIDTH_MM if picture.width >= picture.height else PORTRAIT_WIDTH_MM
 
 
-def _replace_picture(draft: Draft, old: str, new: Inset) -> Draft:
+def _replace_picture(draft: Draft, old: str, new: DraftInset) -> Draft:
     """Replace a picture, keeping its width and removing its last-year mark."""
     return Draft(
         tuple(
@@ -84,11 +91,11 @@ def _replace_picture(draft: Draft, old: str, new: Inset) -> Draft:
     )
 
 
-def _replace_in_paragraph(paragraph: Paragraph, old: str, new: Inset) -> Iterator[Piece]:
+def _replace_in_paragraph(paragraph: Paragraph, old: str, new: DraftInset) -> Iterator[Piece]:
     follows_old = False
     for piece in paragraph.pieces:
-        is_old = isinstance(piece, Inset) and piece.key == old
-        if isinstance(piece, Inset) and is_old:
+        is_old = isinstance(piece, DraftInset) and piece.key == old
+        if isinstance(piece, DraftInset) and is_old:
             yield replace(new, width=piece.width)
         else:
             yield piece.removeprefix(MARK) if isinstance(piece, str) and follows_old else piece

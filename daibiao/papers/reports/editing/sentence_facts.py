@@ -27,7 +27,7 @@ from daibiao.papers.reports.drafts.sentences import (
 )
 from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.editing.storage import (
-    Conflict,
+    DraftConflict,
     UndoableAction,
     store_links,
     write_draft,
@@ -37,7 +37,7 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.phrase_meanings import remember_link
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 MAX_OFFERED = 8
@@ -58,7 +58,7 @@ def find_sentence(report: Report, identity: str) -> DraftSentence:
 
 def likely_facts(report: Report, words: str) -> list[Fact]:
     """Return the facts of the paper that have most in common with the words."""
-    index = PeriodRecords.of(recent_facts(Scope.of_report(report))).records.index
+    index = PeriodRecords.of(recent_facts(ReportScope.of_report(report))).records.index
     scores = index.search(dict.fromkeys(ReadText(words, index.reader.read(words)).terms, 1.0))
     return [entry.fact for entry in nlargest(MAX_OFFERED, scores, key=scores.__getitem__)]
 
@@ -77,7 +77,7 @@ def set_fact(
     own = own_notes(draft, stored_notes(report.paragraphs))
     old = own.get(identity) or MarginNote(NoteKind.OWN, identity, sentence.paragraph, "")
     with snapshot():
-        book = FactBook(recent_facts(Scope.of_report(report)))
+        book = FactBook(recent_facts(ReportScope.of_report(report)))
         chosen = book.fact(key)
         if chosen is None:
             raise Refused("这条依据已经没有了，没有改动。请另选一条。")
@@ -96,7 +96,7 @@ def set_fact(
 
 def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, PaperReader]:
     """Return the value or blank at this offset of a sentence. Raises NoSuchSentence."""
-    reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+    reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     for place in reader.places_in(find_sentence(report, identity)):
         if place.mention.start == start:
             return place, reader
@@ -112,7 +112,7 @@ def choose_link(
     """
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     with snapshot():
         place, reader = find_place(report, *value)
         if link.operands and resolve(link, place.mention, reader.period.records) is None:

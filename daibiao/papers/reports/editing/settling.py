@@ -4,22 +4,22 @@ from collections.abc import Collection
 
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.number_sealing import store_numbers, take_numbers
-from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.margin_notes import NoteKind
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.storage import log_report_event
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.writing.facts.material import confirm_stories
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_FINDING_CHARS = 300
 OWN_STATEMENT = "本人陈述，没有台账记录"
 SETTLED: dict[str, str] = {NoteKind.REWORDED: "已人工核对", NoteKind.COMMENT: "批注已处理"}
 
 
-def settle(report: Report, review: Review, identities: Collection[str], by: Author) -> int:
+def settle(report: Report, review: DraftReview, identities: Collection[str], by: Author) -> int:
     """Confirm the notes, edits and cases of the review that have these identities.
 
     Return how many there were. A tick settles no error. The caller holds the transaction and has
@@ -41,11 +41,11 @@ def settle(report: Report, review: Review, identities: Collection[str], by: Auth
     cases = [case for case in review.unseen_cases if case.identity in identities]
     if cases:
         chips = [chip for case in cases for chip in case.chips]
-        confirm_stories(chips=chips, facts=Facts(Scope.of_report(report)), by=by)
+        confirm_stories(chips=chips, facts=ReportFacts(ReportScope.of_report(report)), by=by)
     return len(remarks) + len(cases)
 
 
-def dismiss(report: Report, remark: Remark, reason: str, by: Author) -> KeptFinding:
+def dismiss(report: Report, remark: DraftFinding, reason: str, by: Author) -> KeptFinding:
     """Keep the words of a finding, for a reason. Raises ValidationError without one."""
     KeptFinding.objects.filter(report=report, identity=remark.identity).delete()
     dismissal = _dismissal(report, remark, reason, by)
@@ -55,7 +55,7 @@ def dismiss(report: Report, remark: Remark, reason: str, by: Author) -> KeptFind
     return dismissal
 
 
-def _dismissal(report: Report, remark: Remark, reason: str, by: Author) -> KeptFinding:
+def _dismissal(report: Report, remark: DraftFinding, reason: str, by: Author) -> KeptFinding:
     return KeptFinding(
         report=report,
         identity=remark.identity,

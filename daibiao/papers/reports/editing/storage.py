@@ -39,14 +39,14 @@ from daibiao.papers.reports.links import Links, dump_links, load_links, merge_li
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, wanted_of
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import valid_citation
 from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 MAX_NAME_CHARS = 100
 
 
-class Conflict(Refused):
+class DraftConflict(Refused):
     """Somebody else has written since; nothing is lost, both texts are shown."""
 
     def __init__(self, report: Report) -> None:
@@ -89,7 +89,7 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     """
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     if not draft.paragraphs:
         raise NoDraft("正文全删光了，没有保存。按“撤销”可以找回来。")
     stored = draft_of_report(report)
@@ -145,7 +145,7 @@ def _load_new_notes(report: Report) -> bool:
     unchanged = Report.objects.select_for_update().filter(pk=report.pk, version=report.version)
     stored = unchanged.values_list("paragraphs", flat=True).first()
     if stored is None:
-        raise Conflict(Report.with_deleted.get(pk=report.pk))
+        raise DraftConflict(Report.with_deleted.get(pk=report.pk))
     has_new = stored_notes(stored) != stored_notes(report.paragraphs)
     if has_new:
         report.paragraphs = stored
@@ -255,7 +255,7 @@ def write_keeping_links(report: Report, version: int, after: Draft, by: Author, 
     """Write a change of a few words, which leaves the other values of its sentence their links."""
     links = load_links(report.links)
     if links:
-        reader = reader_of(draft_of_report(report), recent_facts(Scope.of_report(report)))
+        reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
         links = carry_links(reader, after, links)
     write_draft(report, version, after, by, UndoableAction(words=did))
     if links:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import groupby
 from types import MappingProxyType
 
-from daibiao.papers.reports.drafts.draft import NOTE, Inset, Paragraph
+from daibiao.papers.reports.drafts.draft import NOTE, DraftInset, Paragraph
 from daibiao.text.documents.page_standard import TEXT_HEIGHT, TEXT_WIDTH
 from daibiao.text.documents.paper import Block, Join, Kind, Line, Picture, Run, text_of
 
@@ -19,7 +19,7 @@ CELL_PADDING_MM = 4
 MAX_PICTURE_HEIGHT = TEXT_HEIGHT.amount * 0.8  # its caption stays on the same page
 
 
-def inset_run(piece: Inset, pictures: Mapping[str, Picture]) -> Run:
+def inset_run(piece: DraftInset, pictures: Mapping[str, Picture]) -> Run:
     """Return an inset's run. A picture keeps its width, but never exceeds the page."""
     if piece.joins:
         return Run("", joins=Join(piece.joins))

@@ -6,7 +6,7 @@ from daibiao.text.documents.paper import Header, Imprint
 
 
 @dataclass(frozen=True, kw_only=True)
-class Dress:
+class ReportLetterhead:
     """Letterhead fields, all optional. Without `mark` there is no red header."""
 
     mark: str = ""

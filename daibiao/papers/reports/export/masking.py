@@ -8,14 +8,14 @@ from daibiao.lib.personal_numbers import find_numbers
 from daibiao.papers.reports.drafts.draft import (
     Chip,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
     piece_text,
     read_line,
 )
 from daibiao.papers.reports.drafts.list_rows import is_list_code
-from daibiao.papers.reports.uploads.renewing.edits import Edit, apply_edits
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit, apply_edits
 from daibiao.papers.reports.writing.facts.store import names_person
 from daibiao.text.prose.quantities.slots import find_slots
 
@@ -57,23 +57,23 @@ def _hide_in_paragraph(paragraph: Paragraph, shown: str) -> Paragraph:
 def _mask_paragraph(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:
     text = paragraph.text
     edits = [*_mask_chips(paragraph), *_mask_numbers(text)]
-    edits += [Edit(start=found.start, end=found.end, text=MASK) for found in find_numbers(text)]
+    edits += [TextEdit(start=found.start, end=found.end, text=MASK) for found in find_numbers(text)]
     if names is not None:
         edits += [_mask_name(match) for match in names.finditer(text)]
     words = apply_edits(text, edits).text
     return replace(paragraph, pieces=read_line(words))
 
 
-def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
+def _mask_chips(paragraph: Paragraph) -> Iterator[TextEdit]:
     at = 0
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
         if isinstance(piece, Chip) and _tells_something(piece):
-            yield Edit(start=start, end=at, text=MASK)
-        elif isinstance(piece, Inset) and piece.key:
-            yield Edit(start=at, end=at, text=NO_PICTURE)
-        elif isinstance(piece, Inset) and piece.joins:
-            yield Edit(start=at, end=at, text=piece.token)
+            yield TextEdit(start=start, end=at, text=MASK)
+        elif isinstance(piece, DraftInset) and piece.key:
+            yield TextEdit(start=at, end=at, text=NO_PICTURE)
+        elif isinstance(piece, DraftInset) and piece.joins:
+            yield TextEdit(start=at, end=at, text=piece.token)
 
 
 def _tells_something(chip: Chip) -> bool:
@@ -81,16 +81,16 @@ def _tells_something(chip: Chip) -> bool:
     return chip.is_quantity or names_person(chip.code) or is_list_code(chip.code)
 
 
-def _mask_numbers(text: str) -> Iterator[Edit]:
+def _mask_numbers(text: str) -> Iterator[TextEdit]:
     """Mask each quantity except its unit; blanks stay."""
     for slot in find_slots(text):
         if not slot.is_placeholder:
             unit = len(slot.unit) if slot.text.endswith(slot.unit) else 0
-            yield Edit(start=slot.start, end=slot.end - unit, text=MASK)
+            yield TextEdit(start=slot.start, end=slot.end - unit, text=MASK)
 
 
-def _mask_name(match: re.Match[str]) -> Edit:
+def _mask_name(match: re.Match[str]) -> TextEdit:
     """Mask a name, keeping the kind of place: XX镇, XX村."""
     kind = _PLACE_SUFFIX.search(match[0])
     text = MASK + (kind[0] if kind else "X" if len(match[0]) > 2 else "")  # noqa: PLR2004
-    return Edit(start=match.start(), end=match.end(), text=text)
+    return TextEdit(start=match.start(), end=match.end(), text=text)

@@ -10,7 +10,7 @@ from daibiao.papers.reports.drafts.draft import (
     ROWS,
     Chip,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     piece_text,
 )
@@ -23,7 +23,7 @@ from daibiao.papers.reports.export.insets import (
     mark_table_captions,
     with_notes,
 )
-from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.text.documents.assembly import assemble_paper
 from daibiao.text.documents.column_widths import choose_orientation, column_shares
 from daibiao.text.documents.outline import classify_heading
@@ -45,7 +45,7 @@ TextRange = tuple[int, int]
 def paper_of(
     draft: Draft,
     blanks: Sequence[TextRange] = (),
-    dress: Dress | None = None,
+    dress: ReportLetterhead | None = None,
     pictures: Mapping[str, Picture] = NO_PICTURES,
 ) -> Paper:
     """Build the paper.
@@ -75,7 +75,7 @@ def _line(
         if isinstance(piece, Chip):
             is_open = any(first <= start and at <= last for first, last in blanks)
             runs.append(Run(piece.text, piece.code, is_open))
-        elif isinstance(piece, Inset):
+        elif isinstance(piece, DraftInset):
             runs.append(inset_run(piece, pictures))
         else:
             runs += _runs(piece, start, blanks)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.linked_blanks import Filling
+from daibiao.papers.reports.checking.linked_blanks import BlankFilling
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.template_places import TemplatePlace
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
@@ -15,7 +15,7 @@ from daibiao.papers.reports.filling.template_blanks import (
     FIGURE,
     FOR_ALL,
     FOR_ONE,
-    Blank,
+    TemplateBlank,
     TemplateBlanks,
     counted_chip,
 )
@@ -41,7 +41,7 @@ class BlankLinker:
     def __init__(self, template: TemplateBlanks, columns: SubjectColumns) -> None:
         self.template, self.columns, self.scope = template, columns, columns.scope
 
-    def owner_of(self, blank: Blank) -> Owner | None:
+    def owner_of(self, blank: TemplateBlank) -> Owner | None:
         """Return whom its row or its column names, or else the subject of a card or a sentence."""
         cell = self.template.cells.get(blank)
         if cell is None:
@@ -55,7 +55,7 @@ class BlankLinker:
         )
         return [(COLUMN + name, column.labels[0]) for name, column in columns.items()]
 
-    def figure_choices(self, blanks: Sequence[Blank], offered: Iterable[str]) -> Choices:
+    def figure_choices(self, blanks: Sequence[TemplateBlank], offered: Iterable[str]) -> Choices:
         """Return the figures that can be counted for these cells, the `offered` codes first."""
         owner, cells = self.owner_of(blanks[0]), self.template.cells
         if owner is None or any(cells[one].kind is not CellKind.NUMBER for one in blanks):
@@ -63,7 +63,7 @@ class BlankLinker:
         figures = figures_countable_for(owner, offered)
         return [(FIGURE + one.code, f"{one.name}（{one.unit}）") for one in figures]
 
-    def offered_columns(self, blank: Blank) -> Iterator[tuple[str, str, str]]:
+    def offered_columns(self, blank: TemplateBlank) -> Iterator[tuple[str, str, str]]:
         """Yield the link, label and value of each column whose noun follows the blank: XXX村."""
         owner = self.owner_of(blank)
         for link, label in self.column_choices(owner):
@@ -71,15 +71,17 @@ class BlankLinker:
                 value = self.columns.chip(owner, link.removeprefix(COLUMN))
                 yield from [(link, label, value.text)] if value else ()
 
-    def fillings(self, links: Mapping[str, str]) -> list[Filling]:
+    def fillings(self, links: Mapping[str, str]) -> list[BlankFilling]:
         """Return what the links, by the spans of their blanks, write. Raises LinkGone."""
         blanks = {blank.span: blank for blank in self.template.blanks}
         if not blanks.keys() >= links.keys():
             raise LinkGone
         linked = {self._widened(blanks[span], link): link for span, link in links.items()}
-        return [Filling(one.start, one.end, tuple(pieces)) for one, pieces in self._linked(linked)]
+        return [
+            BlankFilling(one.start, one.end, tuple(pieces)) for one, pieces in self._linked(linked)
+        ]
 
-    def _widened(self, blank: Blank, link: str) -> Blank:
+    def _widened(self, blank: TemplateBlank, link: str) -> TemplateBlank:
         """Take in the noun that the column's value brings along: 河湾村 fills all of XXX村."""
         noun = _NOUNS.get(link)
         match = noun.match(self.template.paper.text, blank.end) if noun and not blank.chip else None
@@ -89,7 +91,9 @@ class BlankLinker:
             blank, end=match.end(), words=blank.words + match[0], mark=blank.mark + match[0]
         )
 
-    def _linked(self, linked: Mapping[Blank, str]) -> Iterator[tuple[Blank, Sequence[Piece]]]:
+    def _linked(
+        self, linked: Mapping[TemplateBlank, str]
+    ) -> Iterator[tuple[TemplateBlank, Sequence[Piece]]]:
         """Yield the new words of each blank; without a value it is empty again."""
         codes = {
             blank: code_for(self.owner_of(blank), link.removeprefix(FIGURE))

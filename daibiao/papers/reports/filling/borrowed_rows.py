@@ -8,11 +8,14 @@ from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.checking.borrowing.alternatives import Alternative, alternatives_for
+from daibiao.papers.reports.checking.borrowing.alternatives import (
+    SentenceAlternative,
+    alternatives_for,
+)
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import remove_marks
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.settling import dismiss
 from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
 from daibiao.papers.reports.export.templates import set_template_borrowed
@@ -21,7 +24,7 @@ from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import borrowed_in
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.past_report import digest_of
 
 KEPT = "已看过，是本单位这段时间的事"
@@ -32,8 +35,8 @@ class BorrowedRow:
     """The undecided words of the sentence that begins at `start`."""
 
     start: int
-    remarks: tuple[Remark, ...]
-    alternatives: tuple[Alternative, ...]
+    remarks: tuple[DraftFinding, ...]
+    alternatives: tuple[SentenceAlternative, ...]
     is_out_of_date: bool
 
     @property
@@ -41,10 +44,10 @@ class BorrowedRow:
         return " ".join(remark.identity for remark in self.remarks)
 
 
-def borrowed_rows(report: Report, review: Review) -> list[BorrowedRow]:
+def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
     if not review.borrowed:
         return []
-    facts = recent_facts(Scope.of_report(report))
+    facts = recent_facts(ReportScope.of_report(report))
     remarks = {remark.finding: remark for remark in review.borrowed}
     undecided = (one for one in borrowed_in(report, facts) if one.finding in remarks)
     rows = []

@@ -28,7 +28,7 @@ from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.reader.tables.time_headings import split_time
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import frame_of
 
 MAX_LINKED_CELLS = 200
@@ -55,12 +55,12 @@ class LinkedCell:
     settled: str
 
 
-class CountyForm:
+class CountyTemplate:
     """A county's template, read as one of its towns would read it. No record is shown."""
 
     def __init__(self, template: Template, town: Township, year: int, by: Author) -> None:
         self.template, self._by = template, by
-        self._scope = Scope(town, Period.year(year))
+        self._scope = ReportScope(town, Period.year(year))
         self._text, structure = words_to_fill(template)
         self._read = read_lists(self._text, structure, self._scope, by)
         self._lists = [one.settings for one in self._read.found]

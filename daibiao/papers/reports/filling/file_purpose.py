@@ -11,13 +11,13 @@ from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 
-class Purpose(Enum):
+class FilePurpose(Enum):
     FILL = auto()
     RENEW = auto()
     CHECK = auto()
 
 
-def purpose_of(text: str, year: int, town: str) -> Purpose:
+def purpose_of(text: str, year: int, town: str) -> FilePurpose:
     """Return what to do with a text for a paper of this year and this town.
 
     One that names neither an earlier year nor another town, and has no blank, is only checked,
@@ -32,10 +32,10 @@ def purpose_of(text: str, year: int, town: str) -> Purpose:
     )
     is_past = is_of_earlier_year(text, year)
     if has_blanks:
-        return Purpose.RENEW if is_past and not is_template(text) else Purpose.FILL
+        return FilePurpose.RENEW if is_past and not is_template(text) else FilePurpose.FILL
     is_past = is_past or (document.reported_year() or year) < year
     is_borrowed = source_town_of(text, town) not in {None, town}
-    return Purpose.RENEW if is_past or is_borrowed else Purpose.CHECK
+    return FilePurpose.RENEW if is_past or is_borrowed else FilePurpose.CHECK
 
 
 def unnamed_subject_kind(text: str) -> SubjectKind | None:

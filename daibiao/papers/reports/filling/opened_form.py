@@ -22,14 +22,14 @@ from daibiao.papers.reports.filling.lists.settings import (
     load_lists,
 )
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.periods import Span
+from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.reader.selection import in_days
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
 from daibiao.papers.reports.uploads.renewing.prior_bindings import ChosenFigure
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.cells import Cell, cells_of, is_number
 
@@ -50,7 +50,7 @@ class OpenedForm:
     lists: Sequence[FoundList] = ()
     chosen: tuple[ChosenFigure, ...] = ()
 
-    def with_lists(self, draft: Draft, scope: Scope) -> tuple[Draft, list[WrittenList]]:
+    def with_lists(self, draft: Draft, scope: ReportScope) -> tuple[Draft, list[WrittenList]]:
         """Return the draft of its `text` with the rows of the lists. Raises TooManyRows."""
         settings = [one.settings for one in self.lists]
         return write_lists(with_own_rows(draft, self.lists), settings, scope)
@@ -60,7 +60,7 @@ class OpenedForm:
         return replace(self, lists=[replace(one, settings=new) for one, new in pairs])
 
 
-def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -> OpenedForm:
+def open_form(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> OpenedForm:
     """Read a template's lists. The town's last paper on this form, or else its county, links it."""
     key, town = form_key(text), scope.town
     if not (key and town):
@@ -80,7 +80,7 @@ def open_form(text: str, structure: SourceStructure, scope: Scope, by: Author) -
 
 
 def with_period_in_title(
-    text: str, structure: SourceStructure, span: Span
+    text: str, structure: SourceStructure, span: ReportSpan
 ) -> tuple[str, SourceStructure]:
     """Return a form whose title names this span, if it named another part of a year."""
     named = period_of_form(text)
@@ -93,7 +93,7 @@ def with_period_in_title(
 
 
 def _as_known(
-    own: ListSettings, known: Sequence[ListSettings], scope: Scope, by: Author
+    own: ListSettings, known: Sequence[ListSettings], scope: ReportScope, by: Author
 ) -> ListSettings:
     """Return the settings as they were chosen before, without a column that `by` may not see."""
     same = (one for one in known if one.headings == own.headings)
@@ -118,9 +118,9 @@ def _as_known(
     return own.changed(**chosen | {"links": tuple(links), "order": allowed(earlier.order)})
 
 
-def _links_in(earlier: Report, scope: Scope) -> dict[CellKey, CellLink]:
+def _links_in(earlier: Report, scope: ReportScope) -> dict[CellKey, CellLink]:
     """Return the figure of each cell of a paper on a period and a subject like these."""
-    before = Scope.of_report(earlier)
+    before = ReportScope.of_report(earlier)
     is_alike = period_of(earlier).is_about_as_long_as(scope.period)
     if not is_alike or before.register_slug != scope.register_slug:
         return {}
@@ -139,7 +139,7 @@ def _moved(code: str, before: Subject | None, subject: Subject | None) -> str:
 
 
 def _chosen_cells(
-    links: Mapping[CellKey, CellLink], text: str, scope: Scope
+    links: Mapping[CellKey, CellLink], text: str, scope: ReportScope
 ) -> Iterator[ChosenFigure]:
     """Yield each blank cell that has a link, for the days that its headings name in this paper."""
     blanks = {one.start: one for table in form_cells(text) for one in table if one.is_blank}

@@ -14,7 +14,7 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.reader.session_names import (
     is_same_session,
     sessions_named_in,
@@ -22,7 +22,7 @@ from daibiao.papers.reports.reader.session_names import (
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells, kind_of
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.reader.town_names import load_town_names
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import NAME_KINDS, held_sessions
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names, Role, words_of
@@ -91,10 +91,10 @@ def session_named(text: str, sessions: Sequence[PaperSubject]) -> PaperSubject |
     return named.pop() if len(named) == 1 and all(fitting) else None
 
 
-def scope_of(town: Township, period: Period, subject: PaperSubject | None) -> Scope:
+def scope_of(town: Township, period: Period, subject: PaperSubject | None) -> ReportScope:
     if subject is None:
-        return Scope(town, period)
-    return Scope(town, period, subject.kind.register_slug, subject.row)
+        return ReportScope(town, period)
+    return ReportScope(town, period, subject.kind.register_slug, subject.row)
 
 
 def propose_subject(text: str, town: Township, period: Period) -> PaperSubject | None:
@@ -162,7 +162,7 @@ def _names_in(text: str, kind: SubjectKind, names: Names) -> Iterator[str]:
             yield from (named.value for named in meant if named.kind == NAME_KINDS[kind])
 
 
-def propose_span(text: str, spans: Sequence[Span]) -> Span:
+def propose_span(text: str, spans: Sequence[ReportSpan]) -> ReportSpan:
     """Return the span that the paper names. `spans` are those on offer, the office's own first.
 
     A paper on a term whose first day is not recorded gets the office's, and none of its counts.
@@ -190,6 +190,6 @@ def propose_span(text: str, spans: Sequence[Span]) -> Span:
     return next((span for span in spans if span.period == days), office)
 
 
-def term_to_review(terms: Sequence[Span], year: int) -> Span | None:
+def term_to_review(terms: Sequence[ReportSpan], year: int) -> ReportSpan | None:
     """Return the latest term that began before the year, or else the one that began in it."""
     return next((one for one in terms if one.period.first.year < year), next(iter(terms), None))

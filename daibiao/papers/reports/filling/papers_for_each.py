@@ -36,14 +36,14 @@ from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
     FOR_ALL,
     FOR_ONE,
-    Blank,
+    TemplateBlank,
     TemplateBlanks,
     counted_chip,
 )
 from daibiao.papers.reports.links import NO_LINKS, Links, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, wanted_in
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
@@ -52,8 +52,8 @@ from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.papers.reports.writing.facts.own_columns import NAME
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only so many columns
 CHARS_BEFORE = 10
@@ -109,7 +109,7 @@ def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> Non
 
     One that is about another kind is filled anew for the first. Raises Refused, NotAllowed.
     """
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     if kind and (report.form or scope.town is None):
         raise Refused("这一份是照台账起草的，不能套给别人。请上传一份模板。")
     if kind and scope.town and report.book != kind.register_slug:
@@ -120,7 +120,7 @@ def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> Non
 
 def papers_of(report: Report, by: Author) -> list[PaperForOne]:
     """Return the papers that a stored one gives by today's records. Raises Refused."""
-    facts, places = recent_facts(Scope.of_report(report)), load_places(report.places)
+    facts, places = recent_facts(ReportScope.of_report(report)), load_places(report.places)
     draft, links = draft_of_report(report), load_links(report.links)
     papers, lists = SettledPaper(draft, facts, links, places, by).papers(), load_lists(report.lists)
     return [with_own_lists(one, lists, facts.scope) for one in papers]
@@ -147,7 +147,9 @@ def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
     return count
 
 
-def with_own_lists(paper: PaperForOne, lists: Sequence[ListSettings], first: Scope) -> PaperForOne:
+def with_own_lists(
+    paper: PaperForOne, lists: Sequence[ListSettings], first: ReportScope
+) -> PaperForOne:
     """Return the paper with its own subject's records in its lists. Raises TooManyRows."""
     if not lists:
         return paper
@@ -164,7 +166,7 @@ class SettledPaper:
     def __init__(
         self,
         draft: Draft,
-        facts: Facts,
+        facts: ReportFacts,
         links: Links = NO_LINKS,
         places: Sequence[TemplatePlace] = (),
         by: Author | None = None,
@@ -201,7 +203,9 @@ class SettledPaper:
         still_open = open_places(draft, {(p.start, p.end) for p in followed})
         return PaperForOne(one, draft, still_open, self.template.draft)
 
-    def _filling(self, blank: Blank, one: PaperSubject, context: ReportContext) -> Sequence[Piece]:
+    def _filling(
+        self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
+    ) -> Sequence[Piece]:
         """Return what the blank's link gives for this subject; nothing leaves it a blank."""
         code = blank.chip.code if blank.chip else ""
         if one.row == self.scope.row or blank.link == FOR_ALL or self._is_in_date_line(blank):
@@ -218,7 +222,7 @@ class SettledPaper:
             return self._linked_value(blank, place, one)
         return self._counted(blank, one, context)
 
-    def _is_in_date_line(self, blank: Blank) -> bool:
+    def _is_in_date_line(self, blank: TemplateBlank) -> bool:
         """The day below a paper is that of all its copies, unless the clerk has said otherwise."""
         paragraph = self.draft.paragraphs[self.draft.paragraph_at(blank.start)]
         return not (blank.link or blank.chip) and bool(_DATE_LINE.fullmatch(paragraph.text.strip()))
@@ -237,7 +241,7 @@ class SettledPaper:
         return [code for code in dict.fromkeys(codes) if figure_of(code)]
 
     @cached_property
-    def _bindings(self) -> dict[int, Binding]:
+    def _bindings(self) -> dict[int, NumberBinding]:
         """The figures that the program is sure of in the template's blanks, by their offsets."""
         text = self.template.draft.text
         context = wanted_in(self.scope, self.scope.year, text=text)
@@ -257,7 +261,7 @@ class SettledPaper:
         return {start: column for start, _, whose, column in labelled if whose == self.subject}
 
     @cached_property
-    def _linked(self) -> dict[Blank, ValueSpan]:
+    def _linked(self) -> dict[TemplateBlank, ValueSpan]:
         """The blanks that the clerk or a model linked to a calculation, a record or nothing."""
         places = reader_of(self.draft, self.facts).places if self.links else {}
         spans = [
@@ -270,7 +274,7 @@ class SettledPaper:
             if start < blank.end and blank.start < end
         }
 
-    def _column_of(self, blank: Blank) -> str:
+    def _column_of(self, blank: TemplateBlank) -> str:
         if blank.chip:
             whose, column = cited_column(blank.chip.code) or (None, "")
             return column if whose == self.subject else ""
@@ -281,7 +285,7 @@ class SettledPaper:
         return self._labelled.get(blank.in_template[0], "")
 
     def _recounted(
-        self, blank: Blank, own: Chip, one: PaperSubject, context: ReportContext
+        self, blank: TemplateBlank, own: Chip, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
         """Return nothing where the number is unknown, or known only as a lower bound."""
         if own.cites_record and not cited_column(own.code):
@@ -290,7 +294,9 @@ class SettledPaper:
             return blank.pieces
         return blank.filled_with(counted_chip(self._moved(own.code, one), own.per, context))
 
-    def _counted(self, blank: Blank, one: PaperSubject, context: ReportContext) -> Sequence[Piece]:
+    def _counted(
+        self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
+    ) -> Sequence[Piece]:
         """Fill it as the template would be filled for this subject alone."""
         binding = self._bindings.get(blank.in_template[0])
         if binding is None:
@@ -302,7 +308,9 @@ class SettledPaper:
         number, *unit = chip_and_unit(edit.figure, edit.text)
         return (number, *unit) if edit.end == blank.in_template[1] else (number,)
 
-    def _linked_value(self, blank: Blank, place: ValueSpan, one: PaperSubject) -> Sequence[Piece]:
+    def _linked_value(
+        self, blank: TemplateBlank, place: ValueSpan, one: PaperSubject
+    ) -> Sequence[Piece]:
         """Return what a link filled in as plain words: a calculation, or a record's day."""
         scope, records = self.scope, reader_of(self.draft, self.facts).period.records
         link = links_for(self.links, scope, scope_of(self.town, scope.period, one)).get(place.key)

@@ -9,9 +9,9 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.links import Link, Linker, Links, Operand
-from daibiao.papers.reports.reader.selection import Selection
-from daibiao.papers.reports.reader.tables.form_cells import FormCell, form_cells
+from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
+from daibiao.papers.reports.reader.selection import RowSelection
+from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
 from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for
 
 
@@ -56,11 +56,11 @@ class CountRanker:
         if chosen := self._scopes.get(place.sentence.paragraph):
             return chosen
         figure = self._reader.figure_at(place)
-        selection = figure.selection if figure.offers else Selection(subject=self._scope.subject)
+        selection = figure.selection if figure.offers else RowSelection(subject=self._scope.subject)
         return ParagraphScope(selection.session or selection.subject, selection.days)
 
     @cached_property
-    def _cells(self) -> dict[int, FormCell]:
+    def _cells(self) -> dict[int, FormSlot]:
         return {cell.start: cell for cells in form_cells(self._reader.draft.text) for cell in cells}
 
     @cached_property
@@ -84,7 +84,7 @@ class CountRanker:
         )
         link = self._links.get(place.key)
         if link is None or (link.is_in_bulk and not link.operands):
-            link = Link(Linker.PROGRAM, tuple(map(Operand, named[:1])))
+            link = Link(LinkAuthor.PROGRAM, tuple(map(Operand, named[:1])))
         if not link.operands or not all(figure_of(one.key) for one in link.operands):
             return None
         return _for_whole_period(link, self._scope.period)

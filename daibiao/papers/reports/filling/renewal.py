@@ -19,8 +19,8 @@ from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.queries import signed_texts, wanted_in
 from daibiao.papers.reports.uploads.renewing.compose import (
     ANY_TEXT,
-    Composed,
-    Job,
+    RenewalOptions,
+    RenewedText,
     UnfilledPlace,
     compose,
     is_of_another_year,
@@ -28,7 +28,7 @@ from daibiao.papers.reports.uploads.renewing.compose import (
 )
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
@@ -38,14 +38,18 @@ NO_FACT = "大模型认为台账里没有这个数，请核对后填写"
 
 def renew_text(
     place: Place, year: int, period: Period, text: str, pictures: Sequence[int] = ()
-) -> tuple[Composed, ReportContext]:
+) -> tuple[RenewedText, ReportContext]:
     """Renew an uploaded text on a whole town or county."""
-    return renew_for(Scope(place, period), year, text, pictures)
+    return renew_for(ReportScope(place, period), year, text, pictures)
 
 
 def renew_for(
-    scope: Scope, year: int, text: str, pictures: Sequence[int] = (), job: Job = ANY_TEXT
-) -> tuple[Composed, ReportContext]:
+    scope: ReportScope,
+    year: int,
+    text: str,
+    pictures: Sequence[int] = (),
+    job: RenewalOptions = ANY_TEXT,
+) -> tuple[RenewedText, ReportContext]:
     """Renew an uploaded text. Sentences from the town's signed editions keep their figures."""
     signed = [] if scope.subject else signed_texts(scope.place, year)
     settled = recognize_sentences(text, signed, scope.period)
@@ -59,18 +63,22 @@ def renew_for(
     return compose(text, counted, pictures, settled, job), counted
 
 
-def template_job(text: str, year: int, *, is_own_file: bool, is_asked: bool = False) -> Job:
+def template_job(
+    text: str, year: int, *, is_own_file: bool, is_asked: bool = False
+) -> RenewalOptions:
     """Return what filling a template does: it renews only an earlier year's, or if `is_asked`.
 
     A plain text without any blank can have been given for nothing but renewal.
     """
     has_blanks = find_name_blanks(text) or any(one.is_placeholder for one in parse(text).slots)
     if is_asked or is_of_earlier_year(text, year):
-        return Job(renews=True, is_own_file=is_own_file)
-    return Job(renews=False if is_own_file or has_blanks else None, is_own_file=is_own_file)
+        return RenewalOptions(renews=True, is_own_file=is_own_file)
+    return RenewalOptions(
+        renews=False if is_own_file or has_blanks else None, is_own_file=is_own_file
+    )
 
 
-def renew_report(scope: Scope, year: int, earlier: EarlierReport) -> Draft:
+def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft:
     """Renew a report that was written here, for another period."""
     text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
     codes = (chosen.code for chosen in settled.chosen)
@@ -90,13 +98,13 @@ class LinkedRenewal:
     answer: LinkAnswer
     draft: Draft
     filled: dict[tuple[int, int], LinkedValue]
-    rest: Composed
+    rest: RenewedText
     remarks: list[str]
     links: Links = field(default_factory=dict)  # those that filled a place
 
 
 def with_links(
-    composed: Composed, linking: UnstoredLinking, answer: LinkAnswer, town: Township
+    composed: RenewedText, linking: UnstoredLinking, answer: LinkAnswer, town: Township
 ) -> LinkedRenewal:
     """Fill the draft of a renewal from the answer's links, as a stored report is filled."""
     reader = linking.reader

@@ -25,22 +25,27 @@ from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
 from daibiao.papers.reports.drafts.template_places import follow_edit, load_places
-from daibiao.papers.reports.editing.storage import Conflict, store_fields, store_links, write_draft
+from daibiao.papers.reports.editing.storage import (
+    DraftConflict,
+    store_fields,
+    store_links,
+    write_draft,
+)
 from daibiao.papers.reports.filling.lists.following import follow_lists
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, dump_scopes, load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.filling.value_table import RowGone
-from daibiao.papers.reports.links import Link, Linker, Links, Operand, dump_links, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand, dump_links, load_links
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.own_columns import NAME, PHONE
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.totals.term_totals import (
     NOTHING_ELSE,
     YearOfTotal,
@@ -54,11 +59,11 @@ _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代�
 
 def may_rescope(report: Report) -> bool:
     """A paper drafted from the records was worded for its scope, and a signed one keeps it."""
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     return bool(scope.town) and not (report.form or scope.is_of_event or report.editions.exists())
 
 
-def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) -> None:
+def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Author) -> None:
     """Let the paper be about this subject and period. What somebody wrote stays as it is.
 
     What was filled in is filled anew, or is a blank again. What was typed into a blank for the
@@ -66,16 +71,16 @@ def rescope_report(*, report: Report, version: int, scope: Scope, by: Author) ->
     """
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     if not may_rescope(report):
         raise Refused("照台账起草的和定过稿的，不能再改写谁和统计期间，请另填一份。")
-    before = Scope.of_report(report)
+    before = ReportScope.of_report(report)
     with snapshot():
         reader = reader_of(draft_of_report(report), recent_facts(before))
         earlier, template = load_links(report.links), load_places(report.places)
         draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier, template)
         typed = _typed_for_one(draft, report) if before != scope else {}
-        links, facts = links_for(earlier, before, scope), Facts(scope)
+        links, facts = links_for(earlier, before, scope), ReportFacts(scope)
         if before.subject != scope.subject:
             # First, since a blank behind the former's name would get the former's number.
             unnamed = _without_name(draft, before.subject_name, report)
@@ -113,7 +118,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
     cannot be counted so is a blank again or, if somebody wrote it, is no longer compared.
     """
     report.must_be_written_by(by)
-    paper = Scope.of_report(report)
+    paper = ReportScope.of_report(report)
     with snapshot():
         reader = reader_of(draft_of_report(report), recent_facts(paper))
         earlier, scopes = load_links(report.links), load_scopes(report.paragraph_scopes, reader)
@@ -126,15 +131,15 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
             if link := ranker.whole_link_at(place):
                 narrowed = scope.narrow_link(link, paper.period)
                 if narrowed and resolve(narrowed, place.mention, reader.period.records):
-                    chosen[place.key] = replace(narrowed, linker=Linker.CLERK, is_in_bulk=True)
+                    chosen[place.key] = replace(narrowed, linker=LinkAuthor.CLERK, is_in_bulk=True)
                 else:
-                    chosen[place.key] = Link(Linker.CLERK, is_in_bulk=True)
+                    chosen[place.key] = Link(LinkAuthor.CLERK, is_in_bulk=True)
         notes, template = stored_notes(report.paragraphs), load_places(report.places)
         filled = fill_as_chosen(reader, notes, earlier, chosen, template=template)
         # A blank with her "no record" would get no offers.
         after = reader_of(filled.draft, reader.period.book.facts).places.values()
         offered = {
-            one.key: Link(Linker.PROGRAM) for one in after if one.is_blank and one.key in chosen
+            one.key: Link(LinkAuthor.PROGRAM) for one in after if one.is_blank and one.key in chosen
         }
     words = "改了一段的统计范围"
     with transaction.atomic():
@@ -152,7 +157,7 @@ def _without_name(draft: Draft, name: str, report: Report) -> Draft:
     """Return the draft with a blank again where the former subject's name had filled one."""
     if report.book not in _NAME_BLANKS:
         return draft
-    own_name = (Scope.of_report(report).subject, NAME)
+    own_name = (ReportScope.of_report(report).subject, NAME)
     for blank in reversed(_template_of(draft, report).blanks):
         if blank.chip and cited_column(blank.chip.code) == own_name:
             draft = draft.changed(blank.start, blank.end, [blank.mark])
@@ -189,9 +194,9 @@ def _with_typed_marked(draft: Draft, report: Report, typed: Mapping[tuple[int, i
 
 def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> Draft:
     """Return the draft with the new subject's columns in place of the former's."""
-    former, subject = Scope.of_report(report).subject, columns.scope.subject
+    former, subject = ReportScope.of_report(report).subject, columns.scope.subject
     template = _template_of(draft, report)
-    readers = (SubjectColumns(recent_facts(Scope.of_report(report))), columns)
+    readers = (SubjectColumns(recent_facts(ReportScope.of_report(report))), columns)
     found = (one for reader in readers for one in reader.labelled_blanks(template.draft.text))
     labelled = {one[0]: one[2:] for one in found}
     for blank in reversed(template.blanks):
@@ -207,7 +212,7 @@ def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> D
     return draft
 
 
-def links_for(links: Links, before: Scope, scope: Scope) -> dict[str, Link]:
+def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str, Link]:
     """Return the links of a paper as those of the same paper on another subject.
 
     A total follows the subject, and lapses if it cannot. One that was the town's in a paper on a
@@ -226,7 +231,7 @@ def links_for(links: Links, before: Scope, scope: Scope) -> dict[str, Link]:
     kept = {}
     for place, link in links.items():
         operands = tuple(Operand(moved(operand.key)) for operand in link.operands)
-        is_her_word = link.linker is Linker.CLERK
+        is_her_word = link.linker is LinkAuthor.CLERK
         if (operands or is_her_word) and all(operand.key for operand in operands):
             kept[place] = replace(link, operands=operands)
     return kept
@@ -239,7 +244,7 @@ def _filled(
     blanks = (place for place in reader.places.values() if place.is_blank)
     figures = {place.key: reader.figure_at(place) for place in blanks}
     own = {
-        key: Link(Linker.PROGRAM, (Operand(figure.names[0].key),))
+        key: Link(LinkAuthor.PROGRAM, (Operand(figure.names[0].key),))
         for key, figure in figures.items()
         if figure.is_certain and not figure.why
     }
@@ -258,7 +263,7 @@ class IncompleteTotal:
 
 def incomplete_totals(report: Report) -> list[IncompleteTotal]:
     """Return those that the paper's numbers and blanks name, in the order of the text."""
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     if not (scope.town and scope.is_several_years):
         return []
     facts = recent_facts(scope)
@@ -291,7 +296,7 @@ def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Perio
 
     The value is whether she has.
     """
-    period = Scope.of_report(report).period
+    period = ReportScope.of_report(report).period
     lacking = {one.days for total in totals for one in total.years if one.stated is None}
     short = [days for days in years_in(period) if days.last - days.first < HALF_A_YEAR]
     if not short or period.first.year == period.last.year:
@@ -311,12 +316,12 @@ def state_years(
     """
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     with transaction.atomic():
         for (code, days), value in totals.items():
             state_total(town=report.township_id or 0, code=code, days=days, value=value, by=by)
     if may_rescope(report):
-        rescope_report(report=report, version=version, scope=Scope.of_report(report), by=by)
+        rescope_report(report=report, version=version, scope=ReportScope.of_report(report), by=by)
 
 
 def state_total(*, town: int, code: str, days: Period, value: Decimal | None, by: Author) -> None:

@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from daibiao.lib.cache import LruCache
-from daibiao.papers.reports.check_results import Verdict, VerdictCounts
+from daibiao.papers.reports.check_results import ValueVerdict, VerdictCounts
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
-from daibiao.papers.reports.drafts.review import Review, ShownChip
+from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, earlier_words, load_places
@@ -26,13 +26,13 @@ from daibiao.papers.reports.filling.value_table import (
     other_readings,
     value_rows,
 )
-from daibiao.papers.reports.links import Linker, load_links
+from daibiao.papers.reports.links import LinkAuthor, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, kept_of, review_of, wanted_of
 from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_KEPT = 4  # tables, for one town and period
 _TABLES = "tables of values"
@@ -43,7 +43,7 @@ class StoredTable:
     """`rows` are those of all sentences that the program did not write, and of every blank."""
 
     reader: PaperReader
-    review: Review
+    review: DraftReview
     rows: Sequence[ValueRow]
     places: Sequence[TemplatePlace]
     ranker: CountRanker
@@ -72,7 +72,7 @@ class StoredTable:
 
 
 def table_of(report: Report) -> StoredTable:
-    facts = recent_facts(Scope.of_report(report))
+    facts = recent_facts(ReportScope.of_report(report))
     # The facts are another object once a record has changed. These are all the other inputs.
     inputs = (
         report.pk,
@@ -96,11 +96,11 @@ def todos_of(report: Report) -> list[TodoItem]:
     edition = report.editions.filter(version=report.version).first()
     if edition is None:
         return table_of(report).todos
-    counted = wanted_of(report, facts=recent_facts(Scope.of_edition(edition)))
+    counted = wanted_of(report, facts=recent_facts(ReportScope.of_edition(edition)))
     return [*changed_chip_items(review_of(report, counted))]
 
 
-def _build_table(report: Report, facts: Facts) -> StoredTable:
+def _build_table(report: Report, facts: ReportFacts) -> StoredTable:
     draft, links, places = (
         draft_of_report(report),
         load_links(report.links),
@@ -133,19 +133,21 @@ def _with_its_chip(
         return row
     if chip.is_changed:
         return replace(row, state=ValueState.ERROR, offers=())
-    if is_own or (row.state.needs_clerk and row.value.linker is not Linker.PROGRAM):
+    if is_own or (row.state.needs_clerk and row.value.linker is not LinkAuthor.PROGRAM):
         return row
     value = row.value
-    if value.linker is Linker.PROGRAM or not value.facts:
+    if value.linker is LinkAuthor.PROGRAM or not value.facts:
         fact = reader.period.book.fact(chip.placed.chip.code)
-        value = replace(value, counterpart=fact, operands=(), recorded="", linker=Linker.PROGRAM)
-        value = replace(value, verdict=Verdict.AGREES, is_question=False, correction="")
-    place = row.place if value.linker is not Linker.CLERK else None
+        value = replace(
+            value, counterpart=fact, operands=(), recorded="", linker=LinkAuthor.PROGRAM
+        )
+        value = replace(value, verdict=ValueVerdict.AGREES, is_question=False, correction="")
+    place = row.place if value.linker is not LinkAuthor.CLERK else None
     offers = other_readings(place, reader) if place else ()
     return replace(row, state=ValueState.FILLED, value=value, offers=offers)
 
 
-def _with_its_sum(row: ValueRow, review: Review) -> ValueRow:
+def _with_its_sum(row: ValueRow, review: DraftReview) -> ValueRow:
     """A written total that is not its column's sum differs; its finding has the correction."""
     findings = (remark.finding for remark in review.heeded)
     is_wrong = any(one.kind == WRONG_TOTAL and one.start == row.start for one in findings)

@@ -11,13 +11,13 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
 from daibiao.papers.reports.reader.tables.form_cells import (
-    FormCell,
+    FormSlot,
     bare_label,
     form_cells,
     names_town,
     unfilled_offices,
 )
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.own_columns import (
@@ -28,7 +28,7 @@ from daibiao.papers.reports.writing.facts.own_columns import (
     rows_of,
 )
 from daibiao.papers.reports.writing.facts.owner_codes import Owner
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})(?:[（(]盖?章[）)])?[：:]\s*$")
@@ -41,7 +41,7 @@ _HOME = "代表之家"
 class SubjectColumns:
     """The columns that `by` may put into a paper; without an author, none that is restricted."""
 
-    def __init__(self, facts: Facts, by: Author | None = None) -> None:
+    def __init__(self, facts: ReportFacts, by: Author | None = None) -> None:
         self.facts, self.scope = facts, facts.scope
         town = self.scope.town
         self._sees_contacts = bool(by and town and may_see(by, PersonalData.CONTACT, town.pk))
@@ -68,13 +68,13 @@ class SubjectColumns:
             words = self.facts.current_words([code]).get(code, "")
         return Chip(code, words) if words else None
 
-    def named_in_row(self, cell: FormCell) -> Subject | None:
+    def named_in_row(self, cell: FormSlot) -> Subject | None:
         """Return the deputy, group or home that the cell's row names."""
         suffix = _HOME if "之家" in cell.named_by else ""
         names = (name for label in cell.beside for name in (label, label + suffix))
         return self._subject_among([*names]) if cell.above else None
 
-    def named_at(self, cell: FormCell) -> Owner | None:
+    def named_at(self, cell: FormSlot) -> Owner | None:
         """Return the subject that its row or its column names, or else its village or card."""
         named = self.named_in_row(cell) or self._subject_among(cell.above)
         in_list = (*cell.beside, *cell.above) if cell.above else ()
@@ -88,7 +88,7 @@ class SubjectColumns:
     def _owners(self) -> dict[str, Owner]:
         return owners_by_label(self.scope.town) if self.scope.town else {}
 
-    def owner_of(self, cell: FormCell) -> Subject | None:
+    def owner_of(self, cell: FormSlot) -> Subject | None:
         """A card and a list's only row are of whom it names, or else of the paper's subject."""
         is_own = not cell.above or cell.label not in cell.above
         is_own = is_own or (cell.is_alone and not cell.beside)
@@ -126,27 +126,27 @@ class SubjectColumns:
             elif column := _column_named(label if is_own else "", subject):
                 yield blank.start, blank.end, subject, column
 
-    def edits(self, text: str) -> Iterator[Edit]:
+    def edits(self, text: str) -> Iterator[TextEdit]:
         """Yield the filling of each such blank of a template, and of those for the town's name."""
         for start, end, subject, column in self.labelled_blanks(text):
             if value := self.chip(subject, column):
-                yield Edit(start=start, end=end, text=value.text, figure=value.code or None)
+                yield TextEdit(start=start, end=end, text=value.text, figure=value.code or None)
             else:
                 why = f"没有登记{own_columns(subject.kind)[column].labels[0]}，或者不能取用"
-                yield Edit(start=start, end=end, text=text[start:end], is_open=True, why=why)
+                yield TextEdit(start=start, end=end, text=text[start:end], is_open=True, why=why)
         town = self.scope.town
         for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
             # On a deputy's card, 单位 is an employer.
             is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
             if town and cell.asks_for_town and not is_employer:
-                yield Edit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
+                yield TextEdit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
         for end in unfilled_offices(text):
             if town:
-                yield Edit(start=end, end=end, text=town.name, figure=TOWN_FIGURE)
+                yield TextEdit(start=end, end=end, text=town.name, figure=TOWN_FIGURE)
         for blank in find_name_blanks(text) if town else ():
             label = _label_before(text, blank.start)
             if town and blank.kind == "name" and label != "单位" and names_town(label):
-                yield Edit(start=blank.start, end=blank.end, text=town.name, figure=TOWN_FIGURE)
+                yield TextEdit(start=blank.start, end=blank.end, text=town.name, figure=TOWN_FIGURE)
 
 
 def cited_column(code: str) -> tuple[Subject, str] | None:

@@ -11,7 +11,7 @@ from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, chip,
 from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, blank_for, replaced_values
-from daibiao.papers.reports.reader.tables.form_cells import FormCell, form_cells
+from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
 from daibiao.papers.reports.uploads.renewing.numbers import has_no_rows
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import with_typed_number
@@ -24,7 +24,7 @@ _STAND_IN = "9"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Blank:
+class TemplateBlank:
     """A blank that is `start:end` of the paper, and has these `words` there.
 
     In the template it is `mark`, at `in_template`. `chip` is the linked value among its words.
@@ -75,7 +75,7 @@ class TemplateBlanks:
         self, paper: Draft, places: Sequence[TemplatePlace], still_open: Iterable[OpenPlace]
     ) -> None:
         self.paper, self._places = paper, places
-        self.blanks: list[Blank] = []
+        self.blanks: list[TemplateBlank] = []
         shift = 0
         for blank in sorted(self._found(still_open), key=lambda one: (one.start, -one.end)):
             if not self.blanks or self.blanks[-1].end <= blank.start:
@@ -92,12 +92,12 @@ class TemplateBlanks:
         return draft
 
     @cached_property
-    def cells(self) -> dict[Blank, FormCell]:
+    def cells(self) -> dict[TemplateBlank, FormSlot]:
         """The blanks that are whole cells, each with its headings."""
         cells = {(c.start, c.end): c for table in form_cells(self.draft.text) for c in table}
         return {one: cells[one.in_template] for one in self.blanks if one.in_template in cells}
 
-    def _found(self, still_open: Iterable[OpenPlace]) -> Iterator[Blank]:
+    def _found(self, still_open: Iterable[OpenPlace]) -> Iterator[TemplateBlank]:
         """Yield them in any order; of two that overlap, the one that begins first counts."""
         text, chips = self.paper.text, self.paper.chips
         for place in self._places:
@@ -120,14 +120,14 @@ class TemplateBlanks:
             if not (MARKS.match(text, one.end) or MARKS.match(text, one.start)):
                 yield self._blank(one.start, one.end, text[one.start : one.end], None)
 
-    def _blank(self, start: int, end: int, mark: str, value: Chip | None) -> Blank:
+    def _blank(self, start: int, end: int, mark: str, value: Chip | None) -> TemplateBlank:
         own = [one for one in self._places if one.start < end and start < one.end]
         words = self.paper.text[start:end]
         link = next((one.link for one in own if one.link), "")
         if not (link or value) and _is_common(self.paper.text, start, end, mark):
             link = FOR_ALL
         is_left = any(one.is_left for one in own)
-        return Blank(
+        return TemplateBlank(
             start=start, end=end, words=words, mark=mark, chip=value, link=link, is_left=is_left
         )
 

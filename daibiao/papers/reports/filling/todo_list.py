@@ -6,10 +6,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
-from daibiao.papers.reports.check_results import Cause, CheckedSentence, Level, Problem
+from daibiao.papers.reports.check_results import (
+    CheckedSentence,
+    ProblemCause,
+    ProblemLevel,
+    SentenceProblem,
+)
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.findings import BORROWED, Remark
-from daibiao.papers.reports.drafts.review import Review, ShownChip, UnseenCase
+from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding
+from daibiao.papers.reports.drafts.review import DraftReview, ShownChip, UnseenCase
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
@@ -69,7 +74,7 @@ class TodoItem:
     chip: ShownChip | None = None
     case: UnseenCase | None = None
     sentence: CheckedSentence | None = None
-    remarks: tuple[Remark, ...] = ()
+    remarks: tuple[DraftFinding, ...] = ()
 
     @property
     def key(self) -> str:
@@ -88,7 +93,7 @@ def value_key(row: ValueRow) -> str:
     return f"value-{row.span}"
 
 
-def list_todos(review: Review, rows: Sequence[ValueRow]) -> list[TodoItem]:
+def list_todos(review: DraftReview, rows: Sequence[ValueRow]) -> list[TodoItem]:
     """Return the items in the order of the paper, with spelling last.
 
     `rows` are the values of the reviewed draft. No words are asked about twice.
@@ -104,13 +109,13 @@ def list_todos(review: Review, rows: Sequence[ValueRow]) -> list[TodoItem]:
     return sorted(items, key=lambda item: (item.kind is TodoKind.SPELLING, item.start))
 
 
-def list_hints(review: Review) -> list[TodoItem]:
+def list_hints(review: DraftReview) -> list[TodoItem]:
     """Return the proofreader's guesses, which are underlined but not counted."""
     hints = (one for one in review.heeded if one.finding.level == FindingLevel.HINT)
     return [_of_remarks(TodoKind.REMINDER, [one]) for one in hints if not _is_grouped(one, review)]
 
 
-def _value_items(review: Review, rows: Iterable[ValueRow]) -> Iterator[TodoItem]:
+def _value_items(review: DraftReview, rows: Iterable[ValueRow]) -> Iterator[TodoItem]:
     """A value that differs waits until it is corrected, or its sentence is kept for a reason."""
     noted = zip(review.checked, review.noted, strict=False)
     by_sentence = {sentence.start: remark for sentence, remark in noted}
@@ -135,7 +140,7 @@ def _value_items(review: Review, rows: Iterable[ValueRow]) -> Iterator[TodoItem]
         )
 
 
-def changed_chip_items(review: Review) -> Iterator[TodoItem]:
+def changed_chip_items(review: DraftReview) -> Iterator[TodoItem]:
     """Yield each linked value that the records give otherwise by now."""
     for shown in review.changed:
         placed = shown.placed
@@ -150,17 +155,17 @@ def changed_chip_items(review: Review) -> Iterator[TodoItem]:
         )
 
 
-def _sentence_items(review: Review, rows: Sequence[ValueRow]) -> Iterator[TodoItem]:
+def _sentence_items(review: DraftReview, rows: Sequence[ValueRow]) -> Iterator[TodoItem]:
     """Yield the sentences with a problem that is no value's, and the unconfirmed cases."""
     differing = [row for row in rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
     for sentence, remark in review.unsettled:
         problems = [one for one in sentence.problems if not _is_of_value(one, sentence, differing)]
         if not problems:
             continue
-        first = next((one for one in problems if one.level is Level.ERROR), problems[0])
+        first = next((one for one in problems if one.level is ProblemLevel.ERROR), problems[0])
         span = (sentence.start + first.start, sentence.start + first.end)
         yield TodoItem(
-            kind=TodoKind.ERROR if first.level is Level.ERROR else TodoKind.SENTENCE,
+            kind=TodoKind.ERROR if first.level is ProblemLevel.ERROR else TodoKind.SENTENCE,
             start=span[0],
             paragraph=sentence.paragraph,
             spans=(span if first.start < first.end else (sentence.start, sentence.end),),
@@ -180,8 +185,10 @@ def _sentence_items(review: Review, rows: Sequence[ValueRow]) -> Iterator[TodoIt
         )
 
 
-def _is_of_value(problem: Problem, sentence: CheckedSentence, rows: Iterable[ValueRow]) -> bool:
-    return problem.cause is Cause.CHANGED_CHIP or any(
+def _is_of_value(
+    problem: SentenceProblem, sentence: CheckedSentence, rows: Iterable[ValueRow]
+) -> bool:
+    return problem.cause is ProblemCause.CHANGED_CHIP or any(
         row.place
         and row.value
         and row.place.sentence.start == sentence.start
@@ -190,10 +197,10 @@ def _is_of_value(problem: Problem, sentence: CheckedSentence, rows: Iterable[Val
     )
 
 
-def _paragraph_items(review: Review) -> Iterator[TodoItem]:
+def _paragraph_items(review: DraftReview) -> Iterator[TodoItem]:
     """Yield last year's paragraphs, the proposed ones, and the comments."""
     starts = review.draft.starts
-    marked: dict[int, list[Remark]] = defaultdict(list)
+    marked: dict[int, list[DraftFinding]] = defaultdict(list)
     for remark in (one for one in review.heeded if _is_in_outdated_prose(one, review.draft)):
         marked[remark.paragraph].append(remark)
     for index, remarks in marked.items():
@@ -220,16 +227,16 @@ def _paragraph_items(review: Review) -> Iterator[TodoItem]:
         )
 
 
-def _borrowed_items(review: Review) -> Iterator[TodoItem]:
+def _borrowed_items(review: DraftReview) -> Iterator[TodoItem]:
     """Yield one item for all the borrowed words of a sentence."""
     starts = [sentence.start for sentence in sentences_of(review.draft)] if review.borrowed else []
-    by_sentence: dict[int, list[Remark]] = defaultdict(list)
+    by_sentence: dict[int, list[DraftFinding]] = defaultdict(list)
     for remark in review.borrowed:
         by_sentence[bisect_right(starts, remark.finding.start)].append(remark)
     return (_of_remarks(TodoKind.BORROWED, remarks) for remarks in by_sentence.values())
 
 
-def _finding_items(review: Review) -> Iterator[TodoItem]:
+def _finding_items(review: DraftReview) -> Iterator[TodoItem]:
     for remark in review.heeded:
         finding = remark.finding
         if _is_grouped(remark, review) or finding.level == FindingLevel.HINT:
@@ -243,16 +250,16 @@ def _finding_items(review: Review) -> Iterator[TodoItem]:
         yield _of_remarks(kind, [remark])
 
 
-def _is_grouped(remark: Remark, review: Review) -> bool:
+def _is_grouped(remark: DraftFinding, review: DraftReview) -> bool:
     """Whether it is decided together with the others of its sentence or its paragraph."""
     return remark.finding.kind == BORROWED or _is_in_outdated_prose(remark, review.draft)
 
 
-def _is_in_outdated_prose(remark: Remark, draft: Draft) -> bool:
+def _is_in_outdated_prose(remark: DraftFinding, draft: Draft) -> bool:
     return remark.unmarked is not None and is_prose(draft.paragraphs[remark.paragraph])
 
 
-def _of_remarks(kind: TodoKind, remarks: Sequence[Remark]) -> TodoItem:
+def _of_remarks(kind: TodoKind, remarks: Sequence[DraftFinding]) -> TodoItem:
     return TodoItem(
         kind=kind,
         start=remarks[0].finding.start,
@@ -263,6 +270,6 @@ def _of_remarks(kind: TodoKind, remarks: Sequence[Remark]) -> TodoItem:
     )
 
 
-def _spans_of(remarks: Iterable[Remark]) -> tuple[Span, ...]:
+def _spans_of(remarks: Iterable[DraftFinding]) -> tuple[Span, ...]:
     findings = (remark.finding for remark in remarks)
     return tuple((one.start, one.end) for one in findings if one.start < one.end)

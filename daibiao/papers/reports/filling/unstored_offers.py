@@ -10,8 +10,8 @@ from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.filling.value_table import ValueRow, value_rows
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import RememberedFigures, phrase_at
-from daibiao.papers.reports.uploads.renewing.compose import Composed, UnfilledPlace
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, UnfilledPlace
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,12 @@ class OpenBlanks:
 
     @classmethod
     def of(
-        cls, composed: Composed, draft: Draft, facts: Facts, links: Links, meant: RememberedFigures
+        cls,
+        composed: RenewedText,
+        draft: Draft,
+        facts: ReportFacts,
+        links: Links,
+        meant: RememberedFigures,
     ) -> OpenBlanks:
         """`meant` are the figures that were chosen for phrases before."""
         blanks = [

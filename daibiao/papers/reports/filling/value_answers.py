@@ -9,13 +9,13 @@ from django.db import transaction
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.checking.kept_links import carry_links
-from daibiao.papers.reports.checking.linked_blanks import Filling, fill_as_chosen
+from daibiao.papers.reports.checking.linked_blanks import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
 from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, remembered
 from daibiao.papers.reports.editing.storage import (
-    Conflict,
+    DraftConflict,
     UndoableAction,
     store_fields,
     store_links,
@@ -25,7 +25,7 @@ from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
-from daibiao.papers.reports.links import Link, Linker, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
@@ -70,7 +70,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
     """Write them all or none, and return how many. Raises Refused, NotAllowed, Conflict."""
     report.must_be_written_by(by)
     if report.version != answers.version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     with snapshot():
         table, named = table_of(report), answers.spans
         reader, rows = table.reader, [row for row in table.rows if row.span in named]
@@ -114,7 +114,7 @@ def adopt_offer(*, report: Report, version: int, span: str, key: str, by: Author
         take_answers(report=report, answers=correction, by=by)
 
 
-def _describe(fillings: Sequence[Filling], count: int) -> str:
+def _describe(fillings: Sequence[BlankFilling], count: int) -> str:
     return f"已填上“{fillings[0].text}”" if len(fillings) == count == 1 else f"已办好{count}处"
 
 
@@ -132,7 +132,7 @@ def _typed_phrases(
 
 def _written_and_linked(
     table: StoredTable, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
-) -> tuple[list[Filling], list[list[Any]]]:
+) -> tuple[list[BlankFilling], list[list[Any]]]:
     """Return the words to write, and the places to store. A row's own answer counts first."""
     linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
     linked = [
@@ -157,7 +157,7 @@ def _chosen_links(
             yield row.start, row.place.key, link
             continue
         fact, _, selector = key.removeprefix(OPERAND).partition(" ")
-        link = Link(Linker.CLERK, (Operand(fact, selector),))
+        link = Link(LinkAuthor.CLERK, (Operand(fact, selector),))
         if resolve(link, row.place.mention, reader.period.records) is None:
             raise RowGone
         yield row.start, row.place.key, link
@@ -179,7 +179,7 @@ def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlac
     return places
 
 
-def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[Filling]:
+def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[BlankFilling]:
     """Yield the words that take the place of each row's, and of its mark. Raises RowGone."""
     for row in rows:
         words = row.words.replace(UNCHECKED, "")
@@ -194,4 +194,4 @@ def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iter
         elif not (row.is_marked and row.span == answers.kept):
             raise RowGone
         end = row.end + len(UNCHECKED) * text.startswith(UNCHECKED, row.end)
-        yield Filling(row.start, end, (words,))
+        yield BlankFilling(row.start, end, (words,))

@@ -29,12 +29,12 @@ from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.links import Link, Linker, Operand
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.periods import spans_of
 from daibiao.papers.reports.queries import places_of
 from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.catalogue import BY_SLUG
 
 MAX_RECORDS = 6
@@ -43,7 +43,7 @@ _NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
 
 
 @dataclass(frozen=True)
-class Number:
+class CountedChoice:
     """A counted value in words. One that `fits` the place can be linked by its `code`."""
 
     code: str
@@ -56,15 +56,15 @@ class SplitPart:
     """A count with its share of the whole, and last year's. `narrowed` is the query of its rows."""
 
     label: str
-    count: Number | None
-    share: Number | None = None
-    last_year: Number | None = None
-    changes: tuple[Number, ...] = ()
+    count: CountedChoice | None
+    share: CountedChoice | None = None
+    last_year: CountedChoice | None = None
+    changes: tuple[CountedChoice, ...] = ()
     narrowed: str = ""
 
 
 @dataclass(frozen=True)
-class Split:
+class ChoiceGroup:
     heading: str
     parts: Sequence[SplitPart]
 
@@ -78,7 +78,7 @@ class Split:
 
 
 @dataclass(frozen=True)
-class Tab:
+class ChoiceTab:
     """Another register or measure to look at; `shown` is what `choices_for` takes."""
 
     label: str
@@ -93,15 +93,15 @@ class ChooserContent:
     `shown` opens the same register and narrowing again, and `offer` has that register's columns.
     """
 
-    registers: Sequence[Tab] = ()
-    measures: Sequence[Tab] = ()
-    splits: Sequence[Split] = ()
+    registers: Sequence[ChoiceTab] = ()
+    measures: Sequence[ChoiceTab] = ()
+    splits: Sequence[ChoiceGroup] = ()
     records: Sequence[tuple[Operand, RecordedValue]] = ()
     shown: str = ""
     offer: RegisterOffer | None = None
 
 
-def find_totals(words: str, facts: Facts) -> list[Figure]:
+def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
     """Return the figures that the words may mean in this paper, best first."""
     found = search_figures(words, places_of(facts.scope.place))
     scope = ParagraphScope(facts.scope.subject)
@@ -131,7 +131,7 @@ def choices_for(
         found = search_figures(words, places_of(facts.scope.place))
         parts = counter.parts({figure.code: figure.name for figure in found})
         return ChooserContent(
-            _tabs(registers, ""), (), [Split(f"“{words}”", parts)] * bool(parts), records
+            _tabs(registers, ""), (), [ChoiceGroup(f"“{words}”", parts)] * bool(parts), records
         )
     query = parse_code(shown) if is_query(shown) and figure_of(shown) else None
     slug = query.register.register.slug if query else shown
@@ -148,8 +148,8 @@ def choices_for(
     return ChooserContent(_tabs(registers, slug), measures, splits, records, shown or slug, offer)
 
 
-def _tabs(labels: Mapping[str, str], current: str) -> list[Tab]:
-    return [Tab(label, shown, shown == current) for shown, label in labels.items()]
+def _tabs(labels: Mapping[str, str], current: str) -> list[ChoiceTab]:
+    return [ChoiceTab(label, shown, shown == current) for shown, label in labels.items()]
 
 
 def _slug_of(figure: Figure | None) -> str:
@@ -203,7 +203,7 @@ class _Counter:
 
     def of_query(
         self, offer: RegisterOffer, query: Query | None, named: Figure | None
-    ) -> tuple[list[Tab], list[Split]]:
+    ) -> tuple[list[ChoiceTab], list[ChoiceGroup]]:
         """Return the register's measures, and the chosen one split by each column."""
         base = query or Query(offer.register, {})
         measures = {"条数": replace(base, how=Aggregation.COUNT, of="")}
@@ -214,7 +214,7 @@ class _Counter:
         current = query or self._likeliest([*measures.values()], named)
         whole = figure_of(current.code)
         labels = {current.code: whole.name if whole else ""}
-        splits = [Split("", self.parts(labels, with_zero=True))]
+        splits = [ChoiceGroup("", self.parts(labels, with_zero=True))]
         for offered in offer.columns:
             if offered.column.key not in current.conditions:
                 labels = {
@@ -223,7 +223,7 @@ class _Counter:
                     ).code: label
                     for value, label in self._values_of(offered, offer).items()
                 }
-                splits.append(Split(offered.column.heading, self.parts(labels, current.code)))
+                splits.append(ChoiceGroup(offered.column.heading, self.parts(labels, current.code)))
         return _tabs({one.code: label for label, one in measures.items()}, current.code), splits
 
     def _likeliest(self, measures: Sequence[Query], named: Figure | None) -> Query:
@@ -254,10 +254,12 @@ class _Counter:
             for name, days in _parts_of(self.facts.scope.period)
         }
 
-    def of_catalogue(self, slug: str, *, with_columns: bool) -> list[Split]:
+    def of_catalogue(self, slug: str, *, with_columns: bool) -> list[ChoiceGroup]:
         """Return the register's named figures and, `with_columns`, the first split by choices."""
         figures = [figure for figure in _NUMBERS if _slug_of(figure) == slug]
-        splits = [Split("常用的数", self.parts({figure.code: figure.name for figure in figures}))]
+        splits = [
+            ChoiceGroup("常用的数", self.parts({figure.code: figure.name for figure in figures}))
+        ]
         for whole in figures[: int(with_columns)]:
             for column in (one for one in filter_columns(whole) if one.choices):
                 choices = column.choices.choices if column.choices else ()
@@ -265,7 +267,7 @@ class _Counter:
                     filtered_code(whole.code, {column.field: str(value)}): str(label)
                     for value, label in choices
                 }
-                splits.append(Split(column.heading, self.parts(labels, whole.code)))
+                splits.append(ChoiceGroup(column.heading, self.parts(labels, whole.code)))
         return splits
 
     def parts(
@@ -312,15 +314,15 @@ class _Counter:
     def _value(self, code: str) -> object:
         return self.facts.assessed(code).value if figure_of(code) else None
 
-    def _number(self, code: str) -> Number | None:
+    def _number(self, code: str) -> CountedChoice | None:
         """Return None for what is not known. A lower bound is shown, but fills nothing."""
         fact = self.records.fact(code) if self._value(code) is not None else None
         if fact is None or fact.total is None:
             return None
         total = fact.total
         words = f"{'至少' * total.is_lower_bound}{format_number(total.value)}{total.unit}"
-        linked = resolve(Link(Linker.CLERK, (Operand(code),)), self.said, self.records)
-        return Number(code, words, fits=linked is not None and not total.is_lower_bound)
+        linked = resolve(Link(LinkAuthor.CLERK, (Operand(code),)), self.said, self.records)
+        return CountedChoice(code, words, fits=linked is not None and not total.is_lower_bound)
 
 
 def _parts_of(period: Period) -> Iterator[tuple[str, Period]]:

@@ -10,7 +10,7 @@ from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, Verdict
+from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, ValueVerdict
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.offers import offered_by_words
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
@@ -19,11 +19,11 @@ from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.review import OpenPlace
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.links import UNREAD_QUERY, Link, Linker, Links, Operand
+from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.papers.reports.writing.facts.queries import current_term
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import town_setting
 from daibiao.papers.reports.writing.facts.typed_values import TYPED
 from daibiao.text.prose.periods import read_period
@@ -90,7 +90,7 @@ class ValueOffer:
     @property
     def counts_what(self) -> str:
         """What it counts, in words. The only calculation that is offered is a rate of ratings."""
-        if self.link.formula and self.link.linker is Linker.PROGRAM:
+        if self.link.formula and self.link.linker is LinkAuthor.PROGRAM:
             return f"{self.fact.text.partition('：')[0]}：满意和基本满意的占比（{self.recorded}）"
         return self.recorded
 
@@ -164,10 +164,10 @@ class ValueRow:
     def chosen_link(self, key: str) -> Link:
         """Return the clerk's link for the offer with this key, or for NO_FACT. Raises RowGone."""
         if key == NO_FACT:
-            return Link(Linker.CLERK)
+            return Link(LinkAuthor.CLERK)
         for offer in self.offers:
             if offer.key == key:
-                return replace(offer.link, linker=Linker.CLERK)
+                return replace(offer.link, linker=LinkAuthor.CLERK)
         raise RowGone
 
 
@@ -220,7 +220,9 @@ def value_rows(
     return sorted(rows, key=lambda row: (not row.state.needs_clerk, row.start))
 
 
-def _with_suggestions(rows: Sequence[ValueRow], text: str, scope: Scope) -> Iterator[ValueRow]:
+def _with_suggestions(
+    rows: Sequence[ValueRow], text: str, scope: ReportScope
+) -> Iterator[ValueRow]:
     """Suggest the name of the paper's subject, and the numbers for 第××届 and 第××次会议."""
     names = [*find_subject_blanks(text, scope.subject.kind)] if scope.subject else []
     for row in rows:
@@ -242,7 +244,7 @@ def _with_suggestions(rows: Sequence[ValueRow], text: str, scope: Scope) -> Iter
             yield row
 
 
-def _session_number(words: str, scope: Scope) -> str:
+def _session_number(words: str, scope: ReportScope) -> str:
     """Return the number of the period's only session, or of the one in the month of the words."""
     held = town_setting(scope, {}, f"{words}次会议").sittings_of_period
     if ends := read_period(words).ends:
@@ -252,7 +254,9 @@ def _session_number(words: str, scope: Scope) -> str:
 
 def other_readings(place: ValueSpan, reader: PaperReader) -> tuple[ValueOffer, ...]:
     """Return the other totals that a filled number's words may mean, where their values differ."""
-    links = (Link(Linker.PROGRAM, (Operand(fact.key),)) for fact in reader.figure_at(place).names)
+    links = (
+        Link(LinkAuthor.PROGRAM, (Operand(fact.key),)) for fact in reader.figure_at(place).names
+    )
     offers = (offer for link in links for offer in _offer(link, place, reader))
     return _best(offer for offer in offers if offer.words != place.mention.words)
 
@@ -267,7 +271,7 @@ def first_offers(
 
 def _wants_offers(value: CheckedValue, place: ValueSpan, reader: PaperReader) -> bool:
     """Whether it is a written number of which nobody has said yet what it counts."""
-    is_unknown = value.verdict is Verdict.NOT_COMPARED and value.linker is not Linker.CLERK
+    is_unknown = value.verdict is ValueVerdict.NOT_COMPARED and value.linker is not LinkAuthor.CLERK
     is_number = place.mention.amount is not None and is_comparable(place.mention, "")
     return is_unknown and is_number and not reader.layout.is_plan(place.sentence)
 
@@ -281,9 +285,9 @@ def _place_at(open_place: OpenPlace, places: dict[tuple[int, int], ValueSpan]) -
 
 
 def _state_of(value: CheckedValue) -> ValueState:
-    if value.verdict is Verdict.DIFFERS:
+    if value.verdict is ValueVerdict.DIFFERS:
         return ValueState.QUESTION if value.is_question else ValueState.ERROR
-    if value.verdict is Verdict.NOT_COMPARED:
+    if value.verdict is ValueVerdict.NOT_COMPARED:
         return ValueState.NOT_COMPARED
     return ValueState.FILLED if value.is_filled else ValueState.AGREES
 
@@ -356,14 +360,14 @@ def _offer(link: Link | None, place: ValueSpan, reader: PaperReader) -> Iterator
 def _offers_of_question(
     value: CheckedValue, place: ValueSpan, reader: PaperReader, links: Links
 ) -> Iterator[ValueOffer]:
-    if value.linker is Linker.MODEL:
+    if value.linker is LinkAuthor.MODEL:
         yield from _offer(links.get(place.key), place, reader)
-    if value.linker is Linker.PROGRAM and value.counterpart:
+    if value.linker is LinkAuthor.PROGRAM and value.counterpart:
         operands = operands_of(value.counterpart, reader.period.records.index).items()
         for operand, recorded in operands:
             is_meant = recorded.name == value.recorded or len(operands) == 1
             if is_meant and may_stand_for(place.mention, recorded.mention):
-                yield ValueOffer(Link(Linker.PROGRAM, (operand,)), recorded.name, recorded.fact)
+                yield ValueOffer(Link(LinkAuthor.PROGRAM, (operand,)), recorded.name, recorded.fact)
                 return
 
 
@@ -376,7 +380,7 @@ def _offers_for_blank(
 ) -> Iterator[ValueOffer]:
     """Yield the likeliest first: a link, what was chosen or typed for its words, then guesses."""
     link, figure = links.get(place.key), reader.figure_at(place)
-    if link and link.linker is Linker.CLERK and not link.operands:
+    if link and link.linker is LinkAuthor.CLERK and not link.operands:
         return
     is_due = not reader.layout.is_plan(place.sentence)
     for offer in _offer(link, place, reader):
@@ -384,10 +388,10 @@ def _offers_for_blank(
     for code, source in open_place.meant.items():
         is_change = code.partition(AGAINST)[2] in YEAR_COMPARISONS
         if is_change or not (figure.is_change or figure.selection.narrows):
-            for offer in _offer(Link(Linker.CLERK, (Operand(code),)), place, reader):
+            for offer in _offer(Link(LinkAuthor.CLERK, (Operand(code),)), place, reader):
                 yield replace(offer, chosen_before=source, is_likely=is_due)
     if reader.period.book.facts.typed:
-        typed = Link(Linker.PROGRAM, (Operand(TYPED + reader.phrase_of(place)),))
+        typed = Link(LinkAuthor.PROGRAM, (Operand(TYPED + reader.phrase_of(place)),))
         for offer in _offer(typed, place, reader):
             yield replace(offer, chosen_before=TYPED_BEFORE, is_likely=is_due)
     yield from guesses
@@ -407,7 +411,7 @@ def _guessed_offers(
     alike = [
         offer
         for operand in (offered_by_words(place, reader) if is_plain else ())
-        for offer in _offer(Link(Linker.PROGRAM, (operand,)), place, reader)
+        for offer in _offer(Link(LinkAuthor.PROGRAM, (operand,)), place, reader)
     ]
     yield from (offer for offer in alike if not offer.fact.total)
     if reader.period.book.facts.scope.subject and links and subject_of(links[0].operands[0].key):
@@ -422,6 +426,6 @@ def _offer_of_code(link: Link, place: ValueSpan, reader: PaperReader) -> Iterato
     """Only her own choice takes a county's sum that lacks a township, so it is offered as hers."""
     for offer in _offer(link, place, reader):
         if not offer.words and reader.period.records.is_of_county:
-            as_hers = _offer(replace(link, linker=Linker.CLERK), place, reader)
+            as_hers = _offer(replace(link, linker=LinkAuthor.CLERK), place, reader)
             yield from (replace(one, link=link) for one in as_hers)
         yield offer

@@ -12,7 +12,12 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.request import LinkQuestions
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Level, Verdict
+from daibiao.papers.reports.check_results import (
+    CheckedSentence,
+    CheckedValue,
+    ProblemLevel,
+    ValueVerdict,
+)
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.drafts.conversion import draft_as_written
@@ -21,7 +26,7 @@ from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
 from daibiao.text.documents import docx
@@ -34,7 +39,7 @@ MAX_PAPER_CHARS = 50_000
 MAX_SENTENCES = 3000
 TYPESET_ANEW = "原文件里加不上批注，这一份是重新排版的。要批在原文件上，请另存为 .docx 后再试。"
 _TOWN_IN_TITLE = lazy_re(r"[^\d年]{2,12}(?:[镇乡]|街道)人")
-_LEVEL_WORDS = {Level.ERROR: "不符", Level.LOOK: "请看一看"}
+_LEVEL_WORDS = {ProblemLevel.ERROR: "不符", ProblemLevel.LOOK: "请看一看"}
 
 
 @dataclass(frozen=True)
@@ -46,7 +51,7 @@ class VerifiedPaper:
 
     upload: UploadedReport
     draft: Draft
-    facts: Facts
+    facts: ReportFacts
     remarks: tuple[str, ...] = ()
     answer: LinkAnswer = field(default_factory=LinkAnswer)
 
@@ -114,17 +119,17 @@ class VerifiedPaper:
         """Yield each value that differs, placed in the text as it was given."""
         alignment = Alignment(self.draft.text, self.upload.text)
         for start, end, value in self.placed_values():
-            if value.verdict is Verdict.DIFFERS:
+            if value.verdict is ValueVerdict.DIFFERS:
                 span = alignment.span(start, end)
                 yield Mismatch(*span, value.message, value.correction, value.is_question)
 
 
-def verify_paper(source: Path | bytes, facts: Facts) -> VerifiedPaper:
+def verify_paper(source: Path | bytes, facts: ReportFacts) -> VerifiedPaper:
     """Read a file and check it. Raises Refused, with one sentence on the file or the year."""
     return verify_upload(read_uploaded_report(source), facts)
 
 
-def verify_upload(upload: UploadedReport, facts: Facts) -> VerifiedPaper:
+def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
     """Check a file that was read already. Raises Refused."""
     if len(upload.text) > MAX_PAPER_CHARS:
         raise Refused(f"稿子超过{MAX_PAPER_CHARS // 10_000}万字，没有核对，请拆成几份再试。")
@@ -144,7 +149,7 @@ def verify_upload(upload: UploadedReport, facts: Facts) -> VerifiedPaper:
     return _verified(upload, draft, facts)
 
 
-def verify_text(text: str, facts: Facts) -> VerifiedPaper:
+def verify_text(text: str, facts: ReportFacts) -> VerifiedPaper:
     """Check a text that was read already, whatever its length and the records."""
     upload = UploadedReport(text)
     return _verified(upload, _draft_of(upload), facts)
@@ -154,7 +159,7 @@ def _draft_of(upload: UploadedReport) -> Draft:
     return draft_as_written(upload.text, upload.carried, without_marks)
 
 
-def _verified(upload: UploadedReport, draft: Draft, facts: Facts) -> VerifiedPaper:
+def _verified(upload: UploadedReport, draft: Draft, facts: ReportFacts) -> VerifiedPaper:
     notices = [f"没有核对：{thing}" for thing in upload.left_out]
     if upload.notice:
         notices.append(upload.notice)

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass, replace
 
-from daibiao.papers.reports.links import Link, Linker, Operand
-from daibiao.papers.reports.reader.selection import Selection
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.text.prose.quantities.slots import Slot
 
 
@@ -12,11 +12,11 @@ def register_of(code: str | None) -> str:
 
 
 def link_to(code: str) -> Link:
-    return Link(Linker.PROGRAM, (Operand(code),))
+    return Link(LinkAuthor.PROGRAM, (Operand(code),))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Binding:
+class NumberBinding:
     """A number with the `figure` that settles it, or with None and only `offers`.
 
     The offers come best first, and begin with the figure if there is one. The first is highlighted
@@ -34,7 +34,7 @@ class Binding:
     is_likely: bool = False
     may_be_recorded: bool = True
     why: str = ""
-    selection: Selection = Selection()  # noqa: RUF009 - it is immutable
+    selection: RowSelection = RowSelection()  # noqa: RUF009 - it is immutable
     is_chosen: bool = False
     is_cell: bool = False
     also_true: str = ""
@@ -67,7 +67,7 @@ class Binding:
         """Whether it is a cell without a measure word, which running text does not read."""
         return self.is_cell and not self.slot.unit
 
-    def rejected(self, why: str) -> Binding:
+    def rejected(self, why: str) -> NumberBinding:
         """Return the binding with its figure as no more than an offer."""
         offers = tuple(dict.fromkeys((*map(link_to, self.codes[:1]), *self.offers)))
         return replace(self, figure=None, offers=offers, is_likely=False, why=why)

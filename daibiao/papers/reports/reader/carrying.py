@@ -6,7 +6,7 @@ from dataclasses import replace
 from daibiao.figures.subjects import Subject
 from daibiao.figures.subperiods import is_range_of_months
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.selection import OWNERS, Name, Selection
+from daibiao.papers.reports.reader.selection import OWNERS, Name, RowSelection
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.times import OUTSET, TimeReader
 from daibiao.text.prose.lexicon.vocabulary import KNOWN, Role, Word, words_of
@@ -52,7 +52,7 @@ class SelectionCarrier:
                     return self.text[words[0].start : word.end]
         return ""
 
-    def after(self, selection: Selection, word: Word, clause: Sequence[Word]) -> Selection:
+    def after(self, selection: RowSelection, word: Word, clause: Sequence[Word]) -> RowSelection:
         """Return the selection after one word of this clause."""
         written = self.text[word.start : word.end]
         if word.role is Role.WHEN:
@@ -77,7 +77,9 @@ class SelectionCarrier:
             return replace(selection, other_actor=self.text[before[0].start : word.end])
         return selection if before else self._after_actor(selection, word, written)
 
-    def _after_time(self, selection: Selection, word: Word, clause: Sequence[Word]) -> Selection:
+    def _after_time(
+        self, selection: RowSelection, word: Word, clause: Sequence[Word]
+    ) -> RowSelection:
         """Several months in one clause, as in 3月和9月, narrow to none of them."""
         dated = self.times.after_time(selection, word)
         before = (one for one in clause if one.role is Role.WHEN and one.start < word.start)
@@ -91,7 +93,7 @@ class SelectionCarrier:
         is_name = before[0].role is Role.UNKNOWN and all(one.role is not Role.ACT for one in before)
         return is_name and bool(_OWNER_NOUN.match(self.text, noun.start, noun.end))
 
-    def _after_actor(self, selection: Selection, word: Word, written: str) -> Selection:
+    def _after_actor(self, selection: RowSelection, word: Word, written: str) -> RowSelection:
         """Apply the first word of a clause, which may say whose numbers follow."""
         if word.role is Role.TOWN or (word.meaning == _PRESIDIUM and selection.is_guessed):
             of_town = _only_of(selection, None)
@@ -108,7 +110,9 @@ class SelectionCarrier:
             return replace(selection, other_actor=written)
         return selection
 
-    def _after_name(self, selection: Selection, word: Word, clause: Sequence[Word]) -> Selection:
+    def _after_name(
+        self, selection: RowSelection, word: Word, clause: Sequence[Word]
+    ) -> RowSelection:
         """An owner replaces the earlier ones, except in a list and a deputy who goes elsewhere."""
         name = self.town.names[word.meaning]
         if any(one.meaning == "等" and one.start >= word.end for one in clause):
@@ -127,7 +131,7 @@ class SelectionCarrier:
         return replace(selection, names=(*kept, name), subject=None, other_actor="")
 
 
-def next_clause(selection: Selection, stop: Word) -> Selection:
+def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
     """Return what outlasts a comma: no requirement, unless a colon follows, and no 年初."""
     has_ended = _meaning_of(selection.plan) in _OF_ONE_CLAUSE and stop.meaning not in "：:"
     return replace(
@@ -138,7 +142,7 @@ def next_clause(selection: Selection, stop: Word) -> Selection:
     )
 
 
-def next_sentence(selection: Selection, above: Selection) -> Selection:
+def next_sentence(selection: RowSelection, above: RowSelection) -> RowSelection:
     """Return what outlasts a full stop, as a guess. `above` is the heading's selection."""
     is_passing = selection.is_dated_in_passing
     names = tuple(filter(_is_owner, selection.names))
@@ -174,6 +178,6 @@ def _is_person(name: Name) -> bool:
     return name[0].kind == "person"
 
 
-def _only_of(selection: Selection, subject: Subject | None) -> Selection:
+def _only_of(selection: RowSelection, subject: Subject | None) -> RowSelection:
     """Return the selection for this subject, or for the town, whoever was named before."""
     return replace(selection, subject=subject, names=(), other_actor="", part="")

@@ -6,8 +6,8 @@ from functools import cached_property
 from itertools import pairwise
 
 from daibiao.papers.reports.reader.carrying import SelectionCarrier, next_clause, next_sentence
-from daibiao.papers.reports.reader.paragraphs import Paragraph
-from daibiao.papers.reports.reader.selection import Selection
+from daibiao.papers.reports.reader.paragraphs import ScopedParagraph
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.wordings import FILLER, TOPICS, ClauseWords, Meanings
 from daibiao.text.prose.lexicon.vocabulary import Role, Word, words_of
 from daibiao.text.prose.quantities.slots import Slot
@@ -25,7 +25,7 @@ _HINTS = {"year": "今年", "sofar": "今年"}
 
 
 @dataclass(frozen=True, kw_only=True)
-class Clause:
+class NumberClause:
     """A number with the words `before` and `after` it, as far as they are its own.
 
     `shared` are those between it and a neighbour that may belong to either. `lead_in` are the words
@@ -40,7 +40,7 @@ class Clause:
     lead_in: Sequence[Word]
     earlier: Sequence[Meanings]
     written: str
-    selection: Selection
+    selection: RowSelection
     is_entangled: bool = False  # with another number, as in 5个村化解纠纷20起
     follows_a_topic: bool = False  # its heading or earlier words told of some rows only
 
@@ -91,7 +91,7 @@ def _hint_of(word: Word) -> str:
 class ParagraphWalk:
     """Walks one paragraph. The caller may set `selection` after each clause that it is given."""
 
-    def __init__(self, carrier: SelectionCarrier, paragraph: Paragraph, text: str) -> None:
+    def __init__(self, carrier: SelectionCarrier, paragraph: ScopedParagraph, text: str) -> None:
         """`text` has the numbers, which the carrier's text lacks."""
         self._carrier, self._paragraph, self._text = carrier, paragraph, text
         self.selection = paragraph.selection
@@ -99,7 +99,7 @@ class ParagraphWalk:
         self._earlier: list[Meanings] = []
         self._has_topic, self._subject_at = False, paragraph.end
 
-    def clauses(self, slots: Sequence[Slot]) -> Iterator[Clause]:
+    def clauses(self, slots: Sequence[Slot]) -> Iterator[NumberClause]:
         """Yield the clause of each slot, in order."""
         paragraph, run = self._paragraph, list[Word]()
         heading = words_of(paragraph.heading, 0, len(paragraph.heading))
@@ -133,7 +133,7 @@ class ParagraphWalk:
 
     def _between_stops(
         self, words: Sequence[Word], slots: Sequence[Slot], start: int, end: int
-    ) -> Iterator[Clause]:
+    ) -> Iterator[NumberClause]:
         """Share the words between two commas among the numbers there."""
         if not slots:
             self._apply(words, words)
@@ -152,7 +152,7 @@ class ParagraphWalk:
             is_listed = next_first > (after[-1].end if after else slot.end)
             last = after[-1].end if after else slot.end
             self._apply([*before, *(word for word in after if word.role is Role.NAME)], words)
-            yield Clause(
+            yield NumberClause(
                 slot=slot,
                 before=before,
                 after=after,

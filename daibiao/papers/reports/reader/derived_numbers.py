@@ -6,8 +6,8 @@ from daibiao.figures.codes import base_of, figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.register_queries.query import is_query
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.binding import Binding, link_to, register_of
-from daibiao.papers.reports.reader.clauses import Clause
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
+from daibiao.papers.reports.reader.clauses import NumberClause
 from daibiao.papers.reports.reader.earlier_numbers import (
     PERCENT_SIGNS,
     ROSTER,
@@ -37,8 +37,8 @@ _LAST_YEARS = lazy_re("^(?:去年|上年度?)(?:同期|全年)?[为是有]?□")
 
 
 def read_derived(
-    unread: Binding, clause: Clause, labels: Labels, earlier: EarlierNumbers
-) -> Binding | None:
+    unread: NumberBinding, clause: NumberClause, labels: Labels, earlier: EarlierNumbers
+) -> NumberBinding | None:
     """Return the binding with that figure; None if the clause counts rows of its own."""
     label, probability = labels[0]
     is_change = clause.has("change") or label == CHANGE
@@ -78,7 +78,7 @@ def read_derived(
     )
 
 
-def _share(clause: Clause, last: EarlierNumber, earlier: EarlierNumbers) -> tuple[str, bool]:
+def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -> tuple[str, bool]:
     """Return the code of a share, and whether its words and both of its numbers are certain."""
     choices, total = clause.words.own & CHOICES, (earlier.whole or last).code
     if choices and figure_of(total) and (part := with_choices(total, choices)):

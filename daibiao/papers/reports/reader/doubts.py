@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from daibiao.figures.codes import NOT
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.clauses import Clause
+from daibiao.papers.reports.reader.clauses import NumberClause
 from daibiao.papers.reports.reader.earlier_numbers import ROSTER
 from daibiao.papers.reports.reader.plain_sentences import USUAL_ACTORS
 from daibiao.papers.reports.reader.wordings import words_of_figure
@@ -15,7 +15,7 @@ _NEGATIVE = lazy_re("[未不没]")
 _ENDS_IN_A_NEGATION = lazy_re("(?:未能?|没有?|不)$")
 
 
-def doubt_of_rows(clause: Clause, code: str, not_narrowed_to: str) -> str:
+def doubt_of_rows(clause: NumberClause, code: str, not_narrowed_to: str) -> str:
     """Return why the text may speak of other rows than the figure counts, or ""."""
     if "主席" in words_of_figure(code)[0]:  # 人大主席列席党委会 is the town's figure
         return replace(clause.selection, other_actor="").doubt
@@ -26,7 +26,7 @@ def doubt_of_rows(clause: Clause, code: str, not_narrowed_to: str) -> str:
     return clause.selection.doubt
 
 
-def doubt_of_words(clause: Clause, code: str, text: str) -> str:
+def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:
     """Return which word of the clause speaks against the figure, or ""."""
     if (negated := negated_word(clause, text)) and f"={NOT}" not in code:
         return f"这里写着“{text[negated.start - 1 : negated.end]}”，请核对数的是什么"
@@ -46,13 +46,13 @@ def doubt_of_words(clause: Clause, code: str, text: str) -> str:
     return ""
 
 
-def _counts_a_later_act(clause: Clause, text: str) -> bool:
+def _counts_a_later_act(clause: NumberClause, text: str) -> bool:
     """In 主席团先后4次组织…… nothing but an actor stands before the times of what follows."""
     goes_on = text[clause.slot.end : clause.slot.end + 1].isalpha()
     return clause.slot.unit == "次" and goes_on and clause.words.own <= USUAL_ACTORS
 
 
-def negated_word(clause: Clause, text: str) -> Word | None:
+def negated_word(clause: NumberClause, text: str) -> Word | None:
     """Return the first known word that stands behind a 未, 不 or 没."""
     for last, word in pairwise(clause.own):
         is_no_term = last.role is Role.UNKNOWN or last.meaning == "没有"

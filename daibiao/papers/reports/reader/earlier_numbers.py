@@ -8,8 +8,8 @@ from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subperiods import TIME
-from daibiao.papers.reports.reader.binding import Binding, register_of
-from daibiao.papers.reports.reader.clauses import Clause
+from daibiao.papers.reports.reader.binding import NumberBinding, register_of
+from daibiao.papers.reports.reader.clauses import NumberClause
 from daibiao.papers.reports.reader.wordings import CHOICES, SUBSETS
 from daibiao.text.prose.lexicon.vocabulary import Word
 
@@ -25,7 +25,7 @@ class EarlierNumber:
     `statement` is where its statement begins, and `whole` the total of which it is a part.
     """
 
-    binding: Binding
+    binding: NumberBinding
     code: str
     statement: int
     whole: EarlierNumber | None = None
@@ -51,7 +51,7 @@ class EarlierNumbers:
     def of_statement(self) -> list[EarlierNumber]:
         return [one for one in self.numbers if one.statement == self._statement]
 
-    def enter(self, clause: Clause) -> None:
+    def enter(self, clause: NumberClause) -> None:
         """Move on to the next clause."""
         words = [*clause.lead_in, *clause.before]
         statement = words[0].start if words else clause.slot.start
@@ -67,7 +67,7 @@ class EarlierNumbers:
         """Whether it is 其中, or the 中 of 8次会议中，有3次."""
         return word.meaning == "其中" or self._text.startswith("中，", word.end - 1)
 
-    def add(self, binding: Binding, code: str) -> None:
+    def add(self, binding: NumberBinding, code: str) -> None:
         self.numbers.append(EarlierNumber(binding, code, self._statement, self.whole))
 
     def is_part(self, code: str) -> bool:
@@ -85,7 +85,7 @@ class EarlierNumbers:
         needs_no_filter = is_total(whole.code) or base_of(whole.code) == base_of(code)
         return as_part != code or needs_no_filter or register_of(code) == ROSTER
 
-    def as_part(self, code: str, clause: Clause) -> str:
+    def as_part(self, code: str, clause: NumberClause) -> str:
         """Return the code for the rows of the total before 其中, or of a subset just counted."""
         whole = self.whole or self._subset_before(code, clause)
         if whole is None or is_query(whole.code) or AGAINST in whole.code:
@@ -99,7 +99,7 @@ class EarlierNumbers:
                 code = with_filter(code, one.column.field, one.value) or code
         return code
 
-    def rows_of_rate(self, code: str, clause: Clause) -> str:
+    def rows_of_rate(self, code: str, clause: NumberClause) -> str:
         """Return the name of a subset just counted, if this is the rate of its whole register."""
         if code not in BY_CODE or BY_CODE[code].kind is not Kind.RATE or clause.begins_anew:
             return ""
@@ -107,7 +107,7 @@ class EarlierNumbers:
         subsets = (one.code for one in alike if one.whole is None and one.code in SUBSETS)
         return next((BY_CODE[subset].name for subset in subsets), "")
 
-    def _subset_before(self, code: str, clause: Clause) -> EarlierNumber | None:
+    def _subset_before(self, code: str, clause: NumberClause) -> EarlierNumber | None:
         """In 确定重点建议5件，已办结3件 the second number is a step of the first one's rows."""
         if clause.begins_anew or clause.words.own & CHOICES or base_of(code) in SUBSETS:
             return None

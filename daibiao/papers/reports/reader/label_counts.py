@@ -28,7 +28,7 @@ from daibiao.figures.register_queries.registers import POSTS, QUERY_REGISTERS
 from daibiao.figures.subperiods import TIME
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.topics import topics_named_in
-from daibiao.papers.reports.links import Link, Linker, Operand
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.records.matters.models.opinion_choices import Topic
 from daibiao.text.prose.quantities.slots import Slot
 
@@ -159,10 +159,10 @@ def links_of_label(label: str, blank: BlankContext) -> list[Link]:
         label = _OF_REPORTS_TO_VOTERS.get(label, label)
     if pattern := _SATISFACTION_RATES.get(label):
         operands = tuple(Operand(pattern.format(rating)) for rating in _RATINGS)
-        return [Link(Linker.PROGRAM, operands, "(v0+v1)/(v0+v1+v2)")]
+        return [Link(LinkAuthor.PROGRAM, operands, "(v0+v1)/(v0+v1+v2)")]
     find_codes = _BY_LABEL.get(label)
     codes = find_codes(blank) if find_codes else _codes_of_figure(label, blank)
-    return [Link(Linker.PROGRAM, (Operand(code),)) for code in codes if figure_of(code)]
+    return [Link(LinkAuthor.PROGRAM, (Operand(code),)) for code in codes if figure_of(code)]
 
 
 def _codes_of_figure(label: str, blank: BlankContext) -> Iterator[str]:

@@ -10,8 +10,8 @@ from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import TIME
 from daibiao.papers.reports.links import Link, Operand
-from daibiao.papers.reports.reader.binding import Binding, link_to, register_of
-from daibiao.papers.reports.reader.clauses import Clause, is_declared
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
+from daibiao.papers.reports.reader.clauses import NumberClause, is_declared
 from daibiao.papers.reports.reader.derived_numbers import read_derived
 from daibiao.papers.reports.reader.doubts import doubt_of_rows, doubt_of_words, negated_word
 from daibiao.papers.reports.reader.earlier_numbers import ROSTER, EarlierNumbers, total_of
@@ -67,21 +67,28 @@ class MeasureReader:
     """Reads one clause of `text`, with the classifier's labels and its paragraph's numbers."""
 
     def __init__(
-        self, clause: Clause, labels: Labels, earlier: EarlierNumbers, town: TownSetting, text: str
+        self,
+        clause: NumberClause,
+        labels: Labels,
+        earlier: EarlierNumbers,
+        town: TownSetting,
+        text: str,
     ) -> None:
         self._clause, self._labels, self._earlier = clause, labels, earlier
         self._town, self._text = town, text
         self._label, probability = labels[0]
         self._is_label_likely = probability >= LIKELY_PROBABILITY
 
-    def read(self, phrase: str, codes: Sequence[str]) -> Binding:
+    def read(self, phrase: str, codes: Sequence[str]) -> NumberBinding:
         """Return the clause's binding.
 
         `phrase` is the key under which its wording may be remembered, and `codes` are those of the
         paper's last numbers, the nearest first.
         """
         clause, selection = self._clause, self._clause.selection
-        unread = Binding(slot=clause.slot, figure=None, selection=selection, words=clause.written)
+        unread = NumberBinding(
+            slot=clause.slot, figure=None, selection=selection, words=clause.written
+        )
         if derived := read_derived(unread, clause, self._labels, self._earlier):
             return derived
         blank = BlankContext(clause.written, clause.slot.unit, codes)

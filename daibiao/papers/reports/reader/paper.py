@@ -9,13 +9,13 @@ from daibiao.figures.catalogue.places import TOWNSHIPS_LISTED
 from daibiao.figures.codes import base_of, figure_of
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH, load_model
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.binding import Binding, link_to
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.carrying import SelectionCarrier
 from daibiao.papers.reports.reader.clauses import ParagraphWalk
 from daibiao.papers.reports.reader.earlier_numbers import EarlierNumbers
 from daibiao.papers.reports.reader.label_counts import labels_at
 from daibiao.papers.reports.reader.measures import MeasureReader
-from daibiao.papers.reports.reader.paragraphs import Paragraph, paragraphs_of
+from daibiao.papers.reports.reader.paragraphs import ScopedParagraph, paragraphs_of
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.setting import NO_TOWN, TownSetting
 from daibiao.papers.reports.reader.tables.numbers import with_cells
@@ -32,7 +32,7 @@ _TOWNSHIPS = lazy_re("(?:[全我]县共?有?|[县下]辖)$")
 
 def name_figures(
     text: str, town: TownSetting = NO_TOWN, chosen: Chosen = NONE_CHOSEN
-) -> tuple[Binding, ...]:
+) -> tuple[NumberBinding, ...]:
     """Return a binding for each number and blank: those of running text, then the bare cells.
 
     Offsets are those of `text`, however it is spaced. The rows of a `chosen` figure are those of
@@ -47,7 +47,7 @@ def name_figures(
     return tuple(bindings if tidy.is_as_given else (_as_given(one, tidy) for one in bindings))
 
 
-def codes_to_count(bindings: Iterable[Binding]) -> Iterator[str]:
+def codes_to_count(bindings: Iterable[NumberBinding]) -> Iterator[str]:
     """Yield every figure that the bindings name or offer, with the two parts of each rate."""
     for binding in bindings:
         yield from binding.codes
@@ -65,19 +65,21 @@ class _PaperWalk:
         self._codes: list[str] = []  # of the last numbers, the nearest first
         self.paragraphs = [*paragraphs_of(self._text, self._carrier)]
 
-    def bindings(self) -> Iterator[Binding]:
+    def bindings(self) -> Iterator[NumberBinding]:
         """Yield one for each slot, in order. Those in headings get no figure."""
         done = 0
         for above, paragraph in zip((None, *self.paragraphs), self.paragraphs, strict=False):
             first, last = (bisect_left(self._starts, at) for at in (paragraph.start, paragraph.end))
             if first < last:
-                yield from (Binding(slot=slot, figure=None) for slot in self._slots[done:first])
+                yield from (
+                    NumberBinding(slot=slot, figure=None) for slot in self._slots[done:first]
+                )
                 read = [*self._read(self._after(above, paragraph), range(first, last))]
                 yield from self._without_repeats(read)
                 done = last
-        yield from (Binding(slot=slot, figure=None) for slot in self._slots[done:])
+        yield from (NumberBinding(slot=slot, figure=None) for slot in self._slots[done:])
 
-    def _without_repeats(self, bindings: Sequence[Binding]) -> Iterator[Binding]:
+    def _without_repeats(self, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
         """Two numbers of one statement do not both count the same, so neither is settled."""
         document = parse(self._text)
         keys = [(document.statement_start(one.slot.start), one.best) for one in bindings]
@@ -85,7 +87,7 @@ class _PaperWalk:
         for key, binding in zip(keys, bindings, strict=True):
             yield replace(binding, figure=None) if uses[key] > 1 else binding
 
-    def _after(self, above: Paragraph | None, paragraph: Paragraph) -> Paragraph:
+    def _after(self, above: ScopedParagraph | None, paragraph: ScopedParagraph) -> ScopedParagraph:
         """Doubt a paragraph that may count for whom the one above introduced without a number."""
         if above is None or above.heading != paragraph.heading:
             return paragraph
@@ -97,7 +99,7 @@ class _PaperWalk:
             return paragraph
         return replace(paragraph, selection=replace(paragraph.selection, other_actor=name))
 
-    def _read(self, paragraph: Paragraph, numbers: range) -> Iterator[Binding]:
+    def _read(self, paragraph: ScopedParagraph, numbers: range) -> Iterator[NumberBinding]:
         text, town = self._text, self._town
         walk, earlier = ParagraphWalk(self._carrier, paragraph, text), EarlierNumbers(text)
         clauses = walk.clauses([self._slots[number] for number in numbers])
@@ -128,7 +130,7 @@ def _without_numbers(text: str, slots: Sequence[Slot]) -> str:
     return "".join(signs)
 
 
-def _as_township_count(text: str, binding: Binding) -> Binding:
+def _as_township_count(text: str, binding: NumberBinding) -> NumberBinding:
     """Bind 全县12个乡镇, which no town's paper has; 10个乡镇、2个街道 is only a part."""
     slot = binding.slot
     behind = text[slot.end - len(slot.unit) :]
@@ -138,10 +140,10 @@ def _as_township_count(text: str, binding: Binding) -> Binding:
     if not (is_all and _TOWNSHIPS.search(text, max(0, slot.start - 4), slot.start)):
         return binding
     code = TOWNSHIPS_LISTED.code
-    return Binding(slot=slot, figure=code, offers=(link_to(code),), is_likely=True)
+    return NumberBinding(slot=slot, figure=code, offers=(link_to(code),), is_likely=True)
 
 
-def _as_given(binding: Binding, tidy: Tidied) -> Binding:
+def _as_given(binding: NumberBinding, tidy: Tidied) -> NumberBinding:
     start, end = tidy.back(binding.slot.start, binding.slot.end)
     slot = replace(binding.slot, start=start, end=end, text=tidy.given[start:end])
     return replace(binding, slot=slot)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.carrying import SelectionCarrier
-from daibiao.papers.reports.reader.selection import Selection
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.text.prose.document import MAX_TITLE_LENGTH
 from daibiao.text.prose.headings import heading_of
 from daibiao.text.prose.lexicon.times import find_times
@@ -36,22 +36,22 @@ _OF_OTHERS = lazy_re(
 
 
 @dataclass(frozen=True)
-class Paragraph:
+class ScopedParagraph:
     """Running text at `start:end`, with the selection and the words of the heading over it."""
 
     start: int
     end: int
-    selection: Selection
+    selection: RowSelection
     heading: str = ""
 
 
 class _OpenHeading(NamedTuple):
     style: str
-    selection: Selection
+    selection: RowSelection
     words: str
 
 
-def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[Paragraph]:
+def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[ScopedParagraph]:
     """Yield every line that is no heading; a heading that runs into its line is left out.
 
     `text` has its numbers and blanks, by which a short line is told from a heading.
@@ -82,14 +82,16 @@ def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[Paragraph]:
             if day and not (stack or above.heading_days):
                 above = replace(above, heading_days=day)
             start = line.start() + (length or _length_of_list_mark(line[0]))
-            yield Paragraph(start, line.end(), above, heading)
+            yield ScopedParagraph(start, line.end(), above, heading)
 
 
 def _day_of_news_item(carrier: SelectionCarrier, start: int, end: int) -> str:
     """Return the day in a paper's first sentence, unless the paper also tells of the year."""
     stop = carrier.text.find("。", start, end)
     words = carrier.words(start, end if stop < 0 else stop)
-    dated = (carrier.times.after_time(Selection(), one) for one in words if one.role is Role.WHEN)
+    dated = (
+        carrier.times.after_time(RowSelection(), one) for one in words if one.role is Role.WHEN
+    )
     day = next((one.days for one in dated if one.is_of_a_day), "")
     return "" if day and _WHOLE_YEAR.search(carrier.text) else day
 
@@ -116,13 +118,13 @@ def _length_of_list_mark(line: str) -> int:
     return line.find(item.mark) + len(item.mark) if item else 0
 
 
-def _of_paper(carrier: SelectionCarrier) -> Selection:
+def _of_paper(carrier: SelectionCarrier) -> RowSelection:
     town = carrier.town
     title = carrier.text.strip().partition("\n")[0][:MAX_TITLE_LENGTH]
     of_term = title if "。" not in title and is_title_of_term(title) else ""
     of_term = of_term or ("本届" if town.frame.reviews_term else "")
     is_one_deputys = town.subject is None and is_personal_report(carrier.text)
-    return Selection(
+    return RowSelection(
         session=None if town.owner else town.subject,
         subject=town.owner,
         other_time="" if town.frame.years else of_term,
@@ -130,7 +132,9 @@ def _of_paper(carrier: SelectionCarrier) -> Selection:
     )
 
 
-def _below_title(carrier: SelectionCarrier, paper: Selection, start: int, end: int) -> Selection:
+def _below_title(
+    carrier: SelectionCarrier, paper: RowSelection, start: int, end: int
+) -> RowSelection:
     """A title may also say at which session a paper is read out, and in which year."""
     title, below = carrier.text[start:end], _below_heading(carrier, paper, start, end)
     return replace(
@@ -141,7 +145,9 @@ def _below_title(carrier: SelectionCarrier, paper: Selection, start: int, end: i
     )
 
 
-def _below_heading(carrier: SelectionCarrier, above: Selection, start: int, end: int) -> Selection:
+def _below_heading(
+    carrier: SelectionCarrier, above: RowSelection, start: int, end: int
+) -> RowSelection:
     """Only a heading's times and names count; its other words are mostly slogans."""
     heading, frame = carrier.text[start:end].strip(), carrier.town.frame
     below, words = above, carrier.words(start, end)

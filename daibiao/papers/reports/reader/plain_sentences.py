@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from daibiao.figures.codes import require_figure
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.binding import register_of
-from daibiao.papers.reports.reader.clauses import Clause, is_declared, meanings_of
+from daibiao.papers.reports.reader.clauses import NumberClause, is_declared, meanings_of
 from daibiao.papers.reports.reader.earlier_numbers import EarlierNumber
 from daibiao.papers.reports.reader.wordings import (
     DEPENDENT_REGISTERS,
@@ -30,7 +30,7 @@ _REMARK = lazy_re(
 )
 
 
-def is_plain(clause: Clause, code: str, counted: Sequence[EarlierNumber]) -> bool:
+def is_plain(clause: NumberClause, code: str, counted: Sequence[EarlierNumber]) -> bool:
     """Whether every word of the statement so far is declared, and none narrows the rows.
 
     `counted` are the statement's earlier numbers.
@@ -56,7 +56,7 @@ def is_plain(clause: Clause, code: str, counted: Sequence[EarlierNumber]) -> boo
     )
 
 
-def is_qualified(clause: Clause, text: str, names: Names) -> bool:
+def is_qualified(clause: NumberClause, text: str, names: Names) -> bool:
     """Whether 各 or a remark behind the number may say that it is not the whole."""
     statement = [*clause.lead_in, *clause.own]
     is_of_each = any(word.role is Role.TOWN and text[word.start] == "各" for word in statement)
@@ -69,7 +69,7 @@ def is_qualified(clause: Clause, text: str, names: Names) -> bool:
     return any(word.meaning == "不含" for word in words)
 
 
-def _fresh_start(clause: Clause) -> int:
+def _fresh_start(clause: NumberClause) -> int:
     """Return where the statement last begins anew, with 全镇 or with 全年 for the same actor."""
     words = [*clause.lead_in, *clause.before]
     first, has_other_actor = 0, False
@@ -84,7 +84,7 @@ def _may_change_actor(word: Word) -> bool:
     return word.meaning in _OTHER_ACTORS or word.role in _CLOSED_CLASSES
 
 
-def _leaves_whole(earlier: EarlierNumber, clause: Clause, code: str) -> bool:
+def _leaves_whole(earlier: EarlierNumber, clause: NumberClause, code: str) -> bool:
     """Whether an earlier number of the statement was understood, and narrows nothing behind it."""
     before, now = earlier.binding.selection, clause.selection
     is_restated = any(word.role in {Role.WHEN, Role.NAME} for word in clause.own)

@@ -40,7 +40,7 @@ Name = tuple[Named, ...]  # what one word may stand for, such as a village and i
 
 
 @dataclass(frozen=True, kw_only=True)
-class Selection:
+class RowSelection:
     """By default, all rows of the paper's period.
 
     `days` are a stretch of `figures/subperiods.py`. `subject` is a deputy, a group or a home, and
@@ -131,7 +131,7 @@ class Selection:
             code, left = (parts, left) if figure_of(parts) else (code, values[0])
         return code, left
 
-    def as_chosen(self, code: str, town: TownSetting) -> Selection:
+    def as_chosen(self, code: str, town: TownSetting) -> RowSelection:
         """Return the selection with the rows of a figure that somebody chose for a number."""
         code, subject = code.partition(AGAINST)[0], subject_of(code)
         if figure_of(code) is None or is_of_stocks(code):
@@ -140,7 +140,7 @@ class Selection:
         whole = require_figure(base_of(parts_of(code)[0]))
         named = (Named(name_kind_of(whole, one.column), one.value) for one in filters)
         is_session = subject is not None and subject.kind is SubjectKind.SESSION
-        return Selection(
+        return RowSelection(
             days=_days_of_code(code, town),
             session=subject if is_session else None,
             subject=None if is_session else subject,

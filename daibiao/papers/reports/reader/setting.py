@@ -7,12 +7,12 @@ from datetime import date
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.phrases import RememberedFigures
-from daibiao.papers.reports.reader.sittings import Sitting
+from daibiao.papers.reports.reader.sittings import NamedSession
 from daibiao.text.prose.lexicon.vocabulary import NameIndex, Names
 
 
 @dataclass(frozen=True, kw_only=True)
-class Frame:
+class CountedYears:
     """The years that a paper is counted for; by default, the one year that it reports on.
 
     `year` is None for an earlier year's paper that is being renewed. `years` are the first and the
@@ -38,19 +38,19 @@ class TownSetting:
     """
 
     names: Names = field(default_factory=NameIndex)
-    sittings: Sequence[Sitting] = ()
+    sittings: Sequence[NamedSession] = ()
     key_origin: int = 0
     chair: str = ""
     term_began: date | None = None
     period: Period | None = None
-    frame: Frame = field(default_factory=Frame)
+    frame: CountedYears = field(default_factory=CountedYears)
     subject: Subject | None = None
     subject_name: str = ""
     remembered: RememberedFigures = field(default_factory=dict)
     normalize: Callable[[str], str] = str
 
     @property
-    def sittings_of_period(self) -> list[Sitting]:
+    def sittings_of_period(self) -> list[NamedSession]:
         return [one for one in self.sittings if self.period and one.day in self.period]
 
     @property

@@ -23,7 +23,7 @@ _YEAR_END_MONTH = 11
 
 
 @dataclass(frozen=True, order=True)
-class Sitting:
+class NamedSession:
     """第`term`届人民代表大会第`number`次会议."""
 
     term: int
@@ -32,21 +32,25 @@ class Sitting:
     key: int = field(default=0, compare=False)  # of its event
 
 
-def parse_sittings(held: Iterable[tuple[str, date, int]]) -> Iterator[Sitting]:
+def parse_sittings(held: Iterable[tuple[str, date, int]]) -> Iterator[NamedSession]:
     """The sessions that titles and days of the registers name."""
     for title, day, key in held:
         if match := SESSION_NAME.search(title):
-            yield Sitting(*_term_and_number(match), day, key)
+            yield NamedSession(*_term_and_number(match), day, key)
 
 
-def resolve_sitting(named: re.Match[str], held: Sequence[Sitting], cut_off: date) -> Sitting | None:
+def resolve_sitting(
+    named: re.Match[str], held: Sequence[NamedSession], cut_off: date
+) -> NamedSession | None:
     """Return the named session or, in last year's report, its successor; None if unknown."""
     if parse(named.string).reported_year() == cut_off.year - 1:
         return successor_of(named, held, cut_off) if held else None
     return next((s for s in held if (s.term, s.number) == _term_and_number(named)), None)
 
 
-def successor_of(named: re.Match[str], held: Sequence[Sitting], cut_off: date) -> Sitting | None:
+def successor_of(
+    named: re.Match[str], held: Sequence[NamedSession], cut_off: date
+) -> NamedSession | None:
     before = named.string[max(0, named.start() - MAX_LOOKBACK) : named.start()]
     if _OF_OTHERS.search(before) and named[0][0] not in "镇乡":
         return None
@@ -69,8 +73,8 @@ def _parse_day(match: re.Match[str]) -> date | None:
 
 
 def _extrapolate_successor(
-    old: tuple[int, int], held: Sequence[Sitting], cut_off: date
-) -> Sitting | None:
+    old: tuple[int, int], held: Sequence[NamedSession], cut_off: date
+) -> NamedSession | None:
     """The session of the year by the pace of the others: after the 4th sat the 6th."""
     term, number = old
     steps = {
@@ -89,8 +93,8 @@ def _extrapolate_successor(
 
 
 def sitting_a_year_later(
-    old: tuple[int, int], day: date | None, held: Sequence[Sitting], cut_off: date
-) -> Sitting | None:
+    old: tuple[int, int], day: date | None, held: Sequence[NamedSession], cut_off: date
+) -> NamedSession | None:
     day = day or next(
         (sitting.day for sitting in held if (sitting.term, sitting.number) == old), None
     )

@@ -13,10 +13,10 @@ from daibiao.figures.subperiods import (
 )
 from daibiao.lib.dates import read_text
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.selection import Selection
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.session_names import find_session_names, is_same_session
 from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.reader.sittings import Sitting, resolve_sitting
+from daibiao.papers.reports.reader.sittings import NamedSession, resolve_sitting
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Word
 from daibiao.text.prose.outline import is_several_years, names_term, names_years
@@ -45,7 +45,7 @@ class TimeReader:
         self.year = town.frame.year or parse(text).reported_year(Basis.MENTIONED)
         self.session_names = {one.end(): one for one in find_session_names(text, 0, len(text))}
 
-    def after_time(self, selection: Selection, word: Word) -> Selection:
+    def after_time(self, selection: RowSelection, word: Word) -> RowSelection:
         written = self._text[word.start : word.end]
         if word.meaning == "really":
             return replace(selection, plan="")
@@ -64,7 +64,7 @@ class TimeReader:
             return replace(selection, plan=written)
         return _of_another_time(selection, written)
 
-    def _in_days(self, selection: Selection, word: Word, days: str) -> Selection:
+    def _in_days(self, selection: RowSelection, word: Word, days: str) -> RowSelection:
         written, is_now = self._text[word.start : word.end], word.meaning == "sofar"
         whole = "" if "全年" in written else selection.heading_days
         opens_clause = self._text.endswith(("，", "；"), 0, word.start)
@@ -133,7 +133,7 @@ class TimeReader:
         is_of_period = bool(days and period and days[-1] in period)
         return None if is_same_session(number, "一次") and not is_of_period else ""
 
-    def after_session(self, selection: Selection, word: Word) -> Selection:
+    def after_session(self, selection: RowSelection, word: Word) -> RowSelection:
         """A session is known by its number, by its day, or as the one that was named last."""
         if named := self.session_names.get(word.end):
             return self._in_session(selection, self._sittings_named(named), named[0])
@@ -150,7 +150,7 @@ class TimeReader:
         meant = self._sittings_named(earlier[-1]) if earlier else held
         return self._in_session(selection, meant, this[0])
 
-    def _sittings_named(self, named: re.Match[str]) -> list[Sitting]:
+    def _sittings_named(self, named: re.Match[str]) -> list[NamedSession]:
         """In an earlier year's paper, a full name stands for the session one year after it."""
         town, held = self._town, self._town.sittings_of_period
         if named["term"] and town.period:
@@ -159,7 +159,9 @@ class TimeReader:
         held = held if town.frame.year else []
         return [one for one in held if is_same_session(named[0], f"{one.term}届{one.number}次")]
 
-    def _in_session(self, selection: Selection, meant: list[Sitting], words: str) -> Selection:
+    def _in_session(
+        self, selection: RowSelection, meant: list[NamedSession], words: str
+    ) -> RowSelection:
         town = self._town
         if len(meant) == 1:
             session = town.subject_for(SubjectKind.SESSION, meant[0].key)
@@ -168,5 +170,5 @@ class TimeReader:
         return selection if is_papers_own else _of_another_time(selection, words)
 
 
-def _of_another_time(selection: Selection, words: str) -> Selection:
+def _of_another_time(selection: RowSelection, words: str) -> RowSelection:
     return replace(selection, days="", session=None, other_time=words)

@@ -47,7 +47,7 @@ _SAME_MEASURE = (
 
 
 @dataclass(frozen=True, kw_only=True)
-class Wording:
+class FigureWording:
     """One way to speak of a figure.
 
     One word of each set is required: of `near` at the number, of `context` there or earlier in the
@@ -94,7 +94,7 @@ def _declared(key: str) -> list[list[str]]:
     return [rest for first, *rest in _LINES if first == key]
 
 
-def _load_wordings() -> Iterator[Wording]:
+def _load_wordings() -> Iterator[FigureWording]:
     also: Meanings = frozenset()
     for first, *rest in _LINES:
         if first == "also":
@@ -103,14 +103,14 @@ def _load_wordings() -> Iterator[Wording]:
             yield _parse_wording(first, rest, also)
 
 
-def _parse_wording(code: str, parts: list[str], also: Meanings) -> Wording:
+def _parse_wording(code: str, parts: list[str], also: Meanings) -> FigureWording:
     units, *words = parts
     required = words[: words.index("+")] if "+" in words else words
 
     def marked(sign: str) -> tuple[Meanings, ...]:
         return tuple(frozenset(one[1:].split("/")) for one in required if one.startswith(sign))
 
-    return Wording(
+    return FigureWording(
         code=code,
         units=tuple(units.split("/")),
         near=tuple(frozenset(one.split("/")) for one in required if one[0] not in "~<-"),
@@ -167,7 +167,7 @@ def match_wordings(words: ClauseWords, *, needs_context: bool = True) -> list[st
     return [code for code, score in scores.items() if score == best] or _match_sum(words)
 
 
-def _score(wording: Wording, words: ClauseWords, *, needs_context: bool) -> float:
+def _score(wording: FigureWording, words: ClauseWords, *, needs_context: bool) -> float:
     unit = unit_score(words.unit, wording.units)
     if not unit or not any(one & (words.own or words.beside) for one in wording.near):
         return 0

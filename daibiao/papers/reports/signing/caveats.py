@@ -16,14 +16,14 @@ from daibiao.papers.reports.assistant.revisions.outline import after_gaps, secti
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import OUT_OF_DATE
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
 from daibiao.papers.reports.models import ApprovalStep, Report
 from daibiao.papers.reports.signing.approval import describe_approval
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts, detail_of, valid_citation
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts, detail_of, valid_citation
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.form import parts_in
 from daibiao.papers.reports.writing.stories.hints import HintKind
@@ -44,7 +44,7 @@ _IMPLAUSIBLE = (
 
 
 @dataclass(frozen=True)
-class Caveat:
+class SigningCaveat:
     """One line of the dialog of signing. `sentences` are those that it affects.
 
     `confidential` are those of its names who asked for secrecy. That is for the clerk alone, so it
@@ -62,15 +62,15 @@ class Caveat:
         return identity_of(self.message)
 
 
-def caveats_of(report: Report, review: Review) -> list[Caveat]:
-    scope = Scope.of_report(report)
+def caveats_of(report: Report, review: DraftReview) -> list[SigningCaveat]:
+    scope = ReportScope.of_report(report)
     comments = (
-        Caveat(
+        SigningCaveat(
             f"第{remark.paragraph + 1}段“{remark.finding.quote}”的批注：{remark.finding.message}"
         )
         for remark in review.comments
     )
-    facts = Facts(scope)
+    facts = ReportFacts(scope)
     residents = residents_of(review.draft, facts)
     return [
         *([residents] if residents else []),
@@ -82,7 +82,7 @@ def caveats_of(report: Report, review: Review) -> list[Caveat]:
         *_totals_of_another_period(facts),
         *_overtaken_totals(review.draft, facts),
         *_possible_names(review, facts),
-        *([Caveat(UNANSWERED_MASKS)] if has_unanswered_masks(report) else []),
+        *([SigningCaveat(UNANSWERED_MASKS)] if has_unanswered_masks(report) else []),
         *_moved_follow_ups(review, facts),
         *_open_approval(report),
         *comments,
@@ -99,48 +99,50 @@ def missing_parts(report: Report, draft: Draft) -> str:
     return f"正文里没有找到{listed}" if listed else ""
 
 
-def _borrowed_words(review: Review) -> Iterator[Caveat]:
+def _borrowed_words(review: DraftReview) -> Iterator[SigningCaveat]:
     """Yield one for each time that has passed, and one for all that the records lack."""
     findings = [remark.finding for remark in review.borrowed]
     text, lacking = review.draft.text, [one.quote for one in findings if one.code != OUT_OF_DATE]
     for one in findings:
         if one.code == OUT_OF_DATE:
-            yield Caveat(
+            yield SigningCaveat(
                 f"正文写到“{one.quote}”：{one.message}", _sentences_naming(text, [one.quote])
             )
     if lacking:
         listed = "".join(f"“{words}”" for words in lacking)
-        yield Caveat(f"台账里没有{listed}，可能是别处或往年的事", _sentences_naming(text, lacking))
+        yield SigningCaveat(
+            f"台账里没有{listed}，可能是别处或往年的事", _sentences_naming(text, lacking)
+        )
 
 
-def _missing_parts(report: Report, review: Review) -> Iterator[Caveat]:
+def _missing_parts(report: Report, review: DraftReview) -> Iterator[SigningCaveat]:
     """A person leaves a part out on purpose, and is only told. A model may have broken off."""
     is_by_model = any(sentence.model for sentence in review.checked)
     if is_by_model and (missing := missing_parts(report, review.draft)):
-        yield Caveat(f"{missing}，大模型的答复可能不全")
+        yield SigningCaveat(f"{missing}，大模型的答复可能不全")
 
 
-def _open_approval(report: Report) -> Iterator[Caveat]:
+def _open_approval(report: Report) -> Iterator[SigningCaveat]:
     """A reading that was begun since the last edition should end in 同意 to this very text."""
     is_agreed = report.approval == ApprovalStep.AGREED and report.approval_version == report.version
     signed_since = report.editions.filter(version__gte=report.approval_version)
     if report.approval and not is_agreed and not signed_since.exists():
-        yield Caveat(f"这一稿还没有经审阅同意：{describe_approval(report)}")
+        yield SigningCaveat(f"这一稿还没有经审阅同意：{describe_approval(report)}")
 
 
-def _unplaced_remarks(report: Report) -> Iterator[Caveat]:
+def _unplaced_remarks(report: Report) -> Iterator[SigningCaveat]:
     """Yield what the second reader said without naming a sentence."""
     for remarks in report.second_readings.values_list("remarks", flat=True):
         if remarks and UNPLACED in remarks:
-            yield Caveat(f"复核的答复还要留意：{remarks[UNPLACED]}")
+            yield SigningCaveat(f"复核的答复还要留意：{remarks[UNPLACED]}")
 
 
-def residents_of(draft: Draft, facts: Facts) -> Caveat | None:
+def residents_of(draft: Draft, facts: ReportFacts) -> SigningCaveat | None:
     """Return the residents whom the text names, confidential ones first; None if it names none."""
     names = facts.residents.named_in(draft.text)
     if not names:
         return None
-    return Caveat(
+    return SigningCaveat(
         f"正文写到了群众：{'、'.join(names)}。公开时姓名只留第一个字，病情和事由照登，熟人仍可能认出",
         _sentences_naming(draft.text, names),
         confidential=tuple(name for name in names if name in facts.residents.confidential),
@@ -151,7 +153,7 @@ def _sentences_naming(text: str, names: Collection[str]) -> tuple[str, ...]:
     return tuple(m[0] for m in SENTENCE.finditer(text) if any(name in m[0] for name in names))
 
 
-def _partial_sums(draft: Draft, facts: Facts) -> Iterator[Caveat]:
+def _partial_sums(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield the townships that a county's sums lack, with the sentences that quote those sums."""
     chips = draft.chips if facts.scope.town is None else ()
     codes = [*dict.fromkeys(one.chip.code for one in chips if figure_of(one.chip.code))]
@@ -161,10 +163,10 @@ def _partial_sums(draft: Draft, facts: Facts) -> Iterator[Caveat]:
         if total.basis is Basis.AT_LEAST:
             by_note.setdefault(total.note, set()).add(total.figure.code)
     for note, partial in by_note.items():
-        yield Caveat(f"有的合计不全：{note}", _sentences(draft, partial.__contains__))
+        yield SigningCaveat(f"有的合计不全：{note}", _sentences(draft, partial.__contains__))
 
 
-def _unwritten_rows(draft: Draft, scope: Scope) -> Iterator[Caveat]:
+def _unwritten_rows(draft: Draft, scope: ReportScope) -> Iterator[SigningCaveat]:
     """A paper on one event or deputy is told only of the registers that it quotes."""
     workbooks = LeftBook.objects.filter(
         batch__township__in=scope.towns, batch__year__range=scope.period.book_years, **OPEN
@@ -175,12 +177,14 @@ def _unwritten_rows(draft: Draft, scope: Scope) -> Iterator[Caveat]:
         sentences = _sentences(draft, lambda code: _register_of(code) == slug)  # noqa: B023
         if sentences or not scope.register_slug:
             message = f"导入的{names.get(slug, '台账')}还有{rows}行没有写入，数字可能少了"
-            yield Caveat(message, sentences, is_about_import=True)
+            yield SigningCaveat(message, sentences, is_about_import=True)
     if not scope.register_slug and (sheets := sum(len(w.sheets) for w in workbooks)):
-        yield Caveat(f"导入的文件里还有{sheets}张表没有读入，数字可能少了", is_about_import=True)
+        yield SigningCaveat(
+            f"导入的文件里还有{sheets}张表没有读入，数字可能少了", is_about_import=True
+        )
 
 
-def _totals_of_another_period(facts: Facts) -> Iterator[Caveat]:
+def _totals_of_another_period(facts: ReportFacts) -> Iterator[SigningCaveat]:
     """A paper takes the totals of nearly its period; only a person knows whether they hold."""
     taken = [fact for code, fact in facts.stated.items() if code in BY_CODE]
     if not taken:
@@ -194,19 +198,21 @@ def _totals_of_another_period(facts: Facts) -> Iterator[Caveat]:
     )
     if listed:
         whole = "上半年" if scope.is_half_year else "全年"
-        yield Caveat(f"填报的{listed}是{whole}的总数，本报告的期间与{whole}不同，请核对是否适用")
+        yield SigningCaveat(
+            f"填报的{listed}是{whole}的总数，本报告的期间与{whole}不同，请核对是否适用"
+        )
 
 
-def _overtaken_totals(draft: Draft, facts: Facts) -> Iterator[Caveat]:
+def _overtaken_totals(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """A later record has passed the confirmed total, so the count is only a lower bound again."""
     for code in sorted(facts.confirmed_totals - facts.stated.keys()):
         if facts.is_floor(code) and (sentences := _sentences(draft, code.__eq__)):
             figure = BY_CODE[code]
             counted = f"{figure.name}已登记{facts.counted(code)}{figure.unit}"
-            yield Caveat(f"{counted}，超过了确认过的总数，请重新确认总数", sentences)
+            yield SigningCaveat(f"{counted}，超过了确认过的总数，请重新确认总数", sentences)
 
 
-def _possible_names(review: Review, facts: Facts) -> Iterator[Caveat]:
+def _possible_names(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """A letter may accuse somebody whom no register knows, so only a person can tell.
 
     A case that was reworded is known by its facts, and the name may have outlived the rewording.
@@ -223,10 +229,10 @@ def _possible_names(review: Review, facts: Facts) -> Iterator[Caveat]:
     if names := [name for name in dict.fromkeys(names) if name in text and name not in residents]:
         listed = "、".join(f"“{name}”" for name in names)
         message = f"事例里的{listed}可能是姓名，是群众姓名的要删去，记录里也要删"
-        yield Caveat(message, _sentences_naming(text, names))
+        yield SigningCaveat(message, _sentences_naming(text, names))
 
 
-def _moved_follow_ups(review: Review, facts: Facts) -> Iterator[Caveat]:
+def _moved_follow_ups(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield what has happened since the cut-off day to the follow-ups that the paper tells."""
     scope, chips = facts.scope, [placed.chip for placed in review.draft.chips]
     cited = [fact for sentence in review.checked for fact in sentence.facts]
@@ -239,7 +245,7 @@ def _moved_follow_ups(review: Review, facts: Facts) -> Iterator[Caveat]:
         states = (
             f"“{excerpt(item.text, MAX_ITEM_CHARS)}”（{item.unit}）{item.state}" for item in moved
         )
-        yield Caveat(
+        yield SigningCaveat(
             f"正文写的是截至{format_month_day(scope.cut_off)}的情况，此后有{len(moved)}项交办事项"
             f"有变化：{'；'.join(states)}"
         )
@@ -261,7 +267,7 @@ def _sentences(draft: Draft, is_affected: Callable[[str], bool]) -> tuple[str, .
     )
 
 
-def _implausible_figures(draft: Draft, facts: Facts) -> Iterator[Caveat]:
+def _implausible_figures(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield at most one caveat for each figure that the paper gives."""
     unchecked = {placed.chip.code for placed in draft.chips}
     facts.count_figures(c for a, _, b, _ in _IMPLAUSIBLE if a in unchecked for c in (a, b))
@@ -276,4 +282,4 @@ def _implausible_figures(draft: Draft, facts: Facts) -> Iterator[Caveat]:
                 for figure, number in ((require_figure(code), value), (require_figure(other), base))
             )
             message = f"{first}，{relation}{second}，人数可能没有登全"
-            yield Caveat(message, _sentences(draft, code.__eq__))
+            yield SigningCaveat(message, _sentences(draft, code.__eq__))

@@ -18,7 +18,7 @@ from daibiao.figures.rows import Contribution, counted_by, list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.models import Edition, towns_of
 from daibiao.papers.reports.values import format_value
 from daibiao.papers.reports.writing.totals.counting import chip_counts_of
@@ -115,7 +115,7 @@ class SignOffBlockers:
 
 
 @dataclass(frozen=True)
-class Drift:
+class FigureDrift:
     """A frozen figure that the registers count otherwise now."""
 
     figure: FrozenFigure
@@ -131,7 +131,7 @@ class FrozenRows:
     is_corrected: bool
 
 
-def sign_off_blockers(review: Review) -> SignOffBlockers:
+def sign_off_blockers(review: DraftReview) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
     errors += len(review.errors)
     return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))
@@ -181,7 +181,7 @@ def frozen_figures_of(edition: Edition) -> list[FrozenFigure]:
     ]
 
 
-def find_drifts(edition: Edition) -> list[Drift]:
+def find_drifts(edition: Edition) -> list[FigureDrift]:
     """Return the frozen figures whose value has changed, counted in one pass."""
     figures = [figure for figure in frozen_figures_of(edition) if figure_of(figure.code)]
     period = Period(edition.first, edition.last)
@@ -190,7 +190,9 @@ def find_drifts(edition: Edition) -> list[Drift]:
     )
     now = {code: format_value(count.value) for code, count in counted.items()}
     return [
-        Drift(figure, now[figure.code]) for figure in figures if now[figure.code] != figure.value
+        FigureDrift(figure, now[figure.code])
+        for figure in figures
+        if now[figure.code] != figure.value
     ]
 
 

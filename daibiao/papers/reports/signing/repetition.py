@@ -19,14 +19,14 @@ from daibiao.text.prose.document import parse
 
 
 @dataclass(frozen=True)
-class Repetition:
+class RepeatedShare:
     """Only the share leaves this module: another town's text is not for this one to read."""
 
     against: str
     percent: int
 
 
-def repetitions_of(report: Report) -> list[Repetition]:
+def repetitions_of(report: Report) -> list[RepeatedShare]:
     """Return one share for each comparison that has a paper of the same kind."""
     text, towns = prose_of(draft_of_report(report)), _other_towns_papers(report)
     compared = {
@@ -37,7 +37,7 @@ def repetitions_of(report: Report) -> list[Repetition]:
     if (source := PaperSource.load(report.source)).clauses:
         name = "借来的模板" if source.is_borrowed else "原稿"
         shares = {name: source.share_of(text)} | shares
-    return [Repetition(against, round(100 * share)) for against, share in shares.items()]
+    return [RepeatedShare(against, round(100 * share)) for against, share in shares.items()]
 
 
 def _texts(reports: QuerySet[Report]) -> list[str]:

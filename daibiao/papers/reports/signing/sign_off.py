@@ -22,15 +22,15 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import TO_READ
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
 from daibiao.papers.reports.editing.settling import settle
-from daibiao.papers.reports.editing.storage import Conflict, log_report_event
+from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.own_file import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
-from daibiao.papers.reports.signing.caveats import Caveat, caveats_of
+from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
     SignOffBlockers,
     dump_figures,
@@ -42,8 +42,8 @@ from daibiao.papers.reports.signing.editions import (
 from daibiao.papers.reports.signing.signing_day import dated_on
 from daibiao.papers.reports.signing.typed_numbers import TypedNumber, numbers_needing_source
 from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 SIGNERS_LIMIT = "report.signers"
 MAX_NOTE_CHARS = 200
@@ -76,7 +76,7 @@ class NeedsAnother(Refused):
 class NotAccepted(Refused):
     """The signer has not accepted a caveat."""
 
-    def __init__(self, caveat: Caveat) -> None:
+    def __init__(self, caveat: SigningCaveat) -> None:
         super().__init__(f"还不能定稿：{caveat.message}。请先处理，或者勾选后照此定稿。")
 
 
@@ -119,7 +119,7 @@ class SignOff:
 class _Checked:
     """A report that may be signed: its unsaved edition, and the `notes` to confirm."""
 
-    review: Review
+    review: DraftReview
     notes: set[str]
     edition: Edition
     caveats: list[dict[str, str]]
@@ -141,7 +141,7 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
     report = Report.objects.select_related("township", "county").get(pk=key)
     before = _edition_before(report, wish.version)
     _require_second_signer(report, by)
-    review = review_of(report, wanted_of(report, facts=Facts(Scope.of_report(report))))
+    review = review_of(report, wanted_of(report, facts=ReportFacts(ReportScope.of_report(report))))
     if blockers := sign_off_blockers(review):
         raise NotReady(blockers)
     if before and not wish.why.strip():
@@ -188,14 +188,14 @@ def _store(checked: _Checked, by: Author) -> Edition:
 def _edition_before(report: Report, version: int) -> Edition | None:
     """Return the latest edition. Raises Conflict, or AlreadySigned if it is of this version."""
     if report.version != version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     before = report.editions.first()
     if before and before.version == version:
         raise AlreadySigned(AlreadySigned.__doc__)
     return before
 
 
-def _confirmed_notes(review: Review, request: SignOff) -> set[str]:
+def _confirmed_notes(review: DraftReview, request: SignOff) -> set[str]:
     """Return the identities of the edits and cases. Raises NotConfirmed unless all are accepted."""
     edits = {remark.identity for remark in review.reworded}
     cases = {case.identity for case in review.unseen_cases}
@@ -223,7 +223,7 @@ def _required_signers(report: Report, today: date) -> int:
     return county_limit.value if county_limit else 1
 
 
-def _build_edition(report: Report, review: Review, request: SignOff, by: Author) -> Edition:
+def _build_edition(report: Report, review: DraftReview, request: SignOff, by: Author) -> Edition:
     figures = freeze_figures(review.draft, report.place, period_of(report))
     dated = dated_on(timezone.localdate(), review.draft, report)
     return Edition(
@@ -243,7 +243,7 @@ def _build_edition(report: Report, review: Review, request: SignOff, by: Author)
     )
 
 
-def _findings(report: Report, review: Review) -> list[dict[str, Any]]:
+def _findings(report: Report, review: DraftReview) -> list[dict[str, Any]]:
     """Return the remaining findings, dismissed ones with their reason."""
     dismissed = kept_of(report)
     settled = (r for r in review.noted if r.identity in dismissed and r.finding.code != TO_READ)
@@ -258,7 +258,7 @@ def _findings(report: Report, review: Review) -> list[dict[str, Any]]:
     ]
 
 
-def _authorship(review: Review, by: Author) -> list[dict[str, str]]:
+def _authorship(review: DraftReview, by: Author) -> list[dict[str, str]]:
     """Return, in the shape of a finding, who wrote what the program did not, and what read it."""
     if not review.checked:
         return []
@@ -273,7 +273,7 @@ def _authorship(review: Review, by: Author) -> list[dict[str, str]]:
 
 
 def _accepted_caveats(
-    report: Report, review: Review, request: SignOff, by: Author
+    report: Report, review: DraftReview, request: SignOff, by: Author
 ) -> list[dict[str, str]]:
     """Return the caveats in the shape of findings. Raises NotAccepted."""
     caveats = caveats_of(report, review)
@@ -286,7 +286,7 @@ def _accepted_caveats(
     ]
 
 
-def _typed_sources(report: Report, review: Review, request: SignOff) -> dict[TypedNumber, str]:
+def _typed_sources(report: Report, review: DraftReview, request: SignOff) -> dict[TypedNumber, str]:
     """人工填报: each number that no register counts, and where it is from. Raises NoReason.
 
     The reason for which its sentence is kept says that too. A number of a model's has no other.
@@ -311,16 +311,16 @@ def _typed_sources(report: Report, review: Review, request: SignOff) -> dict[Typ
     return sources
 
 
-def _dump_typed(review: Review, typed: Mapping[TypedNumber, str]) -> Iterator[dict[str, str]]:
+def _dump_typed(review: DraftReview, typed: Mapping[TypedNumber, str]) -> Iterator[dict[str, str]]:
     for number, source in typed.items():
         line = review.draft.paragraphs[number.place.paragraph].text
         said = f"模板里原有的数：{source}" if number.is_lent else source
         yield {"text": number.place.text, "line": line[:MAX_NOTE_CHARS], "source": said}
 
 
-def _stated_sources(report: Report, review: Review) -> Iterator[dict[str, str]]:
+def _stated_sources(report: Report, review: DraftReview) -> Iterator[dict[str, str]]:
     """What the clerk stated for lack of a register is sealed as hers."""
-    facts = Facts(Scope.of_report(report))
+    facts = ReportFacts(ReportScope.of_report(report))
     for placed in review.stated:
         line = review.draft.paragraphs[placed.paragraph].text
         if citation := Citation.parse(placed.chip.code):

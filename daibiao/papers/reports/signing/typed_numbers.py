@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.drafts.review import OpenPlace, Review
+from daibiao.papers.reports.drafts.review import DraftReview, OpenPlace
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.uploads.renewing.numbers import counts_nothing
 
@@ -27,7 +27,9 @@ class TypedNumber:
     is_lent: bool = False
 
 
-def numbers_needing_source(review: Review, source: PaperSource | None = None) -> list[TypedNumber]:
+def numbers_needing_source(
+    review: DraftReview, source: PaperSource | None = None
+) -> list[TypedNumber]:
     """Return the typed numbers that state a fact: not targets, rules or 一个 as an article."""
     if not review.loose:
         return []

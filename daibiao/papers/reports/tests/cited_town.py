@@ -5,8 +5,12 @@ from datetime import date
 
 from daibiao.core.places.models import Township, Village
 from daibiao.core.registers.row_creation import record
-from daibiao.papers.reports.assistant.fact_sheets import PASTED, Sheet, make_sheet
-from daibiao.papers.reports.assistant.returned_texts import Origin, apply_changes, compare_pasted
+from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet, make_sheet
+from daibiao.papers.reports.assistant.returned_texts import (
+    TextOrigin,
+    apply_changes,
+    compare_pasted,
+)
 from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.models import Report
@@ -73,12 +77,12 @@ def a_cited_report(town: Township, form: str = "presidium") -> Report:
     )
     record(row=project, by=OPERATOR)
     report = drafted(town, form)
-    make_sheet(sheet=Sheet.of_report(report), by=OPERATOR)
+    make_sheet(sheet=CurrentFactSheet.of_report(report), by=OPERATOR)
     return report
 
 
 def facts_of(report: Report) -> dict[int, str]:
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     offers = sheet.offers()
     sheet.also_chosen = {case.key for case in sheet.proposed_cases(offers)}
     return {one.number: one.fact.text for one in sheet.numbered(offers)}
@@ -97,7 +101,7 @@ def with_numbers(report: Report, answer: str) -> str:
 def answered(report: Report, answer: str, model: str = PASTED) -> Report:
     text = with_numbers(report, answer)
     report.refresh_from_db()
-    origin = Origin(part=range(len(report.paragraphs)), model=model)
+    origin = TextOrigin(part=range(len(report.paragraphs)), model=model)
     changes = compare_pasted(report, text, origin).changes
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
     return report

@@ -9,9 +9,9 @@ from daibiao.core.registers.author import Author
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import save_text
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
-from daibiao.papers.reports.editing.paragraph_edits import Decision, decide
+from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, decide
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
@@ -54,7 +54,7 @@ def a_suggestion(town: Township, title: str, **values: Any) -> Suggestion:
 
 
 def drafted(town: Township, form: str = "presidium", year: int = 2025, **more: Any) -> Report:
-    start = Start(township=town, year=year, form=form, **{"period": Period.year(year)} | more)
+    start = ReportStart(township=town, year=year, form=form, **{"period": Period.year(year)} | more)
     return start_report(start=start, by=OPERATOR)
 
 
@@ -69,7 +69,7 @@ def index_of(report: Report, words: str) -> int:
 
 def steer(report: Report, action: str, words: str = "", *values: str) -> str:
     """Decide on the paragraph with those words, or on all, and return the new text."""
-    decision = Decision(action, index_of(report, words) if words else -1, values)
+    decision = ParagraphDecision(action, index_of(report, words) if words else -1, values)
     decide(report=report, version=report.version, decision=decision, by=OPERATOR)
     return text_of(report)
 

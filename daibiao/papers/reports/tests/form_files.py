@@ -4,7 +4,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import follow_records
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.export.word_files import filled_file, store_upload
 from daibiao.papers.reports.filling.paper_scope import propose_span, propose_subject, scope_of
 from daibiao.papers.reports.models import Report
@@ -19,7 +19,7 @@ def start_form(town: Township, content: bytes, year: int, by: Author = OPERATOR)
     upload = read_template(content)
     period = propose_span(upload.text, spans(town, year, Period.year(year))).period
     scope = scope_of(town, period, propose_subject(upload.text, town, period))
-    start = Start(
+    start = ReportStart(
         township=town,
         year=year,
         period=period,

@@ -3,7 +3,7 @@
 from datetime import date
 from decimal import Decimal
 
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
@@ -34,5 +34,5 @@ def sample_context() -> ReportContext:
     return ReportContext(known=known, year=2025, cut_off=date(2025, 12, 31), values=values)
 
 
-def renew(text: str) -> Composed:
+def renew(text: str) -> RenewedText:
     return compose(text, sample_context())

@@ -10,9 +10,9 @@ from django.db import transaction
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.congress.models import Session
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Suggestion
@@ -64,16 +64,18 @@ def town(recorded_town: Township) -> Iterator[Township]:
         transaction.set_rollback(True)
 
 
-def of_deputy(town: Township, name: str) -> Scope:
-    return Scope(town, YEAR, "deputies", Person.objects.get(township=town, name=name).pk)
+def of_deputy(town: Township, name: str) -> ReportScope:
+    return ReportScope(town, YEAR, "deputies", Person.objects.get(township=town, name=name).pk)
 
 
 def tabbed(text: str) -> str:
     return text.replace("|", "\t").replace("/", "\n")
 
 
-def template(scope: Scope, words: str, **more: Any) -> Report:
+def template(scope: ReportScope, words: str, **more: Any) -> Report:
     """Start a paper as an uploaded template does."""
     own = {"book": scope.register_slug, "row": scope.row, "only_fills": True} | more
-    start = Start(township=scope.town, year=scope.year, period=scope.period, words=words, **own)
+    start = ReportStart(
+        township=scope.town, year=scope.year, period=scope.period, words=words, **own
+    )
     return start_report(start=start, by=OPERATOR)

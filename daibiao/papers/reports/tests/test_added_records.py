@@ -11,8 +11,8 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township
 
@@ -37,9 +37,9 @@ def add_opinion(town: Township, **values: Any) -> None:
 
 def indexed(town: Township) -> list[Fact]:
     """Return the facts that the check uses now, having compared them with fresh ones."""
-    scope = Scope(town, Period.year(2025))
+    scope = ReportScope(town, Period.year(2025))
     facts = PeriodRecords.of(recent_facts(scope)).records.index.facts
-    fresh = PeriodRecords(Facts(scope)).records.index.facts
+    fresh = PeriodRecords(ReportFacts(scope)).records.index.facts
     assert [(fact, fact.columns) for fact in facts] == [(fact, fact.columns) for fact in fresh]
     return facts
 

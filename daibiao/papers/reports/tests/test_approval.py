@@ -8,7 +8,7 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import take_back
 from daibiao.papers.reports.assistant.returned_texts import apply_changes
-from daibiao.papers.reports.assistant.revisions.comparison import Change
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
 from daibiao.papers.reports.models import ApprovalStep
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.approval import (
@@ -64,7 +64,10 @@ def test_an_undo_puts_a_remark_back_at_its_paragraph() -> None:
     report = drafted(a_township())
     add_remark(report=report, paragraph=4, words="再短些", by=OPERATOR)
     apply_changes(
-        report=report, version=report.version, changes=[Change(index=4, text="")], by=OPERATOR
+        report=report,
+        version=report.version,
+        changes=[ParagraphChange(index=4, text="")],
+        by=OPERATOR,
     )
     take_back(report=report, version=report.version, by=OPERATOR)
     assert [note.paragraph for note in open_remarks(report)] == [4]

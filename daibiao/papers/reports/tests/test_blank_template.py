@@ -6,7 +6,7 @@ from itertools import pairwise
 import pytest
 
 from daibiao.papers.reports.tests.values import TOWNS, truth, wanted
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from tests.support.shared_samples import shared
 
@@ -23,18 +23,18 @@ def town(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="module")
-def report(town: str) -> Composed:
+def report(town: str) -> RenewedText:
     return compose(seed(), wanted(town))
 
 
-def test_all_ten_numbers_are_the_counted_ones(report: Composed, town: str) -> None:
+def test_all_ten_numbers_are_the_counted_ones(report: RenewedText, town: str) -> None:
     placeholders = truth(town)["seed_placeholders"]
     values = wanted(town).values
     printed = [values[str(binding.figure)].value for binding in report.bound]
     assert printed == [placeholders[blank]["value"] for blank in NUMBERS]
 
 
-def test_the_three_names_are_filled(report: Composed, town: str) -> None:
+def test_the_three_names_are_filled(report: RenewedText, town: str) -> None:
     placeholders = truth(town)["seed_placeholders"]
     assert report.text.startswith(f"{placeholders['P1']['value']}20")
     assert (
@@ -43,23 +43,23 @@ def test_the_three_names_are_filled(report: Composed, town: str) -> None:
     )
 
 
-def test_no_placeholder_and_no_marker_is_left(report: Composed) -> None:
+def test_no_placeholder_and_no_marker_is_left(report: RenewedText) -> None:
     assert not re.search(r"X|×|＼|##|paid", report.text)
     assert report.open == ()
 
 
-def test_automatic_fixes_are_listed_as_findings(report: Composed) -> None:
+def test_automatic_fixes_are_listed_as_findings(report: RenewedText) -> None:
     kinds = [finding.kind for finding in report.findings]
     assert kinds.count("paywall_marker") == 2
     assert "mixed_separator" in kinds
 
 
-def test_the_missing_fourth_aspect_is_reported_where_it_is_announced(report: Composed) -> None:
+def test_the_missing_fourth_aspect_is_reported_where_it_is_announced(report: RenewedText) -> None:
     mismatches = [f for f in report.findings if f.kind == "count_mismatch"]
     assert [seed()[f.start : f.end] for f in mismatches] == ["抓好以下四个方面工作"]
 
 
-def test_no_sentence_is_invented(report: Composed) -> None:
+def test_no_sentence_is_invented(report: RenewedText) -> None:
     """Between the mended places every word is the template's own."""
     kept = [piece for piece in report.edited.pieces if piece.edit is None]
     assert all(
@@ -70,11 +70,11 @@ def test_no_sentence_is_invented(report: Composed) -> None:
     assert added < 60
 
 
-def test_pieces_join_to_the_whole_text(report: Composed) -> None:
+def test_pieces_join_to_the_whole_text(report: RenewedText) -> None:
     assert all(a.end == b.start for a, b in pairwise(report.edited.pieces))
 
 
-def test_found_disputes_stand_beside_the_settled_ones(report: Composed) -> None:
+def test_found_disputes_stand_beside_the_settled_ones(report: RenewedText) -> None:
     settled = next(b for b in report.bound if b.figure == "disputes.settled")
     assert "disputes.found" in settled.alternatives
 

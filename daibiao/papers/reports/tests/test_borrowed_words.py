@@ -7,15 +7,15 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.borrowing.alternatives import alternatives_for
-from daibiao.papers.reports.checking.borrowing.lookup import Borrowed, find_borrowed
+from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.particulars import find_particulars
 from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, chip
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.renewal import renew_for
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.proofreading.times.campaigns import find_campaigns
 from tests.support.builders import a_county, a_deputy, a_township, a_training
 
@@ -85,14 +85,14 @@ def test_a_title_names_its_kind_of_paper(title: str, slug: str) -> None:
 
 
 @pytest.fixture
-def facts(db: None) -> Facts:
+def facts(db: None) -> ReportFacts:
     town = a_township(county=a_county())
     a_training(town, date(2025, 4, 10), title="果树修剪")
     a_deputy(town, "王建国")
-    return Facts(Scope(town, YEAR, signed_on=date(2026, 1, 5)))
+    return ReportFacts(ReportScope(town, YEAR, signed_on=date(2026, 1, 5)))
 
 
-def looked_up(words: str, facts: Facts) -> tuple[Draft, list[Borrowed]]:
+def looked_up(words: str, facts: ReportFacts) -> tuple[Draft, list[BorrowedWords]]:
     draft = draft_as_written(TITLE + words, NO_STRUCTURE, str)
     return draft, find_borrowed(draft, facts, sentences_of(draft), "双河镇")
 
@@ -123,7 +123,7 @@ def looked_up(words: str, facts: Facts) -> tuple[Draft, list[Borrowed]]:
     ],
 )
 def test_only_what_is_true_by_construction_is_said(
-    facts: Facts, words: str, messages: list[str]
+    facts: ReportFacts, words: str, messages: list[str]
 ) -> None:
     assert [one.finding.message for one in looked_up(words, facts)[1]] == messages
 
@@ -153,7 +153,7 @@ def test_only_what_is_true_by_construction_is_said(
         ("在区人大指导下举办培训。", "整句换成今年的", None),
     ],
 )
-def test_alternatives(facts: Facts, words: str, label: str, after: str | None) -> None:
+def test_alternatives(facts: ReportFacts, words: str, label: str, after: str | None) -> None:
     draft, found = looked_up(words, facts)
     offered = {one.label: one.draft.text for one in alternatives_for(found[:1], draft, facts)}
     assert offered.get(label) == (after and TITLE + after)
@@ -166,7 +166,9 @@ def test_alternatives(facts: Facts, words: str, label: str, after: str | None) -
         ("开展“夜校”活动，全年举办培训XX场次。", "开展“夜校”活动，"),
     ],
 )
-def test_a_clause_can_go_without_the_towns_numbers(facts: Facts, words: str, deleted: str) -> None:
+def test_a_clause_can_go_without_the_towns_numbers(
+    facts: ReportFacts, words: str, deleted: str
+) -> None:
     before, after = (TITLE + words).split("XX")
     plain, _ = looked_up(words, facts)
     draft = plain.changed(len(before), len(before) + 2, (chip("trainings.held", "1"),))
@@ -175,7 +177,7 @@ def test_a_clause_can_go_without_the_towns_numbers(facts: Facts, words: str, del
     assert offered["只删去"] == f"{before}1{after}".replace(deleted, "")
 
 
-def test_a_sentence_can_give_way_to_this_years_on_its_subject(facts: Facts) -> None:
+def test_a_sentence_can_give_way_to_this_years_on_its_subject(facts: ReportFacts) -> None:
     draft, found = looked_up("一是开展“夜校”活动，举办培训。", facts)
     (own,) = (one for one in alternatives_for(found, draft, facts) if "今年" in one.label)
     assert own.draft.text == f"{TITLE}一是{own.words}"
@@ -190,7 +192,7 @@ def test_a_sentence_can_give_way_to_this_years_on_its_subject(facts: Facts) -> N
     ],
 )
 def test_no_total_is_filled_in_beside_another_place(
-    facts: Facts, words: str, *, is_filled: bool
+    facts: ReportFacts, words: str, *, is_filled: bool
 ) -> None:
     composed, _ = renew_for(facts.scope, 2025, TITLE + words)
     assert ("XX" not in composed.text) is is_filled

@@ -9,7 +9,7 @@ from django.db import transaction
 from daibiao.core.registers.actions import save
 from daibiao.papers.reports.actions import refresh, take_back
 from daibiao.papers.reports.assistant.returned_texts import apply_changes
-from daibiao.papers.reports.assistant.revisions.comparison import Change
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
 from daibiao.papers.reports.editing.sentence_facts import likely_facts, set_fact
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -159,7 +159,7 @@ def test_a_wrong_mark_is_only_a_hint_and_she_can_change_it(report: Report) -> No
 def test_a_rewrite_is_linked_by_its_words(report: Report) -> None:
     answered(report, TRAINING)
     text = "共有20人次群众、十人次代表参加了培训，慰问老人10人次。"
-    changes = [Change(index=checked(report)[0].paragraph, text=text)]
+    changes = [ParagraphChange(index=checked(report)[0].paragraph, text=text)]
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
     assert draft_of_report(report).paragraphs[changes[0].index].tokens == (
         "共有【20#training.attendances_residents】人次群众、"

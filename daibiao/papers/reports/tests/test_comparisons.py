@@ -4,13 +4,13 @@ from dataclasses import replace
 from decimal import Decimal
 
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.values import FigureValue
 
 RECEIVED = "suggestions.received"  # 20 this year
 
 
-def written(text: str, last_year: int = 16) -> Composed:
+def written(text: str, last_year: int = 16) -> RenewedText:
     counted = sample_context()
     values = {
         f"{RECEIVED}@against=last_year": last_year,

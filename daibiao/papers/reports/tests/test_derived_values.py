@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from daibiao.papers.reports.check_results import CheckedValue, ValueKind, Verdict
+from daibiao.papers.reports.check_results import CheckedValue, ValueKind, ValueVerdict
 from daibiao.papers.reports.checking.derived_values import derived_verdicts
 
-AGREES, DIFFERS = Verdict.AGREES, Verdict.DIFFERS
+AGREES, DIFFERS = ValueVerdict.AGREES, ValueVerdict.DIFFERS
 RIGHT_SUM = "全年收到建议30件，其中交通类12件，水利类10件，其他8件。"
 WRONG_SUM = "全年收到建议30件，其中交通类12件，水利类10件，其他9件。"
 
@@ -31,7 +31,7 @@ WRONG_SUM = "全年收到建议30件，其中交通类12件，水利类10件，�
     ],
 )
 def test_only_a_confirmed_whole_and_one_unknown_give_a_verdict(
-    text: str, compared: dict[str, Verdict], derived: dict[str, Verdict]
+    text: str, compared: dict[str, ValueVerdict], derived: dict[str, ValueVerdict]
 ) -> None:
     amounts = {
         number.start(): CheckedValue(
@@ -39,7 +39,7 @@ def test_only_a_confirmed_whole_and_one_unknown_give_a_verdict(
             start=number.start(),
             end=number.end(),
             words=number[0],
-            verdict=compared.get(number[0], Verdict.NOT_COMPARED),
+            verdict=compared.get(number[0], ValueVerdict.NOT_COMPARED),
         )
         for number in re.finditer(r"\d+", text)
     }

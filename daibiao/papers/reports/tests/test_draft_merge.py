@@ -4,7 +4,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.assistant.revisions.draft_merge import Clash, Keep, merge_drafts
+from daibiao.papers.reports.assistant.revisions.draft_merge import (
+    MergeClash,
+    MergeSide,
+    merge_drafts,
+)
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 
 BASE = "学习 视察 建议"
@@ -42,13 +46,13 @@ def test_changes_to_different_paragraphs_merge(theirs: str, ours: str, merged: s
 )
 def test_changes_to_one_paragraph_clash(theirs: str, ours: str, clash: tuple[str, str]) -> None:
     merged = merge_drafts(draft(BASE), draft(theirs), draft(ours))
-    assert merged.clashes == [Clash(*(draft(side).paragraphs for side in clash))]
+    assert merged.clashes == [MergeClash(*(draft(side).paragraphs for side in clash))]
 
 
 @pytest.mark.parametrize(
-    ("keep", "kept"), [(Keep.OURS, "乙"), (Keep.THEIRS, "甲"), (Keep.BOTH, "甲 乙")]
+    ("keep", "kept"), [(MergeSide.OURS, "乙"), (MergeSide.THEIRS, "甲"), (MergeSide.BOTH, "甲 乙")]
 )
-def test_a_choice_settles_only_its_paragraph(keep: Keep, kept: str) -> None:
+def test_a_choice_settles_only_its_paragraph(keep: MergeSide, kept: str) -> None:
     merged = merge_drafts(draft(BASE), draft("学习好 甲 建议"), draft("学习 乙 建议多"))
     assert merged.settled([keep]) == draft(f"学习好 {kept} 建议多")
 
@@ -59,7 +63,7 @@ DRAFTS = st.lists(st.text("甲乙丙", min_size=1, max_size=3), max_size=6).map(
 @given(DRAFTS, DRAFTS, DRAFTS)
 def test_no_new_paragraph_is_lost(base: Draft, theirs: Draft, ours: Draft) -> None:
     merged = merge_drafts(base, theirs, ours)
-    kept = merged.settled([Keep.BOTH] * len(merged.clashes)).paragraphs
+    kept = merged.settled([MergeSide.BOTH] * len(merged.clashes)).paragraphs
     assert {*theirs.paragraphs, *ours.paragraphs} - {*base.paragraphs} <= {*kept}
     assert merge_drafts(base, base, ours).settled() == ours
     assert merge_drafts(base, theirs, base).settled() == theirs

@@ -11,7 +11,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import NoNumber, refresh, save_text, take_back
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.from_records.first_draft import NoSuchRecord
 from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
@@ -32,8 +32,8 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.facts.material import NamesResident, save_note
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.sentences.paragraphs import unused_sentences
 from daibiao.records.congress.models import ElectionResult, FiscalLine, Inquiry
@@ -214,7 +214,9 @@ def test_cases_are_exchanged_added_and_kept(town: Township) -> None:
     steer(report, "case", "组织视察")
     assert cases(report) == ["4月"]
     paragraph = draft_of_report(report).paragraphs[index_of(report, "组织视察")]
-    *_, last = (s for s in unused_sentences(paragraph, Facts(Scope.of_report(report))) if s.case)
+    *_, last = (
+        s for s in unused_sentences(paragraph, ReportFacts(ReportScope.of_report(report))) if s.case
+    )
     steer(report, "add_sentence", "组织视察", last.slot)
     refreshed(report)
     assert cases(report) == ["4月", "7月"]
@@ -256,7 +258,10 @@ def test_next_years_draft_has_new_cases_and_carries_user_text(town: Township) ->
     an_inspection(town, "视察冷库建设", date(2026, 6, 1))
     fresh = drafted(town, "summary", 2026)
     draft = draft_of_report(fresh)
-    paragraph, facts = draft.paragraphs[index_of(fresh, "冷库")], Facts(Scope.of_report(fresh))
+    paragraph, facts = (
+        draft.paragraphs[index_of(fresh, "冷库")],
+        ReportFacts(ReportScope.of_report(fresh)),
+    )
     assert last_years_words(draft, paragraph, facts) == [OWN_WORDS]
     carried = text_of(drafted(town, year=2026, earlier=old))
     assert "冷库建设" in carried
@@ -274,17 +279,19 @@ def test_a_paper_on_another_towns_record_is_refused(town: Township) -> None:
 
 def test_the_countys_report_names_the_towns_without_records(town: Township) -> None:
     an_inspection(a_township("baishi", "白石镇", town.county), "视察水库", date(2025, 5, 1))
-    start = Start(county=town.county, year=2025, period=Period.year(2025), form="county")
+    start = ReportStart(county=town.county, year=2025, period=Period.year(2025), form="county")
     report = start_report(start=start, by=OPERATOR)
     assert "水库" in text_of(report)
-    missing = missing_towns(draft_of_report(report), Scope.of_report(report))
+    missing = missing_towns(draft_of_report(report), ReportScope.of_report(report))
     assert missing == {"代表名册": ["白石镇"], "代表建议办理台账": ["白石镇"]}
 
 
 def offers(report: Report) -> list[tuple[str, ...]]:
     return [
         old.subjects
-        for old in outdated_paragraphs(draft_of_report(report), Facts(Scope.of_report(report)))
+        for old in outdated_paragraphs(
+            draft_of_report(report), ReportFacts(ReportScope.of_report(report))
+        )
     ]
 
 

@@ -13,8 +13,13 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh
-from daibiao.papers.reports.assistant.fact_sheets import NoSheet, Sheet, clear_news, make_sheet
-from daibiao.papers.reports.assistant.returned_texts import Origin, compare_pasted
+from daibiao.papers.reports.assistant.fact_sheets import (
+    CurrentFactSheet,
+    NoSheet,
+    clear_news,
+    make_sheet,
+)
+from daibiao.papers.reports.assistant.returned_texts import TextOrigin, compare_pasted
 from daibiao.papers.reports.drafts.serialization import for_page, from_page
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -38,7 +43,7 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
 from daibiao.papers.reports.writing.sheet import selection
 from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer
@@ -72,7 +77,7 @@ def report(_stored: Report) -> Report:
 
 
 def request_of(report: Report) -> str:
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     return sheet.request(make_sheet(sheet=sheet, by=OPERATOR))
 
 
@@ -115,15 +120,18 @@ def test_a_whole_comes_with_all_its_parts(report: Report, town: Township) -> Non
 
 def test_every_paper_but_the_table_has_a_sheet(report: Report, town: Township) -> None:
     year, deputy = Period.year(2025), Person.objects.get(name="周林").pk
-    scopes = {"deputy": Scope(town, year, DEPUTY, deputy), "county": Scope(town.county, year)}
+    scopes = {
+        "deputy": ReportScope(town, year, DEPUTY, deputy),
+        "county": ReportScope(town.county, year),
+    }
     for form in (form for form in FORMS if form.is_for(town) and form.slug != "table"):
-        sheet = Sheet.of_paper(form, scopes.get(form.scope, Scope(town, year)))
+        sheet = CurrentFactSheet.of_paper(form, scopes.get(form.scope, ReportScope(town, year)))
         request = sheet.request(make_sheet(sheet=sheet, by=OPERATOR))
         is_of_event = form.scope == "event"
         assert ("代表提出建议" in request, form.name in request) == (not is_of_event, True)
         assert ("饮水工程" in request) is (form.slug not in {"deputy", "suggestions"})
     with pytest.raises(NoSheet):
-        Sheet.of_paper(BY_SLUG["table"], Scope(town, year))
+        CurrentFactSheet.of_paper(BY_SLUG["table"], ReportScope(town, year))
 
 
 @pytest.mark.parametrize(
@@ -151,10 +159,10 @@ def test_a_news_item_leaves_once_the_clerk_has_cleared_it_and_without_residents(
     note = a_news_item(Inspection.objects.get(), is_cleared=False)
     assert "消毒设备" not in request_of(report)
     chair = author_of(an_account(Role.PRESIDIUM, town))
-    assert Sheet.of_report(report).uncleared_news(chair) == []
+    assert CurrentFactSheet.of_report(report).uncleared_news(chair) == []
     with pytest.raises(NotAllowed):
-        clear_news(sheet=Sheet.of_report(report), keys=[note.pk], by=chair)
-    clear_news(sheet=Sheet.of_report(report), keys=[note.pk], by=OPERATOR)
+        clear_news(sheet=CurrentFactSheet.of_report(report), keys=[note.pk], by=chair)
+    clear_news(sheet=CurrentFactSheet.of_report(report), keys=[note.pk], by=OPERATOR)
     request = request_of(report)
     assert "代表们查看了消毒设备。（略）" in request
     assert not any(words in request for words in ("何凤英", "尿毒症", SPEAKER, "138"))
@@ -192,7 +200,7 @@ def test_a_news_item_leaves_once_the_clerk_has_cleared_it_and_without_residents(
 def test_a_news_item_loses_names_and_a_households_affairs(
     report: Report, news: str, sent: str
 ) -> None:
-    assert Sheet.of_report(report).book.cleared(RecordNote(material=news)) == sent
+    assert CurrentFactSheet.of_report(report).book.cleared(RecordNote(material=news)) == sent
 
 
 @pytest.mark.parametrize(
@@ -208,7 +216,7 @@ def test_an_unsolved_suggestion_has_the_units_own_short_reply(
 
 def test_a_fact_that_she_left_out_cannot_be_cited(report: Report) -> None:
     answer = with_numbers(report, "蓄水池已修好。［<蓄水池>］")
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     ticked = {o.fact.key for o in sheet.offers() if o.is_taken and "蓄水池" not in o.fact.text}
     make_sheet(sheet=sheet, by=OPERATOR, ticked=ticked)
     answered(report, answer)
@@ -237,7 +245,7 @@ def test_a_small_lower_bound_stays_off_the_sheet_and_proves_no_total() -> None:
 @pytest.mark.parametrize("answer", ["", "全年组织代表视察2次。［<视察2次>］"])
 def test_a_confirmed_total_follows_a_late_record(answer: str) -> None:
     town = a_township("linzhen", "邻镇")
-    scope = Scope(town, Period.year(2025))
+    scope = ReportScope(town, Period.year(2025))
     for month in (5, 6):
         a_tour_in_the_news(town, month)
     state_facts(scope=scope, values={"inspections.tours": "2"}, by=OPERATOR)
@@ -258,11 +266,13 @@ def test_a_confirmed_total_follows_a_late_record(answer: str) -> None:
 
 
 def test_numbers_keep_their_meaning_and_her_choice_holds(report: Report, town: Township) -> None:
-    before, sheet = facts_of(report), Sheet.of_report(report)
+    before, sheet = facts_of(report), CurrentFactSheet.of_report(report)
     ticked = {o.fact.key for o in sheet.offers() if o.is_taken and "照料中心" not in o.fact.text}
     make_sheet(sheet=sheet, by=OPERATOR, ticked=ticked)
     an_inspection(town, "视察敬老院", date(2025, 2, 1))
-    assert not Sheet.of_report(report).is_current(Sheet.of_report(report).offers())
+    assert not CurrentFactSheet.of_report(report).is_current(
+        CurrentFactSheet.of_report(report).offers()
+    )
     request, after = request_of(report), facts_of(report)
     assert "照料中心" not in request
     assert f"［{max(before) + 1}］2月1日" in request
@@ -273,7 +283,7 @@ def test_a_full_sheet_keeps_its_totals_and_says_what_found_no_room(
     report: Report, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(selection, "MAX_SHEET_CHARS", 100)
-    offers = Sheet.of_report(report).offers()
+    offers = CurrentFactSheet.of_report(report).offers()
     assert all(offer.is_taken for offer in offers if offer.fact.total)
     assert any(offer.is_crowded_out for offer in offers)
 
@@ -356,7 +366,9 @@ def test_an_old_chats_answer_does_not_replace_what_a_person_wrote(report: Report
     )
     retype(answered(report, answer), "大家辛苦了", "同志们受累了")
     shorter = with_numbers(report, answer.replace("，走村入户", ""))
-    assert [one.is_conflict for one in compare_pasted(report, shorter, Origin()).changes] == [True]
+    assert [one.is_conflict for one in compare_pasted(report, shorter, TextOrigin()).changes] == [
+        True
+    ]
 
 
 def test_a_remark_without_its_sentence_is_shown_to_the_signer(report: Report) -> None:
@@ -367,4 +379,6 @@ def test_a_remark_without_its_sentence_is_shown_to_the_signer(report: Report) ->
 
 def test_a_line_that_ends_in_a_quotation_gets_no_second_stop(report: Report) -> None:
     news = "会议要求：“汛前完工。”\n工程已经开工"
-    assert Sheet.of_report(report).book.cleared(RecordNote(material=news)) == news.replace("\n", "")
+    assert CurrentFactSheet.of_report(report).book.cleared(
+        RecordNote(material=news)
+    ) == news.replace("\n", "")

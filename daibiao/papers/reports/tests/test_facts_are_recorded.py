@@ -19,8 +19,8 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.drafts.draft import Chip
-from daibiao.papers.reports.drafts.recipe import Length
-from daibiao.papers.reports.editing.paragraph_edits import Decision, NothingToDo, decide
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
+from daibiao.papers.reports.editing.paragraph_edits import NothingToDo, ParagraphDecision, decide
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted
@@ -28,7 +28,7 @@ from daibiao.papers.reports.writing.facts import phrases
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.events.models import Event
 from daibiao.records.households.models import Household
 from daibiao.records.matters.models import Suggestion
@@ -59,7 +59,7 @@ def damage(changes: list[Any]) -> None:
         model.objects.filter(pk__in=keys).update(**values)
 
 
-def assert_is_stored(words: str, row: Any, path: str, scope: Scope) -> None:
+def assert_is_stored(words: str, row: Any, path: str, scope: ReportScope) -> None:
     """Compare with the stored column, without the code that worded it."""
     value = value_at(row, path)
     if words == "当月":
@@ -89,7 +89,7 @@ def assert_is_quoted(words: str, row: Any) -> None:
     assert all(clause in stored for clause in re.split("[，。；]", words))
 
 
-def assert_is_backed(chip: Chip, scope: Scope) -> None:
+def assert_is_backed(chip: Chip, scope: ReportScope) -> None:
     citation = Citation.parse(chip.code)
     kind = KINDS[citation.kind]
     if citation.key is None:
@@ -132,23 +132,23 @@ def test_every_fact_is_in_the_records_it_cites(
     with transaction.atomic():
         Household.objects.filter(pk=Household.objects.earliest("pk").pk).update(head=RESIDENT)
         damage(before)
-        report = drafted(town, form, period=period, length=Length(length))
+        report = drafted(town, form, period=period, length=ParagraphLength(length))
         for action, index in decisions:
             with suppress(NothingToDo):
                 decide(
                     report=report,
                     version=report.version,
-                    decision=Decision(action, index),
+                    decision=ParagraphDecision(action, index),
                     by=OPERATOR,
                 )
         if after:
             damage(after)
             refresh(report=report, version=report.version, by=OPERATOR)
-        assert_all_is_backed(draft_of_report(report), Scope(town, period))
+        assert_all_is_backed(draft_of_report(report), ReportScope(town, period))
         transaction.set_rollback(True)
 
 
-def assert_all_is_backed(draft: Any, scope: Scope) -> None:
+def assert_all_is_backed(draft: Any, scope: ReportScope) -> None:
     chips = {placed.chip for placed in draft.chips}
     numbers = [chip for chip in chips if chip.is_quantity and not chip.cites_record]
     counts = count(scope.towns, scope.period, [require_figure(chip.code) for chip in numbers])

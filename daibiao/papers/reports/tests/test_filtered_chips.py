@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.core.places.models import Township, Village
 from daibiao.core.registers.columns import Kind as Holds
-from daibiao.papers.reports.actions import Gone, VersionedSpan, bind_place, refresh, save_text
+from daibiao.papers.reports.actions import TargetGone, VersionedSpan, bind_place, refresh, save_text
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.serialization import NoDraft, from_lines
 from daibiao.papers.reports.models import Report
@@ -94,7 +94,7 @@ def test_invalid_filter_is_refused(report: Report, code: str) -> None:
         save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
     placed = draft_of_report(report).chips[-1]
     here = VersionedSpan(report.version, placed.start, placed.end)
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         bind_place(report=report, place=here, code=code, by=OPERATOR)
 
 

@@ -10,7 +10,11 @@ from daibiao.papers.reports.reader.tables.column_sums import column_sums
 from daibiao.papers.reports.reader.tables.form_cells import form_cells, kind_of
 from daibiao.papers.reports.tests.values import wanted
 from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.uploads.renewing.compose import Job, compose, is_of_earlier_year
+from daibiao.papers.reports.uploads.renewing.compose import (
+    RenewalOptions,
+    compose,
+    is_of_earlier_year,
+)
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import Replacement
 from daibiao.text.documents.reader import MAX_TEXT_CHARS, read
@@ -18,7 +22,7 @@ from daibiao.text.documents.word_comments import Annotation, add_comments
 from daibiao.text.documents.word_filling import replace_words
 from tests.support.word_templates import canonical, package, parts_of, run
 
-ONLY_BLANKS = Job(renews=False, is_own_file=True)
+ONLY_BLANKS = RenewalOptions(renews=False, is_own_file=True)
 # What renewing or cleaning a text would change.
 WRITTEN = (
     "全年召开主席团会议99次。",

@@ -24,7 +24,7 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
 
@@ -32,7 +32,7 @@ __all__ = ["recorded_town", "town"]
 Fill = Callable[[Township, str], str]
 
 
-def in_word(town: Township, form: str, scope: Scope | None = None) -> str:
+def in_word(town: Township, form: str, scope: ReportScope | None = None) -> str:
     text = tabbed(f"情况表/{form}")
     filled = text_of(
         template(scope or scope_of(town, YEAR, propose_subject(text, town, YEAR)), text)
@@ -157,7 +157,7 @@ def test_seats_are_vacant_only_once_every_deputy_has_a_district(
 @pytest.mark.slow
 @pytest.mark.django_db
 def test_a_quarters_form_is_filled_but_not_with_the_quarter_for_the_year(town: Township) -> None:
-    scope = Scope(town, Period(date(2025, 7, 1), date(2025, 9, 30)))
+    scope = ReportScope(town, Period(date(2025, 7, 1), date(2025, 9, 30)))
     form = "2025年第三季度统计表/项目|本季度|本年/收到代表建议（件）|{}|__/代表总数|{}|__"
     assert text_of(template(scope, tabbed(form.format("__", "__")))) == tabbed(form.format(1, 3))
 
@@ -166,7 +166,7 @@ def test_a_quarters_form_is_filled_but_not_with_the_quarter_for_the_year(town: T
 @pytest.mark.django_db
 def test_a_name_that_the_program_filled_in_gives_way_to_another_subject(town: Township) -> None:
     card = "登记表/姓名|{}|特长|__/提出建议（件）|{}"
-    report = template(Scope(town, YEAR), tabbed(card.format("__", "__")))
+    report = template(ReportScope(town, YEAR), tabbed(card.format("__", "__")))
     for name, number in (("周林", 2), ("吴梅", 1)):
         scope = of_deputy(town, name)
         rescope_report(report=report, version=report.version, scope=scope, by=OPERATOR)

@@ -10,12 +10,12 @@ from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import County, Township
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.papers.reports.actions import follow_records, save_text
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.export.templates import save_county_template
-from daibiao.papers.reports.filling.county_links import CountyForm
+from daibiao.papers.reports.filling.county_links import CountyTemplate
 from daibiao.papers.reports.filling.lists import cells
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.choices import (
@@ -41,7 +41,7 @@ from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 from tests.support.county_forms import ENDINGS, build_form, spare_rows
@@ -208,7 +208,7 @@ def test_a_form_is_filled_again_for_the_next_quarter(town: Township, ending: str
     chosen = {row.span: f"{OPERAND}suggestions.received" for row in blanks}
     take_answers(report=report, answers=TableAnswers(version=1, chosen=chosen), by=OPERATOR)
     span = next(one for one in spans(town, 2025, YEAR) if one.key == "q3")
-    again = Start(township=town, year=2025, period=span.period, span=span, earlier=report)
+    again = ReportStart(township=town, year=2025, period=span.period, span=span, earlier=report)
     report = start_report(start=again, by=OPERATOR)
     assert (report.name, lines_of(report, ending)[1]) == ("2025年第三季度统计表", "甲项|1|3")
 
@@ -220,7 +220,7 @@ def test_the_rows_follow_another_period_and_each_subject(town: Township) -> None
         one.subject.name: one.draft.text.partition("备注")[2] for one in papers_of(report, OPERATOR)
     }
     assert (titles["吴梅"], titles["郑兰"]) == ("\n1\t装路灯\t2025年5月5日\t", "")
-    scope = replace(Scope.of_report(report), period=quarter(2025, 2))
+    scope = replace(ReportScope.of_report(report), period=quarter(2025, 2))
     rescope_report(report=report, version=report.version, scope=scope, by=OPERATOR)
     assert lines_of(report, "docx")[2:] == ["1|=修桥|2025年8月5日|"]
 
@@ -285,7 +285,7 @@ def test_a_change_needs_a_writer_and_the_current_version(town: Township) -> None
     report = roster(town)
     with pytest.raises(NotAllowed):
         change(report, confirm_rows, author_of(an_account(Role.COUNTY, town)))
-    with pytest.raises(Conflict):
+    with pytest.raises(DraftConflict):
         change_list(report=report, version=7, index=0, change=confirm_rows, by=OPERATOR)
 
 
@@ -313,7 +313,7 @@ def test_the_county_sends_its_links_with_the_form(town: Township, ending: str) -
     assert town.county
     past = read_template(build_form(sketch, ending))
     template = save_county_template(county=town.county, name="名册", past=past, by=OPERATOR)
-    form = CountyForm(template, town, 2025, OPERATOR)
+    form = CountyTemplate(template, town, 2025, OPERATOR)
     form.store({"0-3": "column:person__village"}, {form.cells[0].key: "suggestions.received"})
     rows = filled_lines(town, sketch, ending)
     assert (rows[1], rows[-1]) == ("1|周林|男|柳湾村|", "甲项|3|||无")

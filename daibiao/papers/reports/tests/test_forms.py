@@ -11,21 +11,21 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
 from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.signing.overlap import shared_share
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
-from daibiao.papers.reports.writing.outlines.form import ReportForm, parts_in
+from daibiao.papers.reports.writing.outlines.form import PaperOutline, parts_in
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe, write_paragraph
-from daibiao.papers.reports.writing.sentences.rendering import Renderer, parse, placeholders
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer, parse, placeholders
 from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 
@@ -35,13 +35,13 @@ BROKEN = re.compile(
 
 
 @pytest.fixture
-def scope(story: None, db: None) -> Scope:
-    return Scope(
+def scope(story: None, db: None) -> ReportScope:
+    return ReportScope(
         Township.objects.get(code="qingshan"), Period(date(2025, 1, 1), date(2025, 11, 20))
     )
 
 
-def scope_for(form: ReportForm, scope: Scope) -> Scope:
+def scope_for(form: PaperOutline, scope: ReportScope) -> ReportScope:
     if form.scope == "deputy":
         return replace(scope, row=Person.objects.get(township=scope.town, name="王建国").pk)
     return replace(scope, place=scope.place.county) if form.scope == "county" else scope
@@ -54,8 +54,8 @@ def patterns() -> Iterator[tuple[str, str]]:
     yield from (("", line.text) for form in FORMS for line in form.lines)
 
 
-def test_every_placeholder_names_something_that_exists(scope: Scope) -> None:
-    renderer = Renderer(Facts(scope))
+def test_every_placeholder_names_something_that_exists(scope: ReportScope) -> None:
+    renderer = PatternRenderer(ReportFacts(scope))
     for kind, pattern in patterns():
         for name in placeholders(parse(pattern)):
             if re.fullmatch("[?!]?[a-z_]+", name) and name not in {"?new_term", "passage"}:
@@ -84,9 +84,13 @@ def test_an_unbalanced_pattern_is_refused(pattern: str) -> None:
 @pytest.mark.parametrize(
     "form", [form for form in FORMS if form.office != "street"], ids=lambda form: form.slug
 )
-def test_built_in_paper_has_its_parts_and_no_findings(form: ReportForm, scope: Scope) -> None:
+def test_built_in_paper_has_its_parts_and_no_findings(
+    form: PaperOutline, scope: ReportScope
+) -> None:
     paper = draft_paper(form, scope_for(form, scope))
-    reviewed = review(paper.draft, wanted_for_draft(paper.draft, Facts(paper.facts.scope), 2025))
+    reviewed = review(
+        paper.draft, wanted_for_draft(paper.draft, ReportFacts(paper.facts.scope), 2025)
+    )
     assert not BROKEN.search(paper.draft.text)
     assert [
         p.name for p, is_in in parts_in(form.slug, BY_SLUG, paper.draft.text) if not is_in
@@ -96,10 +100,10 @@ def test_built_in_paper_has_its_parts_and_no_findings(form: ReportForm, scope: S
     assert reviewed.open == ()
 
 
-def test_every_wording_at_every_length_is_whole_sentences(scope: Scope) -> None:
-    facts = Facts(scope)
+def test_every_wording_at_every_length_is_whole_sentences(scope: ReportScope) -> None:
+    facts = ReportFacts(scope)
     for key in BY_SLUG["summary"].subjects:
-        for length in Length:
+        for length in ParagraphLength:
             for wording in range(3):
                 text = write_paragraph(
                     new_recipe([key], length).changed(wording=wording), facts
@@ -108,8 +112,10 @@ def test_every_wording_at_every_length_is_whole_sentences(scope: Scope) -> None:
                 assert text[-1:] in {"", "。"}
 
 
-def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> None:
-    short, usual, long = (draft_paper(BY_SLUG["presidium"], scope, Length(n)) for n in range(3))
+def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: ReportScope) -> None:
+    short, usual, long = (
+        draft_paper(BY_SLUG["presidium"], scope, ParagraphLength(n)) for n in range(3)
+    )
     sizes = [len(paper.draft.text.partition("\n附件\n")[0]) for paper in (short, usual, long)]
     assert sizes[0] < 2900 < sizes[1] < 4000 < sizes[2]
     citations = filter(None, (Citation.parse(placed.chip.code) for placed in usual.draft.chips))
@@ -125,7 +131,7 @@ def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> 
 
 
 @pytest.mark.parametrize("form", ["presidium", "term"])
-def test_a_speech_reviews_five_parts_in_short_paragraphs(scope: Scope, form: str) -> None:
+def test_a_speech_reviews_five_parts_in_short_paragraphs(scope: ReportScope, form: str) -> None:
     draft = draft_paper(BY_SLUG[form], scope).draft
     spoken, _, table = draft.text.partition("\n附件\n")
     review = draft.paragraphs[: outlook_start(draft)]
@@ -137,9 +143,9 @@ def test_a_speech_reviews_five_parts_in_short_paragraphs(scope: Scope, form: str
     assert [words for words in ("以下数字", "缺席", "制度等制度", "自查") if words in spoken] == []
 
 
-@pytest.mark.parametrize("length", [Length.SHORT, Length.USUAL])
+@pytest.mark.parametrize("length", [ParagraphLength.SHORT, ParagraphLength.USUAL])
 def test_the_briefing_has_the_numbers_of_the_offices_own_model(
-    scope: Scope, length: Length
+    scope: ReportScope, length: ParagraphLength
 ) -> None:
     codes = {
         placed.chip.code for placed in draft_paper(BY_SLUG["briefing"], scope, length).draft.chips
@@ -154,12 +160,12 @@ def test_the_briefing_has_the_numbers_of_the_offices_own_model(
     assert named >= {("home", "name"), ("supervised_project", "name"), ("finding", "campaign")}
 
 
-def test_the_briefing_has_five_parts(scope: Scope) -> None:
+def test_the_briefing_has_five_parts(scope: ReportScope) -> None:
     draft = draft_paper(BY_SLUG["briefing"], scope).draft
     assert [p.text[0] for p in draft.paragraphs if p.level == 1] == [*"一二三四五"]
 
 
-def test_half_year_report_is_titled_so_and_omits_later_dates(scope: Scope) -> None:
+def test_half_year_report_is_titled_so_and_omits_later_dates(scope: ReportScope) -> None:
     half = draft_paper(BY_SLUG["half-year"], scope)
     done, _, ahead = half.draft.text.partition("下半年工作打算")
     assert half.draft.title == "青山镇2025年上半年人大工作总结"
@@ -168,11 +174,11 @@ def test_half_year_report_is_titled_so_and_omits_later_dates(scope: Scope) -> No
     assert draft_paper(BY_SLUG["summary"], half.facts.scope).draft == half.draft
 
 
-def test_the_review_of_a_term_says_from_when_there_are_records(scope: Scope) -> None:
+def test_the_review_of_a_term_says_from_when_there_are_records(scope: ReportScope) -> None:
     assert "数字从2025年起统计" in draft_paper(BY_SLUG["term"], scope).draft.text
 
 
-def test_a_bulletin_is_about_its_one_event(scope: Scope) -> None:
+def test_a_bulletin_is_about_its_one_event(scope: ReportScope) -> None:
     events = {event.register_slug: event for event in events_for(BY_SLUG["bulletin"], scope)}
     assert events.keys() == set(BY_SLUG["bulletin"].books)
     for event in events.values():
@@ -189,7 +195,7 @@ def test_a_bulletin_is_about_its_one_event(scope: Scope) -> None:
 
 
 def test_a_rural_town_has_its_own_party_committee() -> None:
-    assert scope_words(Scope(Township(name="白水乡"), Period.year(2025)))["place"] == "乡"
+    assert scope_words(ReportScope(Township(name="白水乡"), Period.year(2025)))["place"] == "乡"
     assert [words for _, words in patterns() if re.search("(?<!乡)镇", words)] == []
 
 
@@ -199,7 +205,7 @@ def test_a_missing_part_is_named() -> None:
     assert parts_in("", BY_SLUG, "一、会议") == []
 
 
-def test_the_three_yearly_papers_differ_and_only_two_attach_the_table(scope: Scope) -> None:
+def test_the_three_yearly_papers_differ_and_only_two_attach_the_table(scope: ReportScope) -> None:
     papers = [
         draft_paper(BY_SLUG[form], scope).draft.text.partition("\n附件\n")
         for form in ("presidium", "summary", "briefing")

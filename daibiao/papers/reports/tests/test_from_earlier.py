@@ -8,7 +8,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import add_chart, save_text
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.serialization import from_lines
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.models import Report
@@ -39,13 +39,15 @@ def town(db: None) -> Township:
 
 
 def written(town: Township, *lines: str, period: Period = LAST) -> Report:
-    report = start_report(start=Start(township=town, year=2025, period=period), by=OPERATOR)
+    report = start_report(start=ReportStart(township=town, year=2025, period=period), by=OPERATOR)
     draft = from_lines("\n".join(lines), draft_of_report(report))
     return save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
 
 
 def again(earlier: Report, period: Period = THIS) -> Report:
-    start = Start(township=earlier.township, year=period.last.year, period=period, earlier=earlier)
+    start = ReportStart(
+        township=earlier.township, year=period.last.year, period=period, earlier=earlier
+    )
     return start_report(start=start, by=OPERATOR)
 
 
@@ -91,7 +93,7 @@ def test_values_missing_from_the_new_year_are_flagged(town: Township) -> None:
 @pytest.mark.parametrize("form", sorted(BY_SLUG.keys() - {"inspection", "deputy", "county"}))
 def test_renewed_form_equals_the_new_years_form(town: Township, form: str) -> None:
     def begun(period: Period) -> Report:
-        start = Start(township=town, year=period.last.year, period=period, form=form)
+        start = ReportStart(township=town, year=period.last.year, period=period, form=form)
         return start_report(start=start, by=OPERATOR)
 
     last, this = Period(LAST.first, date(2025, 11, 20)), Period(THIS.first, date(2026, 12, 5))
@@ -170,7 +172,7 @@ def test_another_towns_report_cannot_be_reused(town: Township) -> None:
     theirs = a_report(a_township(name="望龙镇", code="wanglong"))
     with pytest.raises(NotAllowed):
         start_report(
-            start=Start(township=town, year=2026, period=THIS, earlier=theirs), by=OPERATOR
+            start=ReportStart(township=town, year=2026, period=THIS, earlier=theirs), by=OPERATOR
         )
 
 

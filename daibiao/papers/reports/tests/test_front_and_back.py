@@ -2,7 +2,7 @@
 
 import pytest
 
-from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.table_text import paper_text
 from daibiao.papers.reports.tests.word_files import (
@@ -58,8 +58,8 @@ def test_red_letterhead_is_set_and_its_number_is_asked_for() -> None:
     assert paper.open_blanks() == ["【待核】"]
     mark = in_word(paper).paragraphs[0].runs[0]
     assert (mark.text, str(mark.font.color.rgb)) == (HEAD[0], "E60012")
-    assert paper_of(draft, dress=Dress()).header == paper.header
-    assert paper_of(draft, dress=Dress(mark="镇人大文件")).header == Header("镇人大文件")
+    assert paper_of(draft, dress=ReportLetterhead()).header == paper.header
+    assert paper_of(draft, dress=ReportLetterhead(mark="镇人大文件")).header == Header("镇人大文件")
 
 
 def test_last_years_numbers_in_the_corner_are_asked_for() -> None:

@@ -10,7 +10,7 @@ from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import renew
 from daibiao.papers.reports.tests.review_context import context_with_trainings
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
 from daibiao.papers.reports.uploads.renewing.source_town import NOT_OURS
 from daibiao.text.prose.lexicon.vocabulary import Named
@@ -54,7 +54,7 @@ EVERY_YEAR = """\
 """
 
 
-def matters(report: Composed) -> list[str]:
+def matters(report: RenewedText) -> list[str]:
     return [finding.quote for finding in report.findings if finding.kind == KIND]
 
 

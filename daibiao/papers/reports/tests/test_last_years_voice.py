@@ -24,9 +24,9 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.outlines.outline import Outdated, outdated_paragraphs
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.outlines.outline import OutdatedParagraph, outdated_paragraphs
 from daibiao.papers.reports.writing.outlines.sections import place_for
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in, standing_part
 from daibiao.records.events.models import Event
@@ -52,12 +52,12 @@ def town() -> Township:
     return town
 
 
-def facts_of(town: Township, year: int = 2025) -> Facts:
-    return Facts(Scope(town, Period.year(year)))
+def facts_of(town: Township, year: int = 2025) -> ReportFacts:
+    return ReportFacts(ReportScope(town, Period.year(year)))
 
 
-def cards(report: Report) -> list[Outdated]:
-    return outdated_paragraphs(draft_of_report(report), Facts(Scope.of_report(report)))
+def cards(report: Report) -> list[OutdatedParagraph]:
+    return outdated_paragraphs(draft_of_report(report), ReportFacts(ReportScope.of_report(report)))
 
 
 def between(text: str, start: str, end: str) -> str:
@@ -176,16 +176,18 @@ def test_she_is_asked_whether_a_practice_continued(town: Township) -> None:
     assert steer(report, "replace").endswith(f"创新开展“板凳议事会”{MARK}。")
     assert [card.practice for card in cards(report)] == ["板凳议事会"]
     assert "板凳" not in steer(report, "cut")
-    state_facts(scope=Scope.of_report(report), values={"year.practice": "板凳议事会"}, by=OPERATOR)
+    state_facts(
+        scope=ReportScope.of_report(report), values={"year.practice": "板凳议事会"}, by=OPERATOR
+    )
     report = drafted(town, "", words=TITLE + PRACTICE)
     assert steer(report, "replace").endswith("创新开展“板凳议事会”。")
 
 
 def test_confirming_the_reports_own_goal_adds_no_stock_paragraphs(town: Township) -> None:
     report = drafted(town, "", words=f"{TITLE}紧扣“和美青山”目标履职。{PRACTICE}")
-    before, answers = text_of(report), answers_in_past_reports(Scope.of_report(report))
+    before, answers = text_of(report), answers_in_past_reports(ReportScope.of_report(report))
     assert answers == {"year.goal": "和美青山", "year.practice": "板凳议事会"}
-    codes = state_facts(scope=Scope.of_report(report), values=answers, by=OPERATOR)
+    codes = state_facts(scope=ReportScope.of_report(report), values=answers, by=OPERATOR)
     take_in_statements(report=report, codes=codes, by=OPERATOR)
     assert text_of(report) == before
 
@@ -203,7 +205,7 @@ def test_a_major_event_without_a_place_is_named_until_it_is_written(town: Townsh
     report = drafted(town, "", words=TITLE + ITEMS)
     assert unreported_events(draft_of_report(report), (), facts_of(town)) == {}
     stated = {"livelihood.chosen": "3", "livelihood.completed": "2"}
-    state_facts(scope=Scope.of_report(report), values=stated, by=OPERATOR)
+    state_facts(scope=ReportScope.of_report(report), values=stated, by=OPERATOR)
     assert [*unreported_events(draft_of_report(report), (), facts_of(town))] == ["projects"]
     steer(report, "add_subjects", "", "projects")
     assert unreported_events(draft_of_report(report), (), facts_of(town)) == {}

@@ -10,10 +10,10 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.tests.drafting import a_suggestion
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.paragraphs import write_paragraph
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import LivelihoodProject
@@ -41,10 +41,13 @@ def a_project(town: Township, name: str, month: int) -> None:
 
 
 def spoken(town: Township, subject: str, *highlights: str) -> str:
-    recipe = Recipe(
-        subjects=(subject,), reader=Reader.HALL, length=Length.USUAL, highlights=highlights
+    recipe = ParagraphRecipe(
+        subjects=(subject,),
+        reader=Readership.HALL,
+        length=ParagraphLength.USUAL,
+        highlights=highlights,
     )
-    return write_paragraph(recipe, Facts(Scope(town, Period.year(2025)))).text
+    return write_paragraph(recipe, ReportFacts(ReportScope(town, Period.year(2025)))).text
 
 
 LIU, SHANG = partial(an_opinion, village="柳湾村"), partial(an_opinion, village="上堡村")

@@ -10,7 +10,7 @@ from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.assistant.linking.answer import MAX_LINES, AnswerFault
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import text_of
@@ -49,25 +49,25 @@ def recorded_town(module_transaction: None) -> Township:
 @pytest.mark.parametrize(
     ("words", "line", "verdict", "correction"),
     [
-        ("农闲时讲了2场。", f"查|条数({BOOK}; {IN_MAY})", Verdict.AGREES, ""),
-        ("农闲时讲了4场。", f"条数（{BOOK}；{IN_MAY}）", Verdict.DIFFERS, "2场"),
+        ("农闲时讲了2场。", f"查|条数({BOOK}; {IN_MAY})", ValueVerdict.AGREES, ""),
+        ("农闲时讲了4场。", f"条数（{BOOK}；{IN_MAY}）", ValueVerdict.DIFFERS, "2场"),
         (
             "那天来了11名。",
             f"查|合计({BOOK}; 代表人数; 培训时间=2025-05-06)",
-            Verdict.DIFFERS,
+            ValueVerdict.DIFFERS,
             "10名",
         ),
-        ("农闲时讲的占66.7%。", f"查|条数({BOOK}; {IN_MAY})/条数({BOOK})", Verdict.AGREES, ""),
+        ("农闲时讲的占66.7%。", f"查|条数({BOOK}; {IN_MAY})/条数({BOOK})", ValueVerdict.AGREES, ""),
         (
             "农闲时讲的占60%。",
             f"查|条数({BOOK}; {IN_MAY})÷条数({BOOK})×100%=60%",
-            Verdict.DIFFERS,
+            ValueVerdict.DIFFERS,
             "66.7%",
         ),
     ],
 )
 def test_a_query_is_counted_by_the_program(
-    town: Township, words: str, line: str, verdict: Verdict, correction: str
+    town: Township, words: str, line: str, verdict: ValueVerdict, correction: str
 ) -> None:
     (value,) = values_of(linked(town, words, line))
     assert (value.verdict, value.correction) == (verdict, correction)
@@ -190,7 +190,7 @@ def test_no_record_turns_the_error_against_a_shown_total_into_a_question(town: T
 def test_no_record_leaves_a_finding_on_a_record_as_it_is(town: Township) -> None:
     words = "6月12日，代表视察农村饮水工程，提出意见建议5条。"
     alone = values_of(paper_of(town, words))[-1]
-    assert alone.verdict is Verdict.DIFFERS
+    assert alone.verdict is ValueVerdict.DIFFERS
     assert values_of(linked(town, words, "无"))[-1] == alone
 
 

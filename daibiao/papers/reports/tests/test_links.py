@@ -10,13 +10,13 @@ from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import VersionedSpan, bind_place, refresh
 from daibiao.papers.reports.assistant.linking import request as requests
 from daibiao.papers.reports.assistant.linking.answer import AnswerFault
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.sentence_facts import choose_link, find_place
 from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
-from daibiao.papers.reports.links import Link, Linker, Operand, merge_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import (
@@ -28,15 +28,15 @@ from daibiao.papers.reports.tests.cited_town import (
 from daibiao.papers.reports.tests.drafting import retype, text_of
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of
 
 __all__ = ["town"]
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-AGREES, DIFFERS, NOT_COMPARED = Verdict
-CLERK, MODEL, PROGRAM = Linker
+AGREES, DIFFERS, NOT_COMPARED = ValueVerdict
+CLERK, MODEL, PROGRAM = LinkAuthor
 TITLE = "工作总结\n"
 VISITORS, TOUR, ROAD = "<代表接待群众298>", "<农村饮水工程>", "<“村道硬化”>"
 LEARNERS = "<代表参加培训10>,<群众参加培训20>"
@@ -50,7 +50,7 @@ def recorded_town(module_transaction: None) -> Township:
 
 
 def paper_of(town: Township, words: str) -> VerifiedPaper:
-    return verify_text(TITLE + words, recent_facts(Scope(town, YEAR)))
+    return verify_text(TITLE + words, recent_facts(ReportScope(town, YEAR)))
 
 
 def linked(town: Township, words: str, *lines: str) -> VerifiedPaper:
@@ -65,7 +65,9 @@ def values_of(paper: VerifiedPaper) -> list[CheckedValue]:
 def stored(town: Township, words: str, *, is_template: bool = False) -> Report:
     text = f"青山镇2025年人大工作总结\n{words}"
     source = {"words": text} if is_template else {"written": paper_of(town, words).draft}
-    return start_report(start=Start(township=town, year=2025, period=YEAR, **source), by=OPERATOR)
+    return start_report(
+        start=ReportStart(township=town, year=2025, period=YEAR, **source), by=OPERATOR
+    )
 
 
 def answer(report: Report, *lines: str) -> list[str]:
@@ -96,7 +98,7 @@ def answer(report: Report, *lines: str) -> list[str]:
     ],
 )
 def test_the_link_decides_the_verdict(
-    town: Township, words: str, line: str, verdict: Verdict, correction: str
+    town: Township, words: str, line: str, verdict: ValueVerdict, correction: str
 ) -> None:
     (value,) = values_of(linked(town, words, line))
     assert (value.verdict, value.correction, value.linker) == (verdict, correction, MODEL)
@@ -263,7 +265,7 @@ def test_any_answer_is_refused_or_links_only_recorded_values(
     [(CLERK, MODEL, CLERK), (MODEL, CLERK, CLERK), (MODEL, MODEL, MODEL), (CLERK, PROGRAM, None)],
 )
 def test_the_clerks_link_stands_above_the_models(
-    earlier: Linker, later: Linker, stands: Linker | None
+    earlier: LinkAuthor, later: LinkAuthor, stands: LinkAuthor | None
 ) -> None:
     merged = merge_links({"a": Link(earlier)}, {"a": Link(later)})
     assert merged == ({"a": Link(stands)} if stands else {})
@@ -400,7 +402,7 @@ def test_last_year_of_an_undated_paper_follows_from_its_title(
     town: Township, year: int, *, agrees: bool
 ) -> None:
     text = f"青山镇人大{year}年工作要点\n去年6月12日视察农村饮水工程。今年继续跟踪。"
-    paper = verify_text(text, recent_facts(Scope(town, YEAR)))
+    paper = verify_text(text, recent_facts(ReportScope(town, YEAR)))
     (day,) = (value for value in values_of(paper) if value.words.startswith("去年"))
     assert (day.verdict is AGREES) is agrees
 

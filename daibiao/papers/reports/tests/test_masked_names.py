@@ -8,7 +8,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.office.entries.hidden_names import remember_answers
 from daibiao.papers.reports.models import towns_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, Corrections
+from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
@@ -20,7 +20,7 @@ def town() -> Township:
     return a_township()
 
 
-def news(text: str, town: Township, corrections: Corrections | None = None) -> ClearedNews:
+def news(text: str, town: Township, corrections: MaskingChoices | None = None) -> ClearedNews:
     return ClearedNews(text, ResidentNames(towns_of(town)), corrections)
 
 
@@ -63,7 +63,9 @@ def test_a_name_of_the_roster_stays_however_it_is_written(town: Township, text: 
 
 
 def test_an_answer_on_part_of_a_name_masks_all_of_it(town: Township) -> None:
-    assert news("村民韩德才说好。", town, Corrections(masked=["韩德"])).text == "村民韩某某说好。"
+    assert (
+        news("村民韩德才说好。", town, MaskingChoices(masked=["韩德"])).text == "村民韩某某说好。"
+    )
 
 
 def test_an_answer_holds_for_the_town_until_it_is_changed(town: Township) -> None:
@@ -84,7 +86,7 @@ def test_an_officials_answer_unmasks_no_resident_of_that_name(town: Township) ->
     assert news("镇长张晓丽到会。", town).text == "镇长张晓丽到会。"
     assert "张晓丽" not in news("低保户张晓丽领到了米油。", town).text
     Opinion.objects.create(township=town, speaker="张晓丽", content="路灯不亮")
-    assert "张晓丽" not in news("镇长张晓丽到会。", town, Corrections(shown=["张晓丽"])).text
+    assert "张晓丽" not in news("镇长张晓丽到会。", town, MaskingChoices(shown=["张晓丽"])).text
 
 
 def test_only_the_clerk_answers(town: Township) -> None:

@@ -7,8 +7,8 @@ import pytest
 from daibiao.core.people.models import Mandate, Person
 from daibiao.core.places.models import Township
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.papers.reports.check_results import CheckedValue, Verdict
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
@@ -21,8 +21,8 @@ from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.reader.phrases import ChoiceSource
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 from daibiao.records.congress.models import Session
 from daibiao.records.events.models import Event, EventKind
@@ -54,18 +54,20 @@ def recorded_town(module_transaction: None) -> Township:
 
 
 def blanks_of(town: Township, words: str, meant: dict[str, dict[str, ChoiceSource]]) -> OpenBlanks:
-    scope = Scope(town, YEAR)
+    scope = ReportScope(town, YEAR)
     composed, _ = renew_for(scope, 2025, TITLE + words)
-    return OpenBlanks.of(composed, draft_of(composed), Facts(scope), {}, meant)
+    return OpenBlanks.of(composed, draft_of(composed), ReportFacts(scope), {}, meant)
 
 
 def stored(town: Township, words: str) -> Report:
-    start = Start(township=town, year=2025, period=YEAR, words=TITLE + words)
+    start = ReportStart(township=town, year=2025, period=YEAR, words=TITLE + words)
     return start_report(start=start, by=OPERATOR)
 
 
 def values_of(town: Township, words: str) -> list[CheckedValue]:
-    return [*verify_text(f"汇报\n{words}", Facts(Scope(town, YEAR))).sentences[-1].values]
+    return [
+        *verify_text(f"汇报\n{words}", ReportFacts(ReportScope(town, YEAR))).sentences[-1].values
+    ]
 
 
 @pytest.mark.parametrize(
@@ -130,8 +132,8 @@ def test_a_typed_number_follows_its_paper(town: Township) -> None:
 
     report, phrase = stored(town, "硬化道路XX公里。"), "硬化道路□公里"
     assert kept("硬化道路8.5公里，修渠2公里。", phrase) == {f"typed.{phrase}": "8.5公里"}
-    assert values_of(town, "硬化道路8500米。")[0].verdict is Verdict.NOT_COMPARED
-    assert values_of(town, "硬化道路8.5公里。")[0].verdict is Verdict.AGREES
+    assert values_of(town, "硬化道路8500米。")[0].verdict is ValueVerdict.NOT_COMPARED
+    assert values_of(town, "硬化道路8.5公里。")[0].verdict is ValueVerdict.AGREES
     assert kept("硬化道路9公里。") == {f"typed.{phrase}": "9公里"}
     assert values_of(town, "硬化道路8.5公里。")[0].is_question
     assert kept("硬化道路9公里。硬化道路3公里。") == {}
@@ -148,7 +150,7 @@ def test_a_typed_number_follows_its_paper(town: Township) -> None:
 def test_values_of_one_sentence_bear_on_each_other(
     town: Township, words: str, asked: list[str]
 ) -> None:
-    differing = [one for one in values_of(town, words) if one.verdict is Verdict.DIFFERS]
+    differing = [one for one in values_of(town, words) if one.verdict is ValueVerdict.DIFFERS]
     assert [one.words for one in differing] == asked
     assert all(one.is_question and "3月3日" in one.message for one in differing)
 
@@ -162,4 +164,9 @@ def test_disputes_beside_deputies_may_be_theirs_or_the_towns(town: Township) -> 
         values_of(town, f"{lead}共化解矛盾纠纷{count}起。")[0].verdict
         for lead, count in (("代表出面，", 2), ("代表出面，", 3), ("代表出面，", 4), ("全镇", 2))
     ]
-    assert verdicts == [Verdict.AGREES, Verdict.AGREES, Verdict.DIFFERS, Verdict.DIFFERS]
+    assert verdicts == [
+        ValueVerdict.AGREES,
+        ValueVerdict.AGREES,
+        ValueVerdict.DIFFERS,
+        ValueVerdict.DIFFERS,
+    ]

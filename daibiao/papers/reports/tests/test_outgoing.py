@@ -9,7 +9,7 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.lib.private_matters import is_private_matter
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet, outgoing_of
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet, outgoing_of
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import review_of
@@ -29,13 +29,18 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
-from daibiao.papers.reports.writing.facts.details import Quoting, text
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.details import QuotingKind, text
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
-from daibiao.papers.reports.writing.stories.repeats import COPY, QUOTATION, Extent, Repeats
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
+from daibiao.papers.reports.writing.stories.repeats import (
+    COPY,
+    QUOTATION,
+    RepeatFinder,
+    RepeatLength,
+)
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion
@@ -70,14 +75,16 @@ def polish(report: Report) -> str:
     ],
 )
 def test_what_counts_as_a_repeat(
-    original: str, extent: Extent, sentence: str, found: list[str]
+    original: str, extent: RepeatLength, sentence: str, found: list[str]
 ) -> None:
-    spans = Repeats([original], extent).spans(sentence)
+    spans = RepeatFinder([original], extent).spans(sentence)
     assert [sentence[start:end] for start, end in spans] == found
 
 
 def test_the_clerks_own_words_for_the_model_pass_the_gate_too() -> None:
-    sheet = Sheet.of_paper(BY_SLUG["summary"], Scope(a_township(), Period.year(2025)))
+    sheet = CurrentFactSheet.of_paper(
+        BY_SLUG["summary"], ReportScope(a_township(), Period.year(2025))
+    )
     sheet.line, sheet.told = "总结，电话13800001234", "多写事例，电话13900005678"
     request = sheet.request(sheet.offers())
     assert [words for words in ("多写事例", "13800001234", "13900005678") if words in request] == [
@@ -86,7 +93,7 @@ def test_the_clerks_own_words_for_the_model_pass_the_gate_too() -> None:
 
 
 def test_a_column_is_held_back_unless_it_is_declared_public() -> None:
-    assert text("remark").quoting is Quoting.CASE
+    assert text("remark").quoting is QuotingKind.CASE
 
 
 @pytest.mark.parametrize(
@@ -102,7 +109,7 @@ def test_an_outcome_with_a_name_is_not_proposed_and_is_masked_when_chosen(report
     an_activity(report.township, "帮吸毒人员马二虎办了低保")
     assert "吸毒" not in request_of(report) + "".join(facts_of(report).values())
     assert "吸毒" not in text_of(drafted(report.township, "summary"))
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     (case,) = (one for one in sheet.cases(sheet.offers()) if "吸毒" in one.words)
     make_sheet(sheet=sheet, by=OPERATOR, cases=[case.mark])
     assert case.warning
@@ -134,7 +141,7 @@ def test_a_title_with_a_name_is_a_case_and_the_mask_is_an_error(report: Report) 
     assert "马二虎" not in polish(report)
     request = request_of(report)
     assert ("养殖场" in request, "三夏工作" in request) == (False, True)
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     (case,) = (one for one in sheet.cases(sheet.offers()) if "养殖场" in one.text)
     make_sheet(sheet=sheet, by=OPERATOR, cases=[case.mark])
     assert "马某某养殖场" in request_of(report)
@@ -151,7 +158,7 @@ def test_a_title_that_was_copied_from_an_opinion_is_a_case(report: Report) -> No
 @pytest.mark.slow
 def test_what_is_listed_as_held_is_not_in_the_request(report: Report) -> None:
     a_suggestion(report.township, "关于修水池的建议", content=Opinion.objects.get().content)
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     (case,) = (c for c in sheet.cases(make_sheet(sheet=sheet, by=OPERATOR)) if "水池的" in c.text)
     offers = make_sheet(sheet=sheet, by=OPERATOR, cases=[case.mark])
     assert "45户吃水困难" in sheet.request(offers)
@@ -178,7 +185,7 @@ def test_correcting_a_record_does_not_release_its_old_words(
 
 @pytest.mark.slow
 def test_an_unticked_fact_goes_nowhere(report: Report) -> None:
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     (tour,) = (offer.fact for offer in sheet.offers() if "饮水工程" in offer.fact.text)
     ticked = {offer.fact.key for offer in sheet.offers() if offer.is_taken} - {tour.key}
     make_sheet(sheet=sheet, by=OPERATOR, ticked=ticked)
@@ -200,9 +207,9 @@ def test_a_news_item_leaves_only_once_it_was_read(reading: str, leaves: list[boo
     note.cleared_digest = "" if reading == "none" else note.material_digest
     note.corrections = {"masked": []} if reading == "whole" else {}
     note.save()
-    book = FactBook(Facts(Scope(town, Period.year(2025))))
+    book = FactBook(ReportFacts(ReportScope(town, Period.year(2025))))
     (record,) = book.facts.candidates("inspection")
     keys = (book.key_of(record), book.key_of(record, NEWS))
-    texts = [Outgoing(book, []).text_of(fact) for fact in map(book.fact, keys) if fact]
+    texts = [OutgoingFilter(book, []).text_of(fact) for fact in map(book.fact, keys) if fact]
     assert ["消毒设备" in text for text in texts] == leaves
     assert "吴桂根" not in "".join(texts)

@@ -6,15 +6,15 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.sheet.cases import Case
-from daibiao.papers.reports.writing.sheet.entries import DECLINED, Entry
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
+from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 KEY, NEWS_KEY = "record.opinion.whole@id=1", "record.opinion.news@id=1"
-CASE = Case(
+CASE = OutgoingCase(
     key=KEY,
     address=("opinions", 1),
     words="蓄水池渗漏",
@@ -25,7 +25,7 @@ CASE = Case(
     lacks_result=False,
 )
 CONFIRMED = replace(CASE, is_confirmed=True)
-LISTED = Entry(1, KEY)
+LISTED = FactSheetEntry(1, KEY)
 CHOSEN = replace(LISTED, case=CASE.digest)
 
 
@@ -48,7 +48,7 @@ CHOSEN = replace(LISTED, case=CASE.digest)
     ],
 )
 def test_a_case_leaves_only_in_the_words_that_were_chosen(
-    case: Case, entries: list[Entry] | None, this_once: list[str], *, leaves: bool
+    case: OutgoingCase, entries: list[FactSheetEntry] | None, this_once: list[str], *, leaves: bool
 ) -> None:
-    book = FactBook(Facts(Scope(Township(pk=1), Period.year(2025))))
-    assert Outgoing(book, entries, this_once).is_chosen(case) is leaves
+    book = FactBook(ReportFacts(ReportScope(Township(pk=1), Period.year(2025))))
+    assert OutgoingFilter(book, entries, this_once).is_chosen(case) is leaves

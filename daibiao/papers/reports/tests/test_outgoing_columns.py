@@ -14,7 +14,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.text_fields import text_fields
 from daibiao.core.registers.town_texts import rows_of_town, tables_with_texts
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import link_request_of
@@ -24,10 +24,10 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.tests.test_outgoing import polish
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.period_facts import period_facts
 from tests.support.builders import OPERATOR
 from tests.support.every_column import MADE_BY_STEPS, fill_empty_tables, is_typed_text
@@ -79,7 +79,7 @@ def test_no_mark_of_any_column_leaves_unchosen_and_each_chosen_one_does() -> Non
         found = {columns[mark] for one in texts for mark in _MARK.findall(one)}
         return {c for c in found if c in TOPICS or c.partition(".")[2] not in PUBLIC_COLUMNS}
 
-    outside = Outgoing(FactBook(Facts(Scope(town, Period.year(2025)))))
+    outside = OutgoingFilter(FactBook(ReportFacts(ReportScope(town, Period.year(2025)))))
     facts = (
         outside.text_for_links(fact, "", with_case=False) for fact in period_facts(outside.book, {})
     )
@@ -91,7 +91,7 @@ def test_no_mark_of_any_column_leaves_unchosen_and_each_chosen_one_does() -> Non
         requests = [request_of(report), polish(report), link_request_of(report)]
         assert private(*requests) == set()
     assert len(private(*own)) > 4
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     cases = sheet.cases(sheet.offers())
     request = sheet.request(make_sheet(sheet=sheet, by=OPERATOR, cases=[c.mark for c in cases]))
     assert private(request) == private(*(case.words for case in cases))

@@ -6,7 +6,7 @@ from decimal import Decimal
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
@@ -37,7 +37,7 @@ def asked() -> ReportContext:
     return replace(sample_context(), values=values)
 
 
-def left_open(report: Composed) -> list[str]:
+def left_open(report: RenewedText) -> list[str]:
     return [place.text for place in report.open]
 
 

@@ -9,8 +9,8 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, tabbed, town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.congress.models import DeputyReport
 from daibiao.records.events.models import Event, EventKind
 from tests.support.builders import OPERATOR
@@ -19,14 +19,16 @@ __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
 
 
-def filled(scope: Scope, text: str, by: Author | None = OPERATOR) -> str:
-    edits = SubjectColumns(Facts(scope), by).edits(text)
+def filled(scope: ReportScope, text: str, by: Author | None = OPERATOR) -> str:
+    edits = SubjectColumns(ReportFacts(scope), by).edits(text)
     for edit in sorted(edits, key=lambda one: -one.start):
         text = text[: edit.start] + edit.text + text[edit.end :]
     return text
 
 
-def card(scope: Scope, labels: dict[str, str], by: Author | None = OPERATOR) -> dict[str, str]:
+def card(
+    scope: ReportScope, labels: dict[str, str], by: Author | None = OPERATOR
+) -> dict[str, str]:
     text = filled(scope, "\n".join(f"{label}\t__" for label in labels), by)
     return dict(line.split("\t") for line in text.split("\n"))
 
@@ -75,7 +77,7 @@ def test_a_deputys_card(town: Township) -> None:
 
 
 def test_a_homes_card(town: Township) -> None:
-    scope = Scope(town, YEAR, "homes", Home.objects.get(township=town).pk)
+    scope = ReportScope(town, YEAR, "homes", Home.objects.get(township=town).pk)
     Home.objects.filter(township=town).update(area=45)
     expected = {
         "面积": "45",

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.review import blank_at, review
 from daibiao.papers.reports.queries import draft_of_report, wanted
@@ -27,7 +27,7 @@ TYPED = (
 def test_every_span_gets_the_answer_of_the_review() -> None:
     town, period = a_township(), Period.year(2025)
     some_opinions(town, 3)
-    start = Start(township=town, year=2025, period=period, words=SEED)
+    start = ReportStart(township=town, year=2025, period=period, words=SEED)
     renewed = draft_of_report(start_report(start=start, by=OPERATOR))
     draft = Draft((*renewed.paragraphs, *TYPED))
     context = wanted(town, 2025, period, text=draft.text)

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft
-from daibiao.papers.reports.drafts.evidence.proofs import Ground, assess_sentences
+from daibiao.papers.reports.drafts.evidence.proofs import SentenceGround, assess_sentences
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.reader.setting import TownSetting
@@ -113,7 +113,7 @@ def test_sources_are_asked_for_facts_only_and_with_their_sentence() -> None:
 def test_an_invented_event_is_not_proved() -> None:
     values = with_values({"training.sessions": 12}).values
     (sentence,) = assess_sentences("组织代表赴深圳学习考察，举办无人机驾驶培训。", [], values)
-    assert sentence.ground is Ground.RELATED
+    assert sentence.ground is SentenceGround.RELATED
 
 
 def test_a_campaign_is_offered_its_own_participation() -> None:

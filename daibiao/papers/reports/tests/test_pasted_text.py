@@ -8,7 +8,7 @@ from textwrap import wrap
 import pytest
 
 from daibiao.papers.reports.drafts.conversion import draft_of
-from daibiao.papers.reports.drafts.draft import Inset
+from daibiao.papers.reports.drafts.draft import DraftInset
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
@@ -91,5 +91,5 @@ def test_pictures_and_headings_of_word_keep_their_places() -> None:
         compose(text, sample_context(), carried.pictures), carried
     ).paragraphs
     assert (heading.kind, heading.text) == ("heading1", "监督")
-    before = body.pieces[body.pieces.index(Inset("key", 80)) - 1]
+    before = body.pieces[body.pieces.index(DraftInset("key", 80)) - 1]
     assert before == "次，"

@@ -8,7 +8,12 @@ from itertools import combinations
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import Filled, Renderer, parse, placeholders
+from daibiao.papers.reports.writing.sentences.rendering import (
+    Filled,
+    PatternRenderer,
+    parse,
+    placeholders,
+)
 
 FACT = "□"
 BROKEN = re.compile(
@@ -18,7 +23,7 @@ NOT_SENTENCES = {"occasion", "speaker"}
 
 
 @dataclass
-class Blanks(Renderer):
+class Blanks(PatternRenderer):
     """Fills each placeholder with one sign, except the `unknown` ones."""
 
     unknown: frozenset[str] = frozenset()

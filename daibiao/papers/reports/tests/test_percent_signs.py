@@ -7,7 +7,7 @@ import pytest
 from openpyxl import Workbook, load_workbook
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
@@ -16,8 +16,8 @@ from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.form_files import file_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, tabbed, template, town
 from daibiao.papers.reports.tests.test_rows_of_owners import answer
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_village
 
@@ -44,25 +44,27 @@ pytestmark = pytest.mark.django_db
     ],
 )
 def test_a_filled_rate_has_one_sign(town: Township, form: str, filled: str) -> None:
-    scope, text = Scope(town, YEAR), tabbed(f"统计表/{form}")
+    scope, text = ReportScope(town, YEAR), tabbed(f"统计表/{form}")
     paper = text_of(template(scope, text))
     assert paper == text.replace("__", filled)
-    values = [value for one in verify_text(paper, Facts(scope)).sentences for value in one.values]
-    assert Verdict.DIFFERS not in {value.verdict for value in values}
+    values = [
+        value for one in verify_text(paper, ReportFacts(scope)).sentences for value in one.values
+    ]
+    assert ValueVerdict.DIFFERS not in {value.verdict for value in values}
 
 
 def test_the_sign_comes_and_goes_with_a_linked_rate(town: Township) -> None:
     own = {"township": town, "village": a_village(town, "柳湾村"), "received_on": date(2025, 3, 5)}
     Opinion.objects.create(content="路灯不亮", **own)
     Opinion.objects.create(content="水渠堵了", result="closed", resulted_on=date(2025, 3, 9), **own)
-    report = template(Scope(town, YEAR), tabbed("统计表/村|甲项/柳湾村|__"))
+    report = template(ReportScope(town, YEAR), tabbed("统计表/村|甲项/柳湾村|__"))
     for code, filled in (("conclusion_rate", "50%"), ("received", "2")):
         answer(report, {}, {0: f"figure:opinions.{code}"})
         assert text_of(report).endswith(f"柳湾村\t{filled}")
 
 
 def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
-    report = template(Scope(town, YEAR), tabbed("统计表/项目|数量/甲项|__"))
+    report = template(ReportScope(town, YEAR), tabbed("统计表/项目|数量/甲项|__"))
     chosen = {table_of(report).rows[0].span: f"{OPERAND}sessions.attendance_rate"}
     answers = TableAnswers(version=report.version, chosen=chosen)
     take_answers(report=report, answers=answers, by=OPERATOR)
@@ -71,7 +73,7 @@ def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
 
 def test_a_renewed_rate_has_its_sign(town: Township) -> None:
     last_year = tabbed("2024年统计表/项目|数量/人代会出席率|90/代表之家村级覆盖率|40%")
-    renewed, _ = renew_for(Scope(town, YEAR), 2025, last_year)
+    renewed, _ = renew_for(ReportScope(town, YEAR), 2025, last_year)
     assert renewed.text.endswith(tabbed("人代会出席率|100%/代表之家村级覆盖率|50%"))
 
 

@@ -6,7 +6,7 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.periods import custom_span, spans_of, term_span
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.web.desk.figures.term_review import years_in
 
@@ -32,7 +32,7 @@ def test_a_calendar_year_is_not_offered_twice() -> None:
 
 def test_a_cut_off_day_ends_the_span_and_dates_the_report() -> None:
     span = custom_span(date(2025, 3, 1), date(2025, 8, 31)).cut(date(2025, 8, 20))
-    time_words = scope_words(Scope(Township(name="青山镇"), span.period))
+    time_words = scope_words(ReportScope(Township(name="青山镇"), span.period))
     assert (time_words["since"], time_words["day"]) == ("2025年3月1日以来", "2025年8月20日")
     assert time_words["stretch"] == "2025年3月1日至2025年8月20日"
     with pytest.raises(ValueError, match="ends before"):
@@ -41,7 +41,7 @@ def test_a_cut_off_day_ends_the_span_and_dates_the_report() -> None:
 
 def test_a_term_is_reported_on_as_a_whole() -> None:
     span = term_span(18, Period(date(2021, 12, 1), date(2026, 11, 30)))
-    time_words = scope_words(Scope(Township(name="青山镇"), span.period))
+    time_words = scope_words(ReportScope(Township(name="青山镇"), span.period))
     assert (span.name, time_words["title"], time_words["since"]) == (
         "第十八届任期",
         "2021—2026年",

@@ -14,8 +14,8 @@ from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, Link
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.tests.drafting import a_suggestion
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.records.activities.models.activities import Activity, ActivityKind
 from daibiao.records.events.models import Event, EventKind
@@ -47,7 +47,7 @@ def town() -> Township:
 
 
 def request_for(town: Township, paper: str, choice: LinkChoice = NO_CHOICE) -> LinkRequest:
-    facts = Facts(Scope(town, Period.year(2025)))
+    facts = ReportFacts(ReportScope(town, Period.year(2025)))
     return verify_text(f"工作总结\n{paper}", facts).linking.request(choice)
 
 

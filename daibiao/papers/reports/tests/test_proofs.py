@@ -1,7 +1,11 @@
 """Behind each sentence stands a figure, or it is marked as what nobody counted."""
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.papers.reports.drafts.evidence.proofs import Ground, _subjects, assess_sentences
+from daibiao.papers.reports.drafts.evidence.proofs import (
+    SentenceGround,
+    _subjects,
+    assess_sentences,
+)
 from daibiao.papers.reports.values import FigureValue
 
 TEXT = """一、工作情况
@@ -19,11 +23,11 @@ VALUES = {
 def test_a_sentence_is_proved_or_marked() -> None:
     proved = list(assess_sentences(TEXT, [(TEXT.index("12"), "training.sessions")], VALUES))
     assert [(sentence.quote[:4], sentence.ground, sentence.figures) for sentence in proved] == [
-        ("党委召开", Ground.RELATED, ("party.special_meetings",)),
-        ("组织培训", Ground.PROVED, ("training.sessions",)),
-        ("代表工作", Ground.CLAIM, ("training.sessions",)),
-        ("会风很好", Ground.CLAIM, ()),
-        ("继续走访", Ground.PLAN, ("visits.household_visits",)),
+        ("党委召开", SentenceGround.RELATED, ("party.special_meetings",)),
+        ("组织培训", SentenceGround.PROVED, ("training.sessions",)),
+        ("代表工作", SentenceGround.CLAIM, ("training.sessions",)),
+        ("会风很好", SentenceGround.CLAIM, ()),
+        ("继续走访", SentenceGround.PLAN, ("visits.household_visits",)),
     ]
 
 

@@ -7,11 +7,11 @@ import pytest
 
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import ChoiceSource
-from daibiao.papers.reports.reader.setting import Frame, TownSetting
-from daibiao.papers.reports.reader.sittings import Sitting
+from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
+from daibiao.papers.reports.reader.sittings import NamedSession
 from daibiao.text.prose.lexicon.vocabulary import Named, NameIndex
 
 TITLE = "青山镇2026年人大工作总结\n"
@@ -27,26 +27,26 @@ TOWN = TownSetting(
         }
     ),
     sittings=(
-        Sitting(18, 1, date(2021, 12, 20), 1),
-        Sitting(18, 7, date(2026, 3, 4), 7),
-        Sitting(18, 8, date(2026, 9, 7), 8),
+        NamedSession(18, 1, date(2021, 12, 20), 1),
+        NamedSession(18, 7, date(2026, 3, 4), 7),
+        NamedSession(18, 8, date(2026, 9, 7), 8),
     ),
     chair="苏文海",
     term_began=date(2021, 12, 20),
     period=Period.year(2026),
-    frame=Frame(year=2026),
+    frame=CountedYears(year=2026),
 )
 OF_A_DEPUTY = replace(TOWN, subject=Subject(SubjectKind.DEPUTY, 6), subject_name="田凤莲")
-OF_A_TERM = replace(TOWN, frame=Frame(year=2026, years=(2022, 2026)))
+OF_A_TERM = replace(TOWN, frame=CountedYears(year=2026, years=(2022, 2026)))
 SHARE = "@against=share_of."
 
 
-def shown(binding: Binding) -> str:
+def shown(binding: NumberBinding) -> str:
     """Return a settled code as it is, a highlighted one behind ?, and - for any other."""
     return binding.figure or (f"?{binding.best}" if binding.is_likely else "-")
 
 
-def last_of(text: str, town: TownSetting = TOWN) -> Binding:
+def last_of(text: str, town: TownSetting = TOWN) -> NumberBinding:
     return name_figures(TITLE + text, town)[-1]
 
 

@@ -8,11 +8,11 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.periods import Period
 from daibiao.papers.reports import actions
-from daibiao.papers.reports.actions import Gone, NoNumber, VersionedSpan
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.actions import NoNumber, TargetGone, VersionedSpan
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.serialization import NoDraft
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from tests.support.builders import OPERATOR, a_township, a_training
@@ -33,7 +33,7 @@ def town() -> Township:
 @pytest.fixture
 def report(town: Township) -> Report:
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
-    start = Start(township=town, year=2025, period=period, words=PAST)
+    start = ReportStart(township=town, year=2025, period=period, words=PAST)
     return start_report(start=start, by=OPERATOR)
 
 
@@ -72,7 +72,7 @@ def test_report_actions_need_write_permission(report: Report) -> None:
             write()
     assert fresh(report).version == 1
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
-    start = Start(township=report.township, year=2025, period=period, words=PAST)
+    start = ReportStart(township=report.township, year=2025, period=period, words=PAST)
     with pytest.raises(NotAllowed):
         start_report(start=start, by=STRANGER)
 
@@ -81,9 +81,9 @@ def test_concurrent_write_raises_a_conflict(report: Report) -> None:
     mine, theirs = fresh(report), fresh(report)
     first = Draft((Paragraph("title", ("甲",)),))
     actions.save_text(report=theirs, version=1, draft=first, by=OPERATOR)
-    with pytest.raises(Conflict, match="改过这份报告"):
+    with pytest.raises(DraftConflict, match="改过这份报告"):
         actions.save_text(report=mine, version=1, draft=first, by=OPERATOR)
-    with pytest.raises(Conflict):
+    with pytest.raises(DraftConflict):
         actions.save_text(report=fresh(report), version=1, draft=first, by=OPERATOR)
     assert text(report) == "甲"
     assert fresh(report).name == "甲"
@@ -112,18 +112,18 @@ def test_one_click_fix_can_be_applied_and_undone(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.mend(report=report, version=1, identity=remark.identity, by=OPERATOR)
     assert "部署学习" in text(report)
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         actions.mend(report=fresh(report), version=2, identity=remark.identity, by=OPERATOR)
     actions.take_back(report=fresh(report), version=2, by=OPERATOR)
     assert "布署学习" in text(report)
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         actions.take_back(report=fresh(report), version=3, by=OPERATOR)
 
 
 def test_fix_from_a_stale_page_changes_nothing(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.save_text(report=report, version=1, draft=draft_of_report(report), by=OPERATOR)
-    with pytest.raises(Conflict):
+    with pytest.raises(DraftConflict):
         actions.mend(report=fresh(report), version=1, identity=remark.identity, by=OPERATOR)
 
 
@@ -159,11 +159,11 @@ def test_a_rate_without_a_base_fills_nothing(report: Report) -> None:
 
 
 def test_a_place_that_is_not_there_is_not_bound(report: Report) -> None:
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         actions.bind_place(
             report=report, place=VersionedSpan(1, 0, 2), code="training.sessions", by=OPERATOR
         )
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         actions.unbind(report=report, place=VersionedSpan(1, -1, -1), by=OPERATOR)
 
 
@@ -189,7 +189,7 @@ def test_a_finding_is_kept_with_a_reason_only(report: Report) -> None:
     assert remark.identity not in {r.identity for r in review_of(report).heeded}
     actions.heed_finding(report=report, identity=remark.identity, by=OPERATOR)
     assert remark.identity in {r.identity for r in review_of(report).heeded}
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         actions.keep_finding(report=report, identity="nix", reason="因为", by=OPERATOR)
 
 

@@ -11,7 +11,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.template_places import load_places
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
 from daibiao.papers.reports.filling.rescoping import (
     links_for,
@@ -20,14 +20,14 @@ from daibiao.papers.reports.filling.rescoping import (
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.filling.value_table import SUGGESTED
-from daibiao.papers.reports.links import Link, Linker, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]
@@ -36,7 +36,7 @@ RECEIVED = "suggestions.received"
 OWN_REPORT = "述职报告\n报告人：{}\n我领衔提出建议{}件。全镇共有镇人大代表{}名。我捐款XX元。"
 
 
-def rescoped(report: Report, scope: Scope) -> str:
+def rescoped(report: Report, scope: ReportScope) -> str:
     rescope_report(report=report, version=report.version, scope=scope, by=OPERATOR)
     return text_of(report)
 
@@ -44,16 +44,16 @@ def rescoped(report: Report, scope: Scope) -> str:
 @pytest.mark.slow
 def test_another_period_fills_the_blanks_anew_and_leaves_what_was_written(town: Township) -> None:
     text = "总结\n收到代表建议{}件。召开人代会2次。"
-    report = template(Scope(town, YEAR), text.format("XX"))
+    report = template(ReportScope(town, YEAR), text.format("XX"))
     assert text_of(report) == text.format(4)
-    assert rescoped(report, Scope(town, first_half(2025))) == text.format(3)
-    assert rescoped(report, Scope(town, Period.year(2024))) == text.format(2)
-    assert (report.year, Scope.of_report(report).period) == (2024, Period.year(2024))
-    with pytest.raises(Conflict):
-        rescope_report(report=report, version=0, scope=Scope(town, YEAR), by=OPERATOR)
+    assert rescoped(report, ReportScope(town, first_half(2025))) == text.format(3)
+    assert rescoped(report, ReportScope(town, Period.year(2024))) == text.format(2)
+    assert (report.year, ReportScope.of_report(report).period) == (2024, Period.year(2024))
+    with pytest.raises(DraftConflict):
+        rescope_report(report=report, version=0, scope=ReportScope(town, YEAR), by=OPERATOR)
     report.form = "presidium"
     with pytest.raises(Refused, match="另填一份"):
-        rescoped(report, Scope(town, YEAR))
+        rescoped(report, ReportScope(town, YEAR))
 
 
 @pytest.mark.slow
@@ -72,26 +72,27 @@ def test_each_deputy_gets_a_paper_with_the_unknown_left_open(town: Township) -> 
     scope = of_deputy(town, "周林")
     report = template(scope, OWN_REPORT.format("XXX", "XX", "XX"))
     stored = load_links(report.links), load_places(report.places)
-    papers = SettledPaper(draft_of_report(report), Facts(scope), *stored).papers()
+    papers = SettledPaper(draft_of_report(report), ReportFacts(scope), *stored).papers()
     assert {one.file_name: (one.draft.text, one.open_words()) for one in papers} == {
         name: (OWN_REPORT.format(name, count, 3), ["我捐款XX元"])
         for name, count in (("周林", 2), ("吴梅", 1), ("郑兰", 1))
     }
     with pytest.raises(Refused, match="写谁"):
-        SettledPaper(draft_of_report(report), Facts(Scope(town, YEAR)))
+        SettledPaper(draft_of_report(report), ReportFacts(ReportScope(town, YEAR)))
 
 
 @pytest.mark.slow
 def test_a_groups_name_is_a_blank_again_for_the_next_group(town: Township) -> None:
     first, second = Group.objects.filter(township=town).order_by("pk")
-    report = template(Scope(town, YEAR, "groups", first.pk), "XX代表小组总结\n提出建议XX件。")
+    report = template(ReportScope(town, YEAR, "groups", first.pk), "XX代表小组总结\n提出建议XX件。")
     answers = TableAnswers(
         version=report.version, chosen={table_of(report).rows[0].span: SUGGESTED}
     )
     take_answers(report=report, answers=answers, by=OPERATOR)
     assert text_of(report) == "第一代表小组总结\n提出建议3件。"
     assert (
-        rescoped(report, Scope(town, YEAR, "groups", second.pk)) == "XX代表小组总结\n提出建议1件。"
+        rescoped(report, ReportScope(town, YEAR, "groups", second.pk))
+        == "XX代表小组总结\n提出建议1件。"
     )
 
 
@@ -110,7 +111,7 @@ def test_the_former_deputys_name_brings_none_of_his_numbers(town: Township) -> N
 
 def test_a_blank_that_one_deputy_leaves_open_is_counted_for_each(town: Township) -> None:
     draft = draft_as_written("述职报告\n我领衔提出建议XX件。", NO_STRUCTURE, str)
-    papers = SettledPaper(draft, Facts(of_deputy(town, "周林"))).papers()
+    papers = SettledPaper(draft, ReportFacts(of_deputy(town, "周林"))).papers()
     assert [one.draft.text.rpartition("建议")[2] for one in papers] == ["XX件。", "1件。", "1件。"]
 
 
@@ -147,9 +148,9 @@ def test_a_link_follows_the_subject_or_lapses(
     before: int | None, after: int | None, key: str, moved: str | None
 ) -> None:
     scopes = (
-        Scope(Township(pk=100), YEAR, *(("deputies", 100 + row) if row else ()))
+        ReportScope(Township(pk=100), YEAR, *(("deputies", 100 + row) if row else ()))
         for row in (before, after)
     )
-    links = {"value": Link(Linker.MODEL, (Operand(key),)), "no record": Link(Linker.CLERK)}
-    followed = {"value": Link(Linker.MODEL, (Operand(moved),))} if moved else {}
-    assert links_for(links, *scopes) == followed | {"no record": Link(Linker.CLERK)}
+    links = {"value": Link(LinkAuthor.MODEL, (Operand(key),)), "no record": Link(LinkAuthor.CLERK)}
+    followed = {"value": Link(LinkAuthor.MODEL, (Operand(moved),))} if moved else {}
+    assert links_for(links, *scopes) == followed | {"no record": Link(LinkAuthor.CLERK)}

@@ -3,7 +3,7 @@ from dataclasses import replace
 from daibiao.papers.reports.drafts.chip_values import refresh_chips, verify_chips
 from daibiao.papers.reports.drafts.conversion import chip_and_unit, draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.papers.reports.drafts.review import Review, open_places, review
+from daibiao.papers.reports.drafts.review import DraftReview, open_places, review
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.review_context import context_with_trainings
 from daibiao.papers.reports.uploads.renewing.compose import compose
@@ -32,7 +32,7 @@ def body(*pieces: str | Chip) -> Draft:
     return Draft((Paragraph("body", pieces),))
 
 
-def quotes(looked_at: Review) -> list[str]:
+def quotes(looked_at: DraftReview) -> list[str]:
     return [remark.finding.quote for remark in looked_at.heeded]
 
 

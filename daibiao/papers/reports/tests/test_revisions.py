@@ -5,11 +5,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.papers.reports.assistant.revisions.chip_restore import (
-    Revision,
+    RevisedParagraph,
     apply_revisions,
     relink,
 )
-from daibiao.papers.reports.assistant.revisions.comparison import Change, compare, lines_of
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange, compare, lines_of
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
 
 LINES = (
@@ -21,7 +21,7 @@ LINES = (
 DRAFT = Draft(tuple(Paragraph("body", read_line(line)) for line in LINES))
 
 
-def returned(text: str, draft: Draft = DRAFT) -> tuple[Draft, list[Revision]]:
+def returned(text: str, draft: Draft = DRAFT) -> tuple[Draft, list[RevisedParagraph]]:
     revisions = relink(draft, compare(lines_of(DRAFT.text), lines_of(text), draft).changes)
     return apply_revisions(draft, revisions), revisions
 
@@ -124,5 +124,5 @@ def test_user_sentence_follows_a_move_and_conflicts_with_a_deletion() -> None:
     ],
 )
 def test_a_true_form_of_a_number_is_no_change(text: str, said: str) -> None:
-    (revision,) = relink(DRAFT, [Change(index=2, text=text)])
+    (revision,) = relink(DRAFT, [ParagraphChange(index=2, text=text)])
     assert chips(Draft((revision.paragraph,)))["b.people"] == said

@@ -21,8 +21,8 @@ from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
 from daibiao.papers.reports.writing.facts.owner_codes import code_for, without_owner
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village
 
@@ -53,7 +53,7 @@ def recorded_town(module_transaction: None) -> Township:
     return town
 
 
-def started(scope: Scope, text: str) -> Report:
+def started(scope: ReportScope, text: str) -> Report:
     return template(scope, tabbed(text))
 
 
@@ -111,14 +111,14 @@ def test_a_code_is_narrowed_to_a_village_and_back(code: str, of_village: str) ->
 
 def test_a_groups_row_is_offered_its_own_numbers_alone(town: Township) -> None:
     form = "统计表/小组|代表人数||/|小计|男|女/第一代表小组|__|__|__/第二代表小组|__|__|__"
-    rows = table_of(by_hand(started(Scope(town, YEAR), form))).rows
+    rows = table_of(by_hand(started(ReportScope(town, YEAR), form))).rows
     firsts = ["".join(offer.words for offer in row.offers[:1]) for row in rows]
     assert firsts[:4] == ["2", "1", "1", "1"]
     assert all("@of=group." in one.link.operands[0].key for row in rows for one in row.offers)
 
 
 def test_a_column_is_linked_for_each_row_and_summed(town: Township) -> None:
-    report = by_hand(started(Scope(town, YEAR), "统计表/村|甲项/柳湾村|__/上堡村|__/合计|__"))
+    report = by_hand(started(ReportScope(town, YEAR), "统计表/村|甲项/柳湾村|__/上堡村|__/合计|__"))
     answer(report, {}, dict.fromkeys((0, 1), "figure:opinions.received"))
     assert text_of(report).endswith(tabbed("柳湾村|3/上堡村|1/合计|4"))
     for link in ("figure:sessions.held", "column:sex"):
@@ -134,7 +134,7 @@ def test_each_card_has_its_own_values_and_those_typed_for_all(town: Township) ->
     answer(report, {2: "木工", 3: "十八届"}, {})
     answer(report, {}, {3: "all"})
     stored = (load_links(report.links), load_places(report.places), OPERATOR)
-    papers = SettledPaper(draft_of_report(report), Facts(scope), *stored).papers()
+    papers = SettledPaper(draft_of_report(report), ReportFacts(scope), *stored).papers()
     assert {one.file_name: (one.draft.text, one.open_words()) for one in papers} == {
         name: (tabbed(f"代表登记卡/姓名|{name}|性别|{rest}件。"), still_open)
         for name, rest, still_open in (
@@ -159,5 +159,5 @@ def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township)
 
 
 def test_a_blank_behind_the_towns_label_gets_its_name(town: Township) -> None:
-    report = started(Scope(town, YEAR), "调查表/乡镇名称：______  单位：______")
+    report = started(ReportScope(town, YEAR), "调查表/乡镇名称：______  单位：______")
     assert text_of(report).endswith("乡镇名称：青山镇  单位：______")

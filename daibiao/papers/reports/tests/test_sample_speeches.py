@@ -8,7 +8,7 @@ from daibiao.core.places.models import ReportYear
 from daibiao.core.places.queries import period_of
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.signing.overlap import shared_share
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from tests.support.towns import Imported
@@ -25,7 +25,7 @@ def test_speeches_share_little_hold_few_numbers_and_quote_opinions(
     speeches = []
     for town in (imported.here for imported in sample_towns.values()):
         year = ReportYear.objects.filter(township=town).latest("year").year
-        draft = draft_paper(BY_SLUG["presidium"], Scope(town, period_of(town, year))).draft
+        draft = draft_paper(BY_SLUG["presidium"], ReportScope(town, period_of(town, year))).draft
         quoted = [p for p in draft.chips if "closed_opinion.story_problem" in p.chip.code]
         assert len(quoted) >= 2
         spoken = "\n".join(p.text for p in draft.paragraphs[: table_start(draft)])

@@ -5,7 +5,7 @@ from datetime import date
 
 from daibiao.papers.reports.reader.sittings import parse_sittings
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import Composed, compose
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 
 TITLE = "青山镇2024年人大工作总结\n"
 HELD = (
@@ -14,7 +14,7 @@ HELD = (
 )
 
 
-def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> Composed:
+def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> RenewedText:
     wanted_then = sample_context()
     return compose(
         TITLE + text,
@@ -27,7 +27,7 @@ def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> Composed:
     )
 
 
-def asked(report: Composed) -> bool:
+def asked(report: RenewedText) -> bool:
     quotes = [finding.quote for finding in report.findings if finding.code == "R001"]
     return any("次会议" in quote for quote in (*quotes, *(place.text for place in report.open)))
 

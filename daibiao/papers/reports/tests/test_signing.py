@@ -12,7 +12,7 @@ from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh, save_text
 from daibiao.papers.reports.drafts.serialization import from_lines
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, wanted
 from daibiao.papers.reports.signing.editions import (
@@ -163,7 +163,7 @@ def test_last_editor_cannot_sign_when_two_signers_are_required(
 def test_a_text_that_changed_meanwhile_is_not_signed_unseen(report: Report) -> None:
     seen = report.version
     rewrite(report, "现场观摩7次", "现场观摩8次")
-    with pytest.raises(Conflict):
+    with pytest.raises(DraftConflict):
         sign_off(report=report, wish=SignOff(version=seen, source="记录"), by=OPERATOR)
 
 

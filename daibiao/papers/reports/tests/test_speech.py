@@ -21,7 +21,7 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject
@@ -49,7 +49,7 @@ def a_closed_opinion(town: Township, topic: str, content: str, **values: Any) ->
 
 def answer(town: Township, report: Report | None = None, **answers: str) -> None:
     values = {f"year.{question}": words for question, words in answers.items()}
-    codes = state_facts(scope=Scope(town, Period.year(2025)), values=values, by=OPERATOR)
+    codes = state_facts(scope=ReportScope(town, Period.year(2025)), values=values, by=OPERATOR)
     if report:
         take_in_statements(report=report, codes=codes, by=OPERATOR)
 
@@ -149,7 +149,7 @@ def test_a_first_session_hears_the_outgoing_presidium(town: Township) -> None:
 def test_a_list_that_she_states_becomes_a_sentence() -> None:
     town = a_township()
     values = {"special_reports.heard": "2", "event.reports_heard": "安全生产、耕地保护"}
-    state_facts(scope=Scope(town, Period.year(2025)), values=values, by=OPERATOR)
+    state_facts(scope=ReportScope(town, Period.year(2025)), values=values, by=OPERATOR)
     assert "专项工作报告2项。听取审议的内容有安全生产、耕地保护。" in text_of(drafted(town))
 
 
@@ -159,7 +159,7 @@ def test_a_deputy_tells_of_own_deeds_and_ends_in_own_words(town: Township) -> No
     a_closed_opinion(town, "health", "卫生室的降压药常常断货", deputy=deputy, answer="药品已补齐")
     withdrawn = a_suggestion(town, "关于改造卫生室的建议", replied_on=None, result_class="")
     Suggestion.objects.filter(pk=withdrawn.pk).update(lead=deputy, fate="withdrawn")
-    scope = Scope(town, Period.year(2025), "deputies", deputy.pk)
+    scope = ReportScope(town, Period.year(2025), "deputies", deputy.pk)
     values = {f"{scope.deputy_prefix}intention": "明年我想办一次义诊"}
     state_facts(scope=scope, values=values, by=OPERATOR)
     text = text_of(drafted(town, "deputy", row=deputy.pk))
@@ -216,7 +216,7 @@ def test_the_heading_of_a_highlight_runs_into_its_text(
 def test_a_briefing_proposes_the_plans_of_which_the_town_has_records(town: Township) -> None:
     assert "帮扶计划" not in text_of(drafted(town, "briefing"))
     stated = {"bulletins.written": "4", "households.linked": "30"}
-    state_facts(scope=Scope(town, Period.year(2025)), values=stated, by=OPERATOR)
+    state_facts(scope=ReportScope(town, Period.year(2025)), values=stated, by=OPERATOR)
     briefing = text_of(drafted(town, "briefing"))
     assert all(words in briefing for words in ("把宣传引导做得更细", "年度帮扶计划"))
     assert "把宣传引导做得更细" not in text_of(drafted(town))

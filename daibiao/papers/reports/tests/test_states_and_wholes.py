@@ -6,13 +6,17 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.assistant.returned_texts import Origin, apply_changes, compare_pasted
+from daibiao.papers.reports.assistant.returned_texts import (
+    TextOrigin,
+    apply_changes,
+    compare_pasted,
+)
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import a_cited_report, answered, facts_of, problems
 from daibiao.papers.reports.tests.drafting import drafted, text_of
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.incoming import parse_lines
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township
@@ -52,7 +56,7 @@ def test_a_roster_of_one_level_is_not_called_all_levels(town: Township) -> None:
 
 def test_a_half_year_does_not_take_the_years_pride(town: Township) -> None:
     values = {"year.pride": "产业路12月通了车"}
-    state_facts(scope=Scope(town, Period.year(2025)), values=values, by=OPERATOR)
+    state_facts(scope=ReportScope(town, Period.year(2025)), values=values, by=OPERATOR)
     assert "通了车" in text_of(drafted(town, "summary"))
     assert "通了车" not in text_of(drafted(town, "half-year"))
 
@@ -80,7 +84,7 @@ def test_the_levels_of_an_adopted_answer_outlast_a_revised_part(town: Township) 
         "二、联系群众\n接待群众298人次。［<298>］"
     )
     answered(report, f"{parts}\n存在的不足\n监督还不够紧。")
-    changes = compare_pasted(report, f"一、依法开展监督\n{tour}大家很认真。", Origin()).changes
+    changes = compare_pasted(report, f"一、依法开展监督\n{tour}大家很认真。", TextOrigin()).changes
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
     headings = [(p.level, p.text[:4]) for p in draft_of_report(report).paragraphs if p.level]
     assert headings == [(1, "2025"), (2, "一、依法"), (2, "二、联系"), (1, "存在的不")]

@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
-from daibiao.papers.reports.actions import Gone, refresh, settle_notes
+from daibiao.papers.reports.actions import TargetGone, refresh, settle_notes
 from daibiao.papers.reports.editing.from_records.gaps import unwritten_stars
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -23,8 +23,8 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.writing.facts import phrases
 from daibiao.papers.reports.writing.facts.material import NamesResident, save_note, save_story
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.stories.achievements import is_shown_done
 from daibiao.papers.reports.writing.stories.hints import hints_in
 from daibiao.papers.reports.writing.stories.story import UNSEEN, WHOLE, set_parts, story_of
@@ -240,7 +240,7 @@ def test_a_press_confirms_no_words_that_came_after_it_was_shown(opinion: Opinion
     (shown,) = review_of(report).unseen_cases
     Opinion.objects.update(answer="已经重新栽了界石。")
     refresh(report=report, version=report.version, by=OPERATOR)
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         settle_notes(report=report, identities=[shown.identity], by=OPERATOR)
 
 
@@ -320,7 +320,9 @@ def test_a_star_that_cannot_be_written_is_listed_with_its_reason(opinion: Opinio
         report = drafted(town)
         return [
             why
-            for _, why in unwritten_stars(draft_of_report(report), Facts(Scope.of_report(report)))
+            for _, why in unwritten_stars(
+                draft_of_report(report), ReportFacts(ReportScope.of_report(report))
+            )
         ]
 
     Opinion.objects.update(deputy=None, village=None, topic="")

@@ -18,11 +18,11 @@ from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
 from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.uploads.renewing.compose import Composed
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import apply_edits
 from daibiao.papers.reports.uploads.renewing.numbers import number_edit
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.households.models import Household, Visit
@@ -51,7 +51,7 @@ def town(db: None) -> Township:
     return a_township()
 
 
-def renew(town: Township, text: str) -> Composed:
+def renew(town: Township, text: str) -> RenewedText:
     return renew_text(town, 2025, YEAR, text)[0]
 
 
@@ -192,7 +192,7 @@ def test_subsidies_for_a_session_leave_out_those_for_other_work(town: Township) 
 def test_an_inspection_of_something_else_is_none_of_key_projects(town: Township) -> None:
     for title, is_exact in (("重点项目建设进度", True), ("视察学校食堂", False)):
         Inspection.objects.create(event=add_event(town, EventKind.INSPECTION, title), kind="tour")
-        facts, code = Facts(Scope(town, YEAR)), "inspections.tours@among=key_projects"
+        facts, code = ReportFacts(ReportScope(town, YEAR)), "inspections.tours@among=key_projects"
         assert (facts.assessed(code).value, not facts.assessed(code).gaps) == (1, is_exact)
 
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
@@ -15,7 +15,7 @@ from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 
 
 def paper(town: Township, words: str, **more: Any) -> Report:
-    return template(Scope(town, YEAR), TITLE + words, **more)
+    return template(ReportScope(town, YEAR), TITLE + words, **more)
 
 
 def rows(report: Report) -> list[ValueRow]:
@@ -118,7 +118,7 @@ def test_a_blank_is_left_as_it_is_and_opened_again(town: Township) -> None:
 
 
 def test_last_years_number_is_kept_without_its_mark(town: Township) -> None:
-    report = template(Scope(town, YEAR), "青山镇2024年人大工作总结\n共有水渠12公里。")
+    report = template(ReportScope(town, YEAR), "青山镇2024年人大工作总结\n共有水渠12公里。")
     (row,) = (row for row in rows(report) if row.is_marked)
     with pytest.raises(RowGone):
         press(report, left=[row.span])
@@ -142,7 +142,7 @@ def test_an_answer_that_does_not_fit_its_row_changes_nothing(town: Township) -> 
         with pytest.raises(RowGone):
             press(report, **answers)
     stale = TableAnswers(version=report.version - 1, typed={blank: "5"})
-    with pytest.raises(Conflict):
+    with pytest.raises(DraftConflict):
         take_answers(report=report, answers=stale, by=OPERATOR)
     assert text_of(report) == f"{TITLE}新修水渠XX公里。有镇人大代表3名。"
 
@@ -169,7 +169,7 @@ def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> N
 
 def test_keeping_a_borrowed_name_takes_last_years_mark_off_its_sentence(town: Township) -> None:
     words = "青山镇2024年人大工作总结\n5月，开展了“夜访百家”活动。6月，代表们视察了水库。"
-    report = template(Scope(town, YEAR), words)
+    report = template(ReportScope(town, YEAR), words)
     before = text_of(report)
     mark = "【去年的事，请核】"
     assert before.count(mark) == 2

@@ -10,8 +10,8 @@ from daibiao.figures.basis import Basis
 from daibiao.figures.needs import Cause
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.filling.rescoping import state_total
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_session, a_township
 
@@ -33,7 +33,7 @@ def test_a_term_adds_up_its_years(states: tuple[tuple[int, int | None], ...]) ->
             days = Period.year(year)
             state_total(town=town.pk, code=CODE, days=days, value=Decimal(stated), by=OPERATOR)
 
-    total = Facts(Scope(town, TERM)).assessed(CODE)
+    total = ReportFacts(ReportScope(town, TERM)).assessed(CODE)
 
     missing = [year for year, state in zip(YEARS, states, strict=True) if state == (0, None)]
     named = "".join(gap.reason for gap in total.gaps if gap.cause is Cause.MISSING_YEARS)
@@ -63,7 +63,7 @@ def test_a_query_lacks_only_the_years_that_it_asks_for(
     for day in (date(2025, 3, 5), date(2026, 3, 5)):
         session = a_session(town, day).event
         Suggestion.objects.create(township=town, received_on=day, title="建议", session=session)
-    facts, code = Facts(Scope(town, TERM)), f"query.suggestions@{condition}"
+    facts, code = ReportFacts(ReportScope(town, TERM)), f"query.suggestions@{condition}"
 
     total = facts.assessed(code)
 

@@ -14,7 +14,7 @@ from daibiao.papers.reports.assistant.revisions.text_comparison import (
     split_off_tables,
 )
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
+from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
 from daibiao.papers.reports.writing.sheet.incoming import parse_lines, without_citations
 from daibiao.text.documents.outline import is_heading
 from tests.support.shared_samples import SAMPLES
@@ -123,14 +123,14 @@ def test_a_whole_answer_to_an_order_for_one_part_is_not_put_into_that_part() -> 
 @pytest.mark.parametrize("name", SPEECHES)
 def test_no_line_of_a_true_speech_is_taken_for_a_remark(name: str) -> None:
     assert [
-        line.text for line in parse_lines(SPEECHES[name]) if line.voice is not Voice.PAPER
+        line.text for line in parse_lines(SPEECHES[name]) if line.voice is not LineVoice.PAPER
     ] == []
 
 
 @pytest.mark.parametrize("close", ["请各位选民评议。", "以上报告，请予评议。"])
 def test_the_close_of_a_deputys_report_is_part_of_it(close: str) -> None:
     lines = parse_lines(f"一、履职情况\n我提出建议2件。［3］\n{close}")
-    assert [line.voice for line in lines] == [Voice.PAPER] * 3
+    assert [line.voice for line in lines] == [LineVoice.PAPER] * 3
 
 
 def test_an_answer_in_two_messages_gives_the_whole_at_whichever_heading_it_is_cut() -> None:

@@ -7,13 +7,17 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import Gone, mend_all
-from daibiao.papers.reports.filling.file_purpose import Purpose, purpose_of, unnamed_subject_kind
+from daibiao.papers.reports.actions import TargetGone, mend_all
+from daibiao.papers.reports.filling.file_purpose import (
+    FilePurpose,
+    purpose_of,
+    unnamed_subject_kind,
+)
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]
@@ -22,17 +26,17 @@ __all__ = ["recorded_town", "town"]
 @pytest.mark.parametrize(
     ("text", "purpose"),
     [
-        ("工作总结\n收到建议XX件。", Purpose.FILL),
-        ("XX镇工作总结\n依法履职。", Purpose.FILL),
-        ("统计表\n项目\t数量\n建议\t__", Purpose.FILL),
-        ("青山镇2024年工作总结\n收到建议9件。", Purpose.RENEW),
-        ("双河镇人大2025年工作总结\n收到建议9件。", Purpose.RENEW),
-        ("青山镇2025年工作总结\n收到建议9件。", Purpose.CHECK),
-        ("青山镇2025年工作总结\n到双河镇学习1次。", Purpose.CHECK),
-        ("工作总结\n收到建议9件。", Purpose.CHECK),
+        ("工作总结\n收到建议XX件。", FilePurpose.FILL),
+        ("XX镇工作总结\n依法履职。", FilePurpose.FILL),
+        ("统计表\n项目\t数量\n建议\t__", FilePurpose.FILL),
+        ("青山镇2024年工作总结\n收到建议9件。", FilePurpose.RENEW),
+        ("双河镇人大2025年工作总结\n收到建议9件。", FilePurpose.RENEW),
+        ("青山镇2025年工作总结\n收到建议9件。", FilePurpose.CHECK),
+        ("青山镇2025年工作总结\n到双河镇学习1次。", FilePurpose.CHECK),
+        ("工作总结\n收到建议9件。", FilePurpose.CHECK),
     ],
 )
-def test_the_text_says_what_it_needs(text: str, purpose: Purpose) -> None:
+def test_the_text_says_what_it_needs(text: str, purpose: FilePurpose) -> None:
     assert purpose_of(text, 2025, "青山镇") is purpose
 
 
@@ -74,7 +78,7 @@ def test_a_period_is_named_in_a_few_words(last: date, name: str) -> None:
 def test_places_stand_in_the_papers_order_with_spelling_last(
     town: Township, words: str, expected: list[tuple[str, str]]
 ) -> None:
-    report = template(Scope(town, YEAR), TITLE + words)
+    report = template(ReportScope(town, YEAR), TITLE + words)
     todos, text = table_of(report).todos, text_of(report)
     assert [(one.kind, text[slice(*one.spans[0])]) for one in todos] == expected
     assert [one.kind.blocks_signing for one in todos] == [k != "spelling" for k, _ in expected]
@@ -82,9 +86,9 @@ def test_places_stand_in_the_papers_order_with_spelling_last(
 
 @pytest.mark.django_db
 def test_one_edit_mends_the_chosen_spellings_only(town: Township) -> None:
-    report = template(Scope(town, YEAR), f"{TITLE}认真布署，再接再励，周密布署。")
+    report = template(ReportScope(town, YEAR), f"{TITLE}认真布署，再接再励，周密布署。")
     first, _, last = (one.remarks[0].identity for one in table_of(report).todos)
     assert mend_all(report=report, version=report.version, identities=[first, last], by=OPERATOR)
     assert text_of(report) == f"{TITLE}认真部署，再接再励，周密部署。"
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         mend_all(report=report, version=report.version, identities=[first], by=OPERATOR)

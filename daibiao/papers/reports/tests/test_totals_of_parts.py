@@ -14,8 +14,8 @@ from daibiao.figures.subjects import Subject, SubjectKind, rows_of_subject
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.totals.counting import (
     totals_of,
     towns_without_rows,
@@ -32,7 +32,7 @@ TERM = Period(date(2023, 1, 10), YEAR.last)
 
 
 def total(town: Township, period: Period, code: str) -> tuple[object, str]:
-    found = Facts(Scope(town, period)).assessed(code)
+    found = ReportFacts(ReportScope(town, period)).assessed(code)
     return found.value, found.basis
 
 

@@ -9,17 +9,17 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.assistant.revisions.placeholders import with_placeholders
-from daibiao.papers.reports.check_results import Verdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.filling.renewal import renew_for, template_job, with_links
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town
 from daibiao.papers.reports.uploads.reader import UploadedReport
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from tests.support.link_answers import answer_to
 from tests.support.word_templates import parts_of
 
@@ -30,8 +30,8 @@ OTHER_TOWN = "稿子里没有写到青山镇，请看是不是别处的稿子"
 
 
 @pytest.fixture(scope="module")
-def facts(recorded_town: Township) -> Facts:
-    return Facts(Scope(recorded_town, YEAR))
+def facts(recorded_town: Township) -> ReportFacts:
+    return ReportFacts(ReportScope(recorded_town, YEAR))
 
 
 @pytest.mark.parametrize(
@@ -44,11 +44,11 @@ def facts(recorded_town: Township) -> Facts:
     ],
 )
 def test_a_papers_own_body_passes_the_gate(
-    facts: Facts, sentence: str, held: str, sent: str
+    facts: ReportFacts, sentence: str, held: str, sent: str
 ) -> None:
     draft = Draft(tuple(Paragraph(BODY, (line,)) for line in (TITLE, f"召开会议4次。{sentence}")))
     body = UnstoredLinking(draft, facts).request().text.partition("【稿子】")[2]
-    for_revision, _ = with_placeholders(sentence, Outgoing(FactBook(facts), draft=draft))
+    for_revision, _ = with_placeholders(sentence, OutgoingFilter(FactBook(facts), draft=draft))
     assert [words for words in held.split() if words in body + for_revision] == []
     assert "召开会议〔" in body
     assert sent in body
@@ -69,7 +69,7 @@ def states(paper: VerifiedPaper) -> list[tuple[str, str]]:
     ],
 )
 def test_a_paper_of_another_year_or_town_is_noticed(
-    facts: Facts, title: str, notices: tuple[str, ...]
+    facts: ReportFacts, title: str, notices: tuple[str, ...]
 ) -> None:
     assert verify_upload(UploadedReport(f"{title}\n依法履职。"), facts).notices == notices
 
@@ -84,17 +84,19 @@ def test_a_paper_of_another_year_or_town_is_noticed(
     ],
     ids=["characters", "sentences", "one sentence", "empty"],
 )
-def test_a_paper_beyond_the_limits_is_refused(facts: Facts, text: str, why: str) -> None:
+def test_a_paper_beyond_the_limits_is_refused(facts: ReportFacts, text: str, why: str) -> None:
     with pytest.raises(Refused, match=why):
         verify_upload(UploadedReport(text), facts)
 
 
 def test_a_year_without_records_is_refused(recorded_town: Township) -> None:
     with pytest.raises(Refused, match="青山镇2010年还没有台账记录"):
-        verify_upload(UploadedReport("总结"), Facts(Scope(recorded_town, Period.year(2010))))
+        verify_upload(
+            UploadedReport("总结"), ReportFacts(ReportScope(recorded_town, Period.year(2010)))
+        )
 
 
-def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: Facts) -> None:
+def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: ReportFacts) -> None:
     text = f"{TITLE}\n栽树80棵，修渠2公里。收到代表建议9件。"
     paper = verify_text(text, facts)
     (wrong,) = paper.mismatches()
@@ -107,14 +109,14 @@ def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: Facts) 
     }
 
 
-def test_a_models_link_makes_a_number_comparable(facts: Facts) -> None:
+def test_a_models_link_makes_a_number_comparable(facts: ReportFacts) -> None:
     paper = verify_text("总结\n好点子有9件。", facts)
-    assert states(paper) == [("9件", Verdict.NOT_COMPARED)]
+    assert states(paper) == [("9件", ValueVerdict.NOT_COMPARED)]
     answer = answer_to(paper.linking.request().text, "<收到代表建议4件>|4")
-    assert states(paper.with_answer(answer)) == [("9件", Verdict.DIFFERS)]
+    assert states(paper.with_answer(answer)) == [("9件", ValueVerdict.DIFFERS)]
 
 
-def test_a_model_fills_one_blank_and_takes_another_back(facts: Facts) -> None:
+def test_a_model_fills_one_blank_and_takes_another_back(facts: ReportFacts) -> None:
     text = "总结\n好点子有XX件。召开人代会XX次。新修水渠XX公里。\n有镇人大代表XX名。"
     composed, _ = renew_for(facts.scope, 2025, text)
     linking = UnstoredLinking(draft_of(composed), facts)

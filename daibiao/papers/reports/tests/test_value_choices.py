@@ -10,13 +10,13 @@ from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.filling.value_choices import (
     ChooserContent,
-    Number,
+    CountedChoice,
     choices_for,
     find_totals,
 )
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 __all__ = ["recorded_town"]
 pytestmark = pytest.mark.django_db
@@ -24,17 +24,17 @@ RECEIVED = "收到代表建议XX件。"
 
 
 @pytest.fixture(scope="module")
-def facts(recorded_town: Township) -> Facts:
-    return Facts(Scope(recorded_town, YEAR))
+def facts(recorded_town: Township) -> ReportFacts:
+    return ReportFacts(ReportScope(recorded_town, YEAR))
 
 
-def opened(facts: Facts, sentence: str, shown: str = "", words: str = "") -> ChooserContent:
+def opened(facts: ReportFacts, sentence: str, shown: str = "", words: str = "") -> ChooserContent:
     reader = reader_of(draft_as_written(f"总结\n{sentence}", NO_STRUCTURE, str), facts)
     place = next(one for one in reader.places.values() if one.is_blank)
     return choices_for(place, reader, shown, words)
 
 
-def words_of(number: Number | None) -> str:
+def words_of(number: CountedChoice | None) -> str:
     """A number that cannot be pressed stands in brackets."""
     return "" if number is None else number.words if number.fits else f"({number.words})"
 
@@ -45,7 +45,7 @@ def split(content: ChooserContent, heading: str) -> dict[str, tuple[str, ...]]:
     return {one.label: (*map(words_of, (one.count, one.share, one.last_year)),) for one in parts}
 
 
-def test_the_named_register_is_split_with_shares_and_last_year(facts: Facts) -> None:
+def test_the_named_register_is_split_with_shares_and_last_year(facts: ReportFacts) -> None:
     content = opened(facts, RECEIVED)
     assert [tab.shown for tab in content.registers if tab.is_current] == ["suggestions"]
     assert [tab.label for tab in content.measures if tab.is_current] == ["条数"]
@@ -67,7 +67,7 @@ def test_the_named_register_is_split_with_shares_and_last_year(facts: Facts) -> 
     assert (marks["领域"], marks["常用的数"]) == ((True, True), (False, True))
 
 
-def test_a_part_is_split_again_and_a_share_fits_a_percentage(facts: Facts) -> None:
+def test_a_part_is_split_again_and_a_share_fits_a_percentage(facts: ReportFacts) -> None:
     roads = "query.suggestions@topic=roads"
     content = opened(facts, "所占比例为XX%。", roads)
     assert content.shown == roads
@@ -78,7 +78,7 @@ def test_a_part_is_split_again_and_a_share_fits_a_percentage(facts: Facts) -> No
     assert days.parts[0].narrowed == first_half
 
 
-def test_words_find_a_count_and_nonsense_finds_none(facts: Facts) -> None:
+def test_words_find_a_count_and_nonsense_finds_none(facts: ReportFacts) -> None:
     content = opened(facts, RECEIVED, words="上半年收到代表建议")
     (found,) = content.splits
     assert (found.heading, words_of(found.parts[0].count)) == ("“上半年收到代表建议”", "3件")
@@ -86,7 +86,7 @@ def test_words_find_a_count_and_nonsense_finds_none(facts: Facts) -> None:
     assert opened(facts, RECEIVED, words="鹦鹉").splits == []
 
 
-def test_a_day_is_chosen_from_the_records_alone(facts: Facts) -> None:
+def test_a_day_is_chosen_from_the_records_alone(facts: ReportFacts) -> None:
     content = opened(facts, "X月X日，召开了人民代表大会会议。")
     assert (content.registers, content.splits) == ((), ())
     days = [value.mention.time.days.first for _, value in content.records]
@@ -95,7 +95,7 @@ def test_a_day_is_chosen_from_the_records_alone(facts: Facts) -> None:
 
 @pytest.mark.slow
 def test_a_deputys_paper_gets_that_deputys_counts(recorded_town: Township) -> None:
-    facts = Facts(of_deputy(recorded_town, "周林"))
+    facts = ReportFacts(of_deputy(recorded_town, "周林"))
     counts = split(opened(facts, "我提出建议XX件。"), "领域")
     assert {label: numbers[:2] for label, numbers in counts.items()} == {
         "道路交通": ("1件", "(50%)"),
@@ -105,7 +105,7 @@ def test_a_deputys_paper_gets_that_deputys_counts(recorded_town: Township) -> No
 
 
 def test_a_term_is_split_by_year(recorded_town: Township) -> None:
-    facts = Facts(Scope(recorded_town, Period(date(2023, 1, 10), YEAR.last)))
+    facts = ReportFacts(ReportScope(recorded_town, Period(date(2023, 1, 10), YEAR.last)))
     counts = split(opened(facts, RECEIVED), "收到时间")
     assert {label: numbers[0] for label, numbers in counts.items()} == {
         "2024年": "2件",

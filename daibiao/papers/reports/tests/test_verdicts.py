@@ -8,17 +8,23 @@ from typing import Any
 import pytest
 
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import NEWS_LABEL, CheckedValue, Fact, Total, Verdict
-from daibiao.papers.reports.checking.counterparts import Statement
+from daibiao.papers.reports.check_results import (
+    NEWS_LABEL,
+    CheckedValue,
+    Fact,
+    FactTotal,
+    ValueVerdict,
+)
+from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.named_events import NamedEvent
 from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
-from daibiao.papers.reports.checking.verdicts import Records, compare_value
+from daibiao.papers.reports.checking.verdicts import ComparedRecords, compare_value
 
-AGREES, DIFFERS, NOT_COMPARED = Verdict
+AGREES, DIFFERS, NOT_COMPARED = ValueVerdict
 ASKED = "asked"  # it differs from a guess
 READER = MentionReader(
     NameReader(["谢槐岗", "朱茅川", "王建", "王建国"], ["柳湾村", "双峪村"], ["镇水利站"]), 2025
@@ -26,7 +32,7 @@ READER = MentionReader(
 
 
 def total(code: str, name: str, value: str, **marks: bool) -> Fact:
-    number = Total(
+    number = FactTotal(
         code=code,
         name=name,
         value=Decimal(value),
@@ -84,11 +90,11 @@ def compared(
     read = ReadText(plain, READER.read(plain))
     (mention,) = (mention for mention in read.mentions if mention.start == at)
     period = hints.pop("period", Period.year(2025))
-    records = Records(FactIndex(facts, READER), period, {f.key: f for f in facts}.get)
+    records = ComparedRecords(FactIndex(facts, READER), period, {f.key: f for f in facts}.get)
     is_certain = hints.pop("is_certain", len(named) == 1)
     figure = NamedFigure(named, is_certain=is_certain, is_likely=bool(named))
     hints = {"cited": facts if is_cited else (), "figures": {at: figure}} | hints
-    value = compare_value(mention, Statement(text=read, **hints), records)
+    value = compare_value(mention, SentenceClues(text=read, **hints), records)
     assert (value.kind, value.start, plain[at : value.end]) == (mention.kind, at, value.words)
     assert (value.words in value.message) is (value.verdict is not AGREES)
     return value
@@ -194,14 +200,14 @@ CASES = [
 
 @pytest.mark.parametrize(("facts", "text", "verdict"), CASES)
 def test_the_words_choose_among_the_cited_values(
-    facts: tuple[Fact, ...], text: str, verdict: Verdict
+    facts: tuple[Fact, ...], text: str, verdict: ValueVerdict
 ) -> None:
     assert compared(facts, text).verdict is verdict
 
 
 @pytest.mark.parametrize(("facts", "text", "verdict"), CASES)
 def test_like_words_alone_raise_no_alarm_and_confirm_no_total(
-    facts: tuple[Fact, ...], text: str, verdict: Verdict
+    facts: tuple[Fact, ...], text: str, verdict: ValueVerdict
 ) -> None:
     unmarked = compared(facts, text, is_cited=False)
     may_agree = verdict is AGREES and not (facts[0].total and unmarked.kind == "amount")
@@ -416,7 +422,9 @@ def test_a_turn_of_speech_is_no_value(text: str) -> None:
         ("共有<56名>代表出席。", DIFFERS),
     ],
 )
-def test_the_towns_roster_is_not_held_against_a_sessions_roll(text: str, verdict: Verdict) -> None:
+def test_the_towns_roster_is_not_held_against_a_sessions_roll(
+    text: str, verdict: ValueVerdict
+) -> None:
     session = Fact(key="session", text="召开人民代表大会，50名代表出席", address=("sessions", 1))
     event = NamedEvent((session,), since=0)
     assert compared((session,), text, is_cited=False, event=event).verdict is verdict
@@ -429,7 +437,9 @@ def test_the_towns_roster_is_not_held_against_a_sessions_roll(text: str, verdict
         ("各村<全部>建立代表联系群众的活动室。", NOT_COMPARED),
     ],
 )
-def test_all_is_confirmed_only_by_a_record_of_the_same_matter(text: str, verdict: Verdict) -> None:
+def test_all_is_confirmed_only_by_a_record_of_the_same_matter(
+    text: str, verdict: ValueVerdict
+) -> None:
     lamps = record("群众反映的路灯已全部修复")
     assert compared((lamps,), text, is_cited=False).verdict is verdict
 

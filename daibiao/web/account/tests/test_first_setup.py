@@ -23,7 +23,7 @@ from daibiao.lib.recovery_code import format_code
 from daibiao.ops.backup import manual
 from daibiao.ops.backup.encryption import encrypt
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.records.homes.models import Equipment
 from tests.support.builders import a_home, an_account
 
@@ -162,7 +162,7 @@ def test_in_january_the_report_of_last_year_is_offered() -> None:
         assert offered not in client.get("/").content.decode()
         ReportYear.objects.create(township=town, year=2026, first=whole.first, cut_off=whole.last)
         assert offered in client.get("/").content.decode()
-        begun = Start(township=town, year=2026, period=whole, form="presidium")
+        begun = ReportStart(township=town, year=2026, period=whole, form="presidium")
         report = start_report(start=begun, by=Author.operator())
         assert f'href="/report/{report.pk}/"' in client.get("/").content.decode()
 

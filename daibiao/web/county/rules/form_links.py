@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Kind
-from daibiao.papers.reports.filling.county_links import CountyForm
+from daibiao.papers.reports.filling.county_links import CountyTemplate
 from daibiao.papers.reports.filling.lists.choices import ChoiceGone
 from daibiao.papers.reports.models import towns_of
 from daibiao.papers.reports.queries import templates_given_by
@@ -26,7 +26,7 @@ _NAMES = {code: name for name, code in _CODES.items()}
 class LinksForm(forms.Form):
     """The name of a figure for each open cell, and a link for each column of a list."""
 
-    def __init__(self, *args: Any, linked: CountyForm) -> None:
+    def __init__(self, *args: Any, linked: CountyTemplate) -> None:
         super().__init__(*args)
         names = [f"cell-{at}" for at in range(len(linked.cells))]
         for name in (*names, *(f"column-{column.key}" for column in linked.columns)):
@@ -42,7 +42,7 @@ def link_form(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     template = get_object_or_404(templates_given_by(office.county).defer(None), pk=pk)
     town = get_object_or_404(towns_of(office.county)[:1])
-    form, why = CountyForm(template, town, office.year, office.author), ""
+    form, why = CountyTemplate(template, town, office.year, office.author), ""
     names = [_NAMES.get(cell.code, "") for cell in form.cells]
     links = [column.link for column in form.columns]
     if request.method == "POST":
@@ -66,7 +66,7 @@ def link_form(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "county/rules/form_links.html", context, status=status)
 
 
-def _save(form: CountyForm, links: list[str], names: list[str]) -> str:
+def _save(form: CountyTemplate, links: list[str], names: list[str]) -> str:
     """Store the choices, or return why they were not stored."""
     if unknown := [name for name in names if name and name not in _CODES]:
         return f"未保存：没有“{unknown[0]}”这个指标。请从列表里选一个，已填内容仍保留。"

@@ -19,8 +19,8 @@ from daibiao.county.tests.files import YEAR, trusted
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.records.matters.models import Opinion
@@ -167,7 +167,7 @@ def test_the_table_of_a_quarter_takes_only_files_of_that_quarter(county: County)
 
 def test_a_countys_facts_speak_of_its_townships_bodies(county: County) -> None:
     a_deputy(a_town(county, "qingshan", "青山镇"), "朱茅川")
-    book = FactBook(Facts(Scope(county, YEAR)))
+    book = FactBook(ReportFacts(ReportScope(county, YEAR)))
     fact = book.fact("deputies.township")
     assert fact
     assert fact.text.startswith("有乡镇人大代表1名")

@@ -27,7 +27,7 @@ from daibiao.papers.binder.platform import (
 )
 from daibiao.papers.binder.queries import platform_mark_of
 from daibiao.papers.reports.writing.facts.material import note_of
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.roll_call.access import get_event_row
@@ -52,7 +52,7 @@ def _held_event(desk: Desk, slug: str, pk: int) -> RegisterRow:
 
 def _has_doubts(entry: RegisterRow) -> bool:
     note = note_of(entry)
-    return note.is_released and bool(Doubts(entry.township, [note]))
+    return note.is_released and bool(MaskingDoubts(entry.township, [note]))
 
 
 @never_cache

@@ -26,7 +26,7 @@ from daibiao.papers.binder.output import WRITERS
 from daibiao.papers.binder.queries import checklists_for, items_in_force
 from daibiao.papers.binder.story_names import find_naming_stories
 from daibiao.papers.reports.editing.from_records.news_piece import follow_account
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.web.checklist_form import ChecklistForm
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.rows.doubts import AnswersForm
@@ -77,7 +77,7 @@ def show_binder(request: HttpRequest) -> HttpResponse:
     }
     if desk.may_write and desk.may_see(PersonalData.WORKBOOK):
         context["waiting"] = waiting_items(desk.town).filter(year=desk.year).count()
-        doubts = Doubts(desk.town, news_notes(scope, evidence))
+        doubts = MaskingDoubts(desk.town, news_notes(scope, evidence))
         context |= {"doubts": doubts, "unread": len(doubts.unread)}
         context["struck"] = count_struck_news(scope)
     return render(request, "desk/binder/page.html", context)
@@ -109,7 +109,7 @@ def start_volume(request: HttpRequest) -> HttpResponse:
 def _store_answers(form: AnswersForm, scope: Scope, desk: Desk) -> None:
     """Raises NotAllowed, Refused."""
     evidence = gather_evidence(scope, items_in_force(checklists_for(desk.town), desk.town))
-    doubts = Doubts(desk.town, news_notes(scope, evidence))
+    doubts = MaskingDoubts(desk.town, news_notes(scope, evidence))
     doubts.store(form.answers(), desk.author)
     for note, before in doubts.items:
         follow_account(note=note, before=before, by=desk.author)

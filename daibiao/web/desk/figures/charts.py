@@ -19,7 +19,7 @@ from daibiao.figures.series import by_months, by_part
 from daibiao.figures.states import by_state, is_state
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.figure_answers import Value
+from daibiao.papers.reports.figure_answers import AnsweredValue
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 
 MAX_BARS = 12
@@ -172,7 +172,7 @@ def _draw(
 def _describe_total(total: FigureResult) -> str:
     if total.value is None:
         return f"{total.note}，总数不详。"
-    return f"合计{Value.of(total).amount}（{total.note}）；图中只有已登记的部分。"
+    return f"合计{AnsweredValue.of(total).amount}（{total.note}）；图中只有已登记的部分。"
 
 
 def _compute_chart(chart: Chart, towns: QuerySet[Township], totals: Totals) -> ChartResult:

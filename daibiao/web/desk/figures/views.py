@@ -27,9 +27,9 @@ from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.leads import Leads
 from daibiao.figures.rows import ALL, counted_by
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.figure_answers import Answer, Value, sentence_to_copy
+from daibiao.papers.reports.figure_answers import AnsweredValue, FigureAnswer, sentence_to_copy
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.papers.walls.queries import first_door
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
@@ -99,10 +99,14 @@ def _render_tables(
     shown = [line for line in lines if matches_search(line, search)]
     tables = (_table(subject, is_open=bool(search)) for subject in by_subject(shown))
     by_code = {line.figure.code: line for line in lines}
-    common = [Value.of(by_code[one.code].now) for one in common_figures() if one.code in by_code]
+    common = [
+        AnsweredValue.of(by_code[one.code].now) for one in common_figures() if one.code in by_code
+    ]
     return {
         "common": [] if search else common,
-        "reply": sentence_to_copy([Answer("", now, (v,), is_sure=True) for v in common], town),
+        "reply": sentence_to_copy(
+            [FigureAnswer("", now, (v,), is_sure=True) for v in common], town
+        ),
         "charts": [] if search else usual_charts(town, now, before, lines),
         "tables": mark_safe("".join(tables)),  # noqa: S308 - templates
         "number": len(shown),
@@ -170,7 +174,7 @@ class ZeroForm(forms.Form):
 
 def _may_confirm_zero(desk: Desk, line: FigureComparison) -> bool:
     """Whether the year's count is a zero that is unknown, or that was confirmed before."""
-    figure, total, scope = line.figure, line.now, Scope(desk.town, desk.period)
+    figure, total, scope = line.figure, line.now, ReportScope(desk.town, desk.period)
     if figure.code not in BY_CODE or figure.kind is Kind.RATE or line.counted.value != 0:
         return False
     return total.basis is not Basis.COUNTED and not total.value and scope.takes_statements
@@ -187,7 +191,7 @@ def confirm_zero(request: HttpRequest, code: str) -> HttpResponse:
     is_same_year = form.is_valid() and form.cleaned_data["shown_year"] == desk.year
     if is_same_year and _may_confirm_zero(desk, line):
         value = "" if form.cleaned_data["withdraw"] else "0"
-        state_facts(scope=Scope(desk.town, desk.period), values={code: value}, by=desk.author)
+        state_facts(scope=ReportScope(desk.town, desk.period), values={code: value}, by=desk.author)
         messages.success(request, "已确认为0。" if value else "已撤销确认。")
     else:
         messages.warning(request, "年度或台账已有变化，这次没有保存，请核对现在的数。")

@@ -36,10 +36,10 @@ from daibiao.news.queries import RecordedEvent, events_near
 from daibiao.office.entries.lookups import TownLookups, UnknownName
 from daibiao.office.entries.sign_up_chains import ChainMatch, ChainQuestion
 from daibiao.papers.reports.writing.facts.material import NamesResident
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.stories.hints import possible_residents
-from daibiao.papers.reports.writing.stories.sources import Source
+from daibiao.papers.reports.writing.stories.sources import StorySource
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.records.catalogue.groups import applies_to
 from daibiao.records.congress.starting_hour import parse_hour
@@ -286,8 +286,8 @@ class TextForm(forms.Form):
         return [replace(f, is_offer=True) if self.pasted.is_further else f for f in findings]
 
     @cached_property
-    def _facts(self) -> Facts:
-        return Facts(Scope(self.known.township, Period.year(self.known.year)))
+    def _facts(self) -> ReportFacts:
+        return ReportFacts(ReportScope(self.known.township, Period.year(self.known.year)))
 
     def _offer_people(self, name: str, matches: Iterable[ChainMatch]) -> None:
         """Those known by a nickname stand with the questions, where they can be changed."""
@@ -372,7 +372,7 @@ class TextForm(forms.Form):
     def source(self) -> PickableText:
         """The text by sentences, with the words that gave a value marked."""
         origins = {finding.words: LABELS[finding.field] for finding in self._findings}
-        text = Source("", self.pasted.name or "原文", self.pasted.text)
+        text = StorySource("", self.pasted.name or "原文", self.pasted.text)
         return pickable(text, self._facts, origins=origins, by_sentence=True)
 
     @property

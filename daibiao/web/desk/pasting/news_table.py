@@ -24,8 +24,8 @@ from daibiao.news.models import ItemState, NewsItem, TakenFor
 from daibiao.news.queries import RecordedEvent, recorded_events
 from daibiao.office.entries.attendance_counts import NOT_HELD
 from daibiao.office.entries.lookups import TownLookups
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import KeyField, YearField
@@ -180,8 +180,8 @@ def _confirm_totals(request: HttpRequest, desk: Desk, year: int) -> HttpResponse
     return redirect(reverse("report-new", query={"year": year}))
 
 
-def _facts(desk: Desk, year: int) -> Facts:
-    return Facts(Scope(desk.town, Period.year(year)))
+def _facts(desk: Desk, year: int) -> ReportFacts:
+    return ReportFacts(ReportScope(desk.town, Period.year(year)))
 
 
 def _correct_file(desk: Desk, items: QuerySet[NewsItem], table: TableForm) -> None:

@@ -5,7 +5,7 @@ from django.http import QueryDict
 
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.facts.totals_to_confirm import LEFT_BLANK, open_totals
 
 MAX_COUNT = 9999
@@ -14,7 +14,7 @@ MAX_COUNT = 9999
 class TotalsForm(forms.Form):
     """One field for each total that no ledger gives, named by its figure's code."""
 
-    def __init__(self, data: QueryDict | None, facts: Facts) -> None:
+    def __init__(self, data: QueryDict | None, facts: ReportFacts) -> None:
         super().__init__(data)
         self.scope = facts.scope
         left_blank = facts.answer(LEFT_BLANK).split()

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_safe
 
 from daibiao.core.places.models import Township
 from daibiao.papers.meetings import output
-from daibiao.papers.meetings.drafts import Draft, table
+from daibiao.papers.meetings.drafts import MeetingDraft, table
 from daibiao.records.plans.models.plan_items import PRESIDIUM
 from daibiao.records.plans.queries import Planned, year_plan
 from daibiao.text.documents.errors import PdfUnavailable
@@ -61,7 +61,7 @@ def build_plan_paper(town: Township, year: int, owner: str, plan: Sequence[Plann
     ]
     head = ("时间", "工作内容", *(FURTHER_COLUMNS[name] for name in columns))
     name = town.issuer if owner == PRESIDIUM else f"{town.name}{owner.removeprefix(town.name)}"
-    return Draft(title=f"{name}{year}年工作计划", body=table(head, rows)).paper()
+    return MeetingDraft(title=f"{name}{year}年工作计划", body=table(head, rows)).paper()
 
 
 def _time_order(planned: Planned) -> tuple[date, date]:

@@ -12,7 +12,7 @@ MAX_DIRECT_MENUS = 1  # facets beside the search; the others are folded
 
 
 @dataclass(frozen=True)
-class Chip:
+class FilterChip:
     label: str
     rows: int | None
     is_on: bool
@@ -22,7 +22,7 @@ class Chip:
 @dataclass(frozen=True)
 class FilterMenu:
     heading: str
-    chips: tuple[Chip, ...]
+    chips: tuple[FilterChip, ...]
 
 
 @dataclass(frozen=True)
@@ -32,10 +32,10 @@ class FilterBar:
     `chosen` are the other active filters, each with the URL that removes it.
     """
 
-    states: list[Chip]
+    states: list[FilterChip]
     direct: list[FilterMenu]
     folded: list[FilterMenu]
-    chosen: list[Chip]
+    chosen: list[FilterChip]
 
 
 def build_filter_bar(
@@ -45,7 +45,7 @@ def build_filter_bar(
     deputies: Sequence[tuple[int, str, int]] = (),
 ) -> FilterBar:
     """Arrange the listing's options into a filter bar, after the key, name and rows of deputies."""
-    states: list[Chip] = []
+    states: list[FilterChip] = []
     by_deputy = tuple(_deputy_chip(*deputy, wanted) for deputy in deputies)
     menus = [FilterMenu("联系代表", by_deputy)] if by_deputy else []
     chosen = [chip for chip in by_deputy if chip.is_on]
@@ -66,13 +66,13 @@ def _is_hidden(register: Register, facet: Facet, wanted: ListQuery) -> bool:
     return facet.name == "month" and wanted.every_year and bool(register.day)
 
 
-def _deputy_chip(key: int, name: str, rows: int, wanted: ListQuery) -> Chip:
+def _deputy_chip(key: int, name: str, rows: int, wanted: ListQuery) -> FilterChip:
     is_on = wanted.deputy == key
     is_counted = not (wanted.search or wanted.picks)
     address = wanted.with_changes(deputy=None if is_on else key)
-    return Chip(name, rows if is_counted else None, is_on, address)
+    return FilterChip(name, rows if is_counted else None, is_on, address)
 
 
-def _chip(facet: Facet, option: Option, wanted: ListQuery) -> Chip:
+def _chip(facet: Facet, option: Option, wanted: ListQuery) -> FilterChip:
     address = wanted.toggled(facet.name, option.value)
-    return Chip(option.label, option.rows, option.is_on, address)
+    return FilterChip(option.label, option.rows, option.is_on, address)

@@ -6,7 +6,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.periods import Span
+from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import spans
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
@@ -53,7 +53,7 @@ def parse_number(text: str) -> int:
     return int(text) if text.isdecimal() and len(text) < 10 else -1  # noqa: PLR2004
 
 
-def get_span(desk: Desk, key: str) -> Span:
+def get_span(desk: Desk, key: str) -> ReportSpan:
     """Return the span of the desk's year with this key, by default the office's own period."""
     offered = spans(desk.town, desk.year, desk.period)
     return next((span for span in offered if span.key == key), offered[0])

@@ -16,13 +16,17 @@ from daibiao.core.people.queries import author_of
 from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import save_text
-from daibiao.papers.reports.assistant.revisions.draft_merge import Clash, MergedDraft, merge_drafts
+from daibiao.papers.reports.assistant.revisions.draft_merge import (
+    MergeClash,
+    MergedDraft,
+    merge_drafts,
+)
 from daibiao.papers.reports.drafts.diff import ComparedText, compared_words
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import NoDraft, for_page, from_page
 from daibiao.papers.reports.editing.editing_lock import acquire_lock as take_hold
 from daibiao.papers.reports.editing.editing_lock import release_lock
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.desk.access import Desk
@@ -36,7 +40,7 @@ from daibiao.web.desk.report.text_forms import (
     ClashChoicesForm,
     ComparedVersionForm,
     EditLockForm,
-    TextForm,
+    ReportTextForm,
 )
 from daibiao.web.form_input import (
     cleaned_or_refused,
@@ -62,7 +66,7 @@ def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
         return JsonResponse(build_editor_payload(row) | {"notice": notice})
     draft = draft_of_report(row)
     initial = {"version": row.version, "base": _as_json(draft), "text": _as_lines(draft)}
-    return _text_page(request, desk, row, TextForm(initial=initial))
+    return _text_page(request, desk, row, ReportTextForm(initial=initial))
 
 
 @require_POST
@@ -81,7 +85,7 @@ def update_edit_lock(request: HttpRequest, report: int) -> JsonResponse:
 
 
 def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    form = TextForm(request.POST)
+    form = ReportTextForm(request.POST)
     restore_hidden_people(form, draft_of_report(report))
     try:
         report.must_be_written_by(desk.author)
@@ -96,7 +100,7 @@ def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
     return _text_page(request, desk, report, form)
 
 
-def _write(request: HttpRequest, desk: Desk, report: Report, form: TextForm) -> HttpResponse:
+def _write(request: HttpRequest, desk: Desk, report: Report, form: ReportTextForm) -> HttpResponse:
     """Save the text, merged with what others have written since. Raises Refused."""
     current = draft_of_report(report)
     draft = sent = form.edited_draft(current)
@@ -111,7 +115,7 @@ def _write(request: HttpRequest, desk: Desk, report: Report, form: TextForm) -> 
     try:
         if not is_stale or draft != current:
             save_text(report=report, version=report.version, draft=draft, by=desk.author)
-    except Conflict as error:  # another save got in since this request read the report
+    except DraftConflict as error:  # another save got in since this request read the report
         return _write(request, desk, error.report, form)
     if wants_json(request):
         is_corrected = draft_of_report(report) != sent
@@ -128,7 +132,9 @@ def _clash_choices(request: HttpRequest, report: Report, merged: MergedDraft) ->
     return ClashChoicesForm(request.POST if is_current else None, clashes=len(merged.clashes))
 
 
-def _text_page(request: HttpRequest, desk: Desk, report: Report, form: TextForm) -> HttpResponse:
+def _text_page(
+    request: HttpRequest, desk: Desk, report: Report, form: ReportTextForm
+) -> HttpResponse:
     lines = form["text"].value() or ""
     if sent := form["draft"].value():
         with suppress(NoDraft):  # the form's own error says so
@@ -145,10 +151,14 @@ def _text_page(request: HttpRequest, desk: Desk, report: Report, form: TextForm)
 
 
 def _conflict_response(
-    request: HttpRequest, desk: Desk, report: Report, form: TextForm, choices: ClashChoicesForm
+    request: HttpRequest,
+    desk: Desk,
+    report: Report,
+    form: ReportTextForm,
+    choices: ClashChoicesForm,
 ) -> HttpResponse:
     """Show both versions of each paragraph that both changed, so that the later writer chooses."""
-    why = str(Conflict(report))
+    why = str(DraftConflict(report))
     if wants_json(request):
         return JsonResponse({"why": why}, status=HTTPStatus.CONFLICT)
     theirs = draft_of_report(report)
@@ -168,7 +178,7 @@ def _conflict_response(
     return render(request, "desk/report/edit_conflict.html", context, status=status)
 
 
-def _sides(clash: Clash) -> list[list[ComparedText]]:
+def _sides(clash: MergeClash) -> list[list[ComparedText]]:
     """Return their words and ours, each with what only that side has."""
     theirs, ours = Draft(clash.theirs).text, Draft(clash.ours).text
     sides = zip((theirs, ours), compared_words(theirs, ours), strict=True)

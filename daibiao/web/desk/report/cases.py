@@ -11,8 +11,8 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.editing.from_records.case_choice import (
-    Case,
-    Likelihood,
+    CaseLikelihood,
+    OfferedCase,
     choose_cases,
     likely_cases,
     offered_sentence,
@@ -20,8 +20,8 @@ from daibiao.papers.reports.editing.from_records.case_choice import (
 )
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.writing.facts.material import NamesResident
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.stories.achievements import stated_outcome
 from daibiao.papers.reports.writing.stories.sources import is_result_in_doubt
 from daibiao.papers.reports.writing.stories.story import WHOLE
@@ -38,9 +38,9 @@ NOT_SHOWN_DONE = "已办结，请看答复里办成了没有"
 UNFINISHED = "未保存：这句话还没有写完。请点原文里的话，或者自己写上结果；没办成的，请去掉勾。"
 IN_DOUBT = "未保存：这件事评价为不满意，或者统计截止后才有结果。请照原句写入，再到正文里修改。"
 STANDINGS = {
-    Likelihood.MAYBE_DONE: NOT_SHOWN_DONE,
-    Likelihood.CLOSED: NOT_SHOWN_DONE,
-    Likelihood.PRIVATE: "可能是一家一户的私事，请留意",
+    CaseLikelihood.MAYBE_DONE: NOT_SHOWN_DONE,
+    CaseLikelihood.CLOSED: NOT_SHOWN_DONE,
+    CaseLikelihood.PRIVATE: "可能是一家一户的私事，请留意",
 }
 
 
@@ -56,7 +56,7 @@ class CaseForm(forms.Form):
 
     keep = forms.BooleanField(label="写进报告", required=False)
 
-    def __init__(self, data: Any, case: Case, report: Report, facts: Facts) -> None:
+    def __init__(self, data: Any, case: OfferedCase, report: Report, facts: ReportFacts) -> None:
         self.case, self.report, self.facts = case, report, facts
         self.offered = offered_sentence(case, report.form, facts)
         initial = {"sentence": self.offered.text, "keep": case.is_chosen}
@@ -96,7 +96,7 @@ class CaseForm(forms.Form):
     def doubt(self) -> str:
         """What to look at before keeping it; nothing if the record says that it was done."""
         is_stated = stated_outcome(self.case.record.row, self.facts.scope.cut_off)
-        if is_stated and self.case.likelihood is not Likelihood.PRIVATE:
+        if is_stated and self.case.likelihood is not CaseLikelihood.PRIVATE:
             return ""
         return STANDINGS.get(self.case.likelihood, "")
 
@@ -135,7 +135,7 @@ def choose_report_cases(request: HttpRequest, report: int) -> HttpResponse:
         raise PermissionDenied("您的账号只能看，不能选事例。")
     if not takes_cases(row):
         return redirect("report-page", row.pk)
-    facts, data = Facts(Scope.of_report(row)), posted_data(request)
+    facts, data = ReportFacts(ReportScope.of_report(row)), posted_data(request)
     cases, page = likely_cases(facts), PageForm(data)
     if not page.is_valid():
         offered = [CaseForm(None, case, row, facts) for case in cases[:MAX_CASES_OFFERED]]

@@ -16,8 +16,8 @@ from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 
@@ -34,7 +34,7 @@ def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
 
 def _listed_records(desk: Desk, report: Report, code: str) -> Iterator[dict[str, str]]:
     """Yield the name and the page of the record that each list has under this code."""
-    facts = recent_facts(Scope.of_report(report))
+    facts = recent_facts(ReportScope.of_report(report))
     with suppress(Refused):
         for shown in lists_of(report, desk.author):
             for record in (one for one in shown.records if row_code(one.key) == code):
@@ -42,7 +42,7 @@ def _listed_records(desk: Desk, report: Report, code: str) -> Iterator[dict[str,
                 yield {"name": shown.listed.name, "page": page}
 
 
-def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:
+def citation_context(citation: Citation, facts: ReportFacts) -> dict[str, Any]:
     records, kind = facts.cited_records(citation), KINDS[citation.kind]
     stated = records[0].row if records and citation.kind == STATED else None
     figure = BY_CODE.get(stated.code) if stated else None
@@ -63,7 +63,7 @@ def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:
     }
 
 
-def _record_context(record: Record, facts: Facts) -> dict[str, Any]:
+def _record_context(record: CitableRecord, facts: ReportFacts) -> dict[str, Any]:
     """Return only what a paper may quote; the record's own page controls access to the rest."""
     slug, key = record.address
     register = BY_SLUG.get(slug)
@@ -88,7 +88,7 @@ def _record_context(record: Record, facts: Facts) -> dict[str, Any]:
     }
 
 
-def _record_url(slug: str, key: int, facts: Facts) -> str:
+def _record_url(slug: str, key: int, facts: ReportFacts) -> str:
     if (register := BY_SLUG.get(slug)) is None:
         return ""
     rows = register.model._default_manager.filter(

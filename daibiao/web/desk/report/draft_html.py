@@ -14,7 +14,15 @@ from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 
 from daibiao.figures.codes import figure_of
-from daibiao.papers.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
+from daibiao.papers.reports.drafts.draft import (
+    BODY,
+    NOTE,
+    ROWS,
+    Draft,
+    DraftInset,
+    Paragraph,
+    PlacedChip,
+)
 from daibiao.papers.reports.drafts.list_rows import is_of_table, table_chip_name
 from daibiao.papers.reports.export.insets import may_be_caption
 from daibiao.papers.reports.export.typeset import heading_length
@@ -35,7 +43,7 @@ _CLASSES = {
 
 _DOTS_PER_MILLIMETRE = 3.3  # as the sheet stands on the screen
 
-Address = Callable[[Placed], str]
+Address = Callable[[PlacedChip], str]
 
 
 class _Writer:
@@ -117,7 +125,7 @@ class _Writer:
     def _words(self, start: int, end: int) -> str:
         return escape(self.shown[start:end])
 
-    def _inset(self, inset: Inset) -> str:
+    def _inset(self, inset: DraftInset) -> str:
         attribute = f'data-inset="{inset.token}"'
         if inset.joins:
             return f"<span {attribute}></span>"
@@ -127,7 +135,7 @@ class _Writer:
         width = round(inset.width * _DOTS_PER_MILLIMETRE)
         return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
 
-    def _chip(self, placed: Placed) -> str:
+    def _chip(self, placed: PlacedChip) -> str:
         chip, name = placed.chip, chip_label(placed.chip.code)
         now = self.now.get(chip.code, chip.text)
         changed = f"，台账已变，现在是 {now or '没有记录'}" if now != chip.text else ""
@@ -160,7 +168,7 @@ def _rows_of(paragraph: Paragraph) -> str:
 def evidence_url_builder(report: Report) -> Address:
     """Return a function that gives a chip's evidence URL."""
 
-    def address(placed: Placed) -> str:
+    def address(placed: PlacedChip) -> str:
         query = urlencode({"report": report.pk, "start": placed.start})
         return f"{reverse('evidence', args=[placed.chip.code])}?{query}"
 

@@ -9,9 +9,9 @@ from daibiao.figures.codes import filtered_code
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import VersionedSpan
 from daibiao.papers.reports.assistant.returned_texts import MAX_RETURNED_CHARACTERS
-from daibiao.papers.reports.assistant.revisions.comparison import Change
-from daibiao.papers.reports.editing.paragraph_edits import ACTIONS, NOT_THERE, Decision
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
+from daibiao.papers.reports.editing.paragraph_edits import ACTIONS, NOT_THERE, ParagraphDecision
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import Report
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused
 
@@ -102,7 +102,7 @@ class FigureForm(SpanForm):
             cleaned["code"] = filtered_code(cleaned["code"], values)
 
 
-class DecisionForm(VersionForm):
+class ParagraphDecisionForm(VersionForm):
     """A decision on the paragraph at `index`, or without it on the whole report."""
 
     decision = forms.ChoiceField(choices=[(key, key) for key in ACTIONS], widget=forms.HiddenInput)
@@ -110,10 +110,10 @@ class DecisionForm(VersionForm):
     value = ListField(forms.CharField(required=False, strip=False), required=False)
 
     @property
-    def chosen(self) -> Decision:
+    def chosen(self) -> ParagraphDecision:
         cleaned = self.cleaned_data
         index = -1 if cleaned["index"] is None else cleaned["index"]
-        return Decision(cleaned["decision"], index, tuple(cleaned["value"]))
+        return ParagraphDecision(cleaned["decision"], index, tuple(cleaned["value"]))
 
 
 class PartForm(forms.Form):
@@ -138,7 +138,7 @@ class PartForm(forms.Form):
         else:
             return None
         if cleaned["version"] != report.version:
-            raise Conflict(report)
+            raise DraftConflict(report)
         if not part or part.stop > count:
             raise Refused(NOT_THERE)
         return part
@@ -172,10 +172,12 @@ class RevisionForm(VersionForm):
     remark = ListField(forms.CharField(), label="已处理的批注", required=False)
     sent = hidden_number(required=False)
 
-    def clean_change(self) -> list[Change]:
+    def clean_change(self) -> list[ParagraphChange]:
         if not self.cleaned_data["change"]:
             raise forms.ValidationError("没有勾选任何修改，正文没有改动。")
         try:
-            return [Change.model_validate_json(sent) for sent in self.cleaned_data["change"]]
+            return [
+                ParagraphChange.model_validate_json(sent) for sent in self.cleaned_data["change"]
+            ]
         except pydantic.ValidationError as error:
             raise forms.ValidationError("收到的修改不完整，没有采用。请重新上传。") from error

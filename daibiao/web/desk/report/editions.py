@@ -19,7 +19,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.assistant.returned_texts import remember_export
 from daibiao.papers.reports.drafts.diff import diff_drafts
-from daibiao.papers.reports.drafts.draft import Draft, Placed
+from daibiao.papers.reports.drafts.draft import Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.margin_notes import NoteKind, stored_notes
 from daibiao.papers.reports.drafts.serialization import from_stored
@@ -44,8 +44,8 @@ from daibiao.papers.reports.signing.editions import (
 )
 from daibiao.papers.reports.signing.publishing import publish, text_of_edition, unpublish
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts, valid_citation
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts, valid_citation
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.web.desk.access import Desk
@@ -73,7 +73,7 @@ from daibiao.web.readers import current_reader
 MAX_ROWS_SHOWN = 200
 
 
-class PublicationForm(forms.Form):
+class PublishEditionForm(forms.Form):
     """`do` is the pressed button; without one the edition is published."""
 
     do = forms.ChoiceField(choices=[("back", "撤回")], required=False, widget=forms.HiddenInput)
@@ -96,7 +96,7 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
     draft, figures = from_stored(row.paragraphs), frozen_figures_of(row)
     now = {drift.figure.code: drift.now for drift in find_drifts(row)}
     now |= _changed_records(row, draft)
-    facts = Facts(Scope.of_report(row.report))
+    facts = ReportFacts(ReportScope.of_report(row.report))
     doubtful = words_to_clear(desk, row.report, PublicText(text_of_edition(row), facts.residents))
     context = {
         "desk": desk,
@@ -138,7 +138,7 @@ def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
     One that may no longer be told, such as an opinion that has become secret, is not shown.
     """
     sentences, report = signed_sentences(edition), edition.report
-    book = FactBook(Facts(Scope.of_edition(edition)))
+    book = FactBook(ReportFacts(ReportScope.of_edition(edition)))
     book.load(fact["key"] for sentence in sentences for fact in sentence["facts"])
 
     def shown(signed: dict[str, str], said: str) -> ShownFact:
@@ -152,14 +152,14 @@ def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
 
 def _changed_records(edition: Edition, draft: Draft) -> dict[str, str]:
     signed = {p.chip.code: p.chip.text for p in draft.chips if p.chip.cites_record}
-    now = Facts(Scope.of_edition(edition)).current_words(signed)
+    now = ReportFacts(ReportScope.of_edition(edition)).current_words(signed)
     return {code: now.get(code, "") for code, text in signed.items() if now.get(code) != text}
 
 
 def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> SafeString:
     """Render the signed text; chips link to their frozen rows and are marked if outdated."""
 
-    def address(placed: Placed) -> str:
+    def address(placed: PlacedChip) -> str:
         at = [edition.report_id, edition.number, placed.chip.code]
         return reverse("report-edition-figure", args=at)
 
@@ -172,7 +172,7 @@ def show_frozen_figure(request: HttpRequest, report: int, edition: int, code: st
     desk, row = get_edition(request, report, edition)
     signed = {p.chip.code: p.chip.text for p in from_stored(row.paragraphs).chips}
     if code in signed and (citation := valid_citation(code)):
-        cited = citation_context(citation, Facts(Scope.of_edition(row)))
+        cited = citation_context(citation, ReportFacts(ReportScope.of_edition(row)))
         return render_part(
             request,
             "citation",
@@ -240,7 +240,7 @@ def export_edition(
 @require_POST
 def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     desk, row = get_edition(request, report, edition)
-    form = PublicationForm(request.POST)
+    form = PublishEditionForm(request.POST)
     if not form.is_valid():
         messages.error(request, describe_errors(form))
         return redirect("report-edition", report, edition)

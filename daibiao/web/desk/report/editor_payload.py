@@ -12,7 +12,7 @@ from daibiao.papers.reports.drafts.serialization import for_page
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.desk.report.draft_html import chip_label
-from daibiao.web.desk.report.text_forms import TextForm
+from daibiao.web.desk.report.text_forms import ReportTextForm
 from daibiao.web.readers import current_reader
 
 TEXT_FIELDS = frozenset({"draft", "base", "text"})
@@ -36,7 +36,7 @@ def build_editor_payload(report: Report) -> dict[str, Any]:
     return cleared
 
 
-def restore_hidden_people(form: TextForm, stored: Draft) -> None:
+def restore_hidden_people(form: ReportTextForm, stored: Draft) -> None:
     """Put back into a form, before it is cleaned, what was starred for this writer."""
     reader = current_reader()
     if reader.sees_everything:

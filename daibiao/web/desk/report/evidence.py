@@ -33,19 +33,19 @@ from daibiao.figures.series import BreakdownPart, by_part
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Placed
+from daibiao.papers.reports.drafts.draft import Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.rounding import says_truly
 from daibiao.papers.reports.drafts.sentences import written_spans
 from daibiao.papers.reports.models import Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report, listed, period_of
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import phrase_at
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import valid_citation
 from daibiao.papers.reports.writing.facts.town_setting import town_setting
 from daibiao.papers.reports.writing.totals.count_assessment import confirmed_in, stated_totals
@@ -237,7 +237,7 @@ def _render_citation(
     return render_part(
         request,
         "citation",
-        context | citation_context(citation, recent_facts(Scope.of_report(report))),
+        context | citation_context(citation, recent_facts(ReportScope.of_report(report))),
     )
 
 
@@ -300,7 +300,9 @@ def _chip_context(
         return context
     # A sentence written from the records was not read, so there is no reading to show.
     is_written = any(start <= placed.start < end for start, end in written_spans(draft))
-    binding = None if is_written else _binding_at(draft.text, placed.start, Scope.of_report(report))
+    binding = (
+        None if is_written else _binding_at(draft.text, placed.start, ReportScope.of_report(report))
+    )
     context["is_old"] = not placed.chip.per and not says_truly(
         placed.chip.text, Chip(figure.code, listed(counted))
     )
@@ -319,12 +321,12 @@ def _chip_context(
     }
 
 
-def _binding_at(text: str, start: int, scope: Scope) -> Binding | None:
+def _binding_at(text: str, start: int, scope: ReportScope) -> NumberBinding | None:
     bindings = name_figures(text, town_setting(scope, recent_facts(scope).town_names, text))
     return next((b for b in bindings if b.slot.start <= start < b.slot.end), None)
 
 
-def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> Placed | None:
+def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> PlacedChip | None:
     """Find the chip by text offset, or by its index while the text is being edited."""
     start, nth = parse_number(request.GET.get("start", "")), parse_number(request.GET.get("n", ""))
     candidates = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
@@ -332,7 +334,7 @@ def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> Placed | Non
 
 
 def _alternative_figures(
-    binding: Binding | None, code: str, remembered: Iterable[str]
+    binding: NumberBinding | None, code: str, remembered: Iterable[str]
 ) -> list[Figure]:
     """Return the likeliest first; those without filters of their own take the chip's."""
     offers = binding.codes if binding else ()

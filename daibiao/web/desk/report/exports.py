@@ -18,7 +18,7 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.actions import follow_records, note_export
 from daibiao.papers.reports.assistant.returned_texts import remember_export
 from daibiao.papers.reports.drafts.chip_values import outdated_chips
-from daibiao.papers.reports.drafts.draft import Draft, Placed
+from daibiao.papers.reports.drafts.draft import Draft, PlacedChip
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.review import open_places, unseen_cases
 from daibiao.papers.reports.drafts.template_places import held_starts, left_spans
@@ -43,7 +43,7 @@ from daibiao.papers.reports.queries import (
 )
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper
@@ -217,16 +217,18 @@ def offer_standard_layout(
     return render_part(request, "export", context, HTTPStatus.OK)
 
 
-def _outdated(report: Report, draft: Draft) -> list[tuple[Placed, str]]:
+def _outdated(report: Report, draft: Draft) -> list[tuple[PlacedChip, str]]:
     """Return the numbers that a person changed against the records, each with the recorded one."""
     if not held_starts(report.places) or report.editions.filter(version=report.version).exists():
         return []
-    return [*outdated_chips(draft, chip_values_of(report, recent_facts(Scope.of_report(report))))]
+    return [
+        *outdated_chips(draft, chip_values_of(report, recent_facts(ReportScope.of_report(report))))
+    ]
 
 
 def _unsettled(report: Report, draft: Draft) -> list[tuple[int, int]]:
     """Return the spans of the sentences in doubt, and of the cases that nobody has seen."""
-    facts, settled = recent_facts(Scope.of_report(report)), kept_of(report)
+    facts, settled = recent_facts(ReportScope.of_report(report)), kept_of(report)
     doubted = (sentence for sentence in check_report(report, facts) if sentence.problems)
     spans = [(s.start, s.end) for s in doubted if not sentence_remark(s, settled).is_kept]
     unseen = facts.unseen_codes(placed.chip for placed in draft.chips)

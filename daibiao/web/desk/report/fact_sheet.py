@@ -21,27 +21,27 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.binder.sheets import describe_day
 from daibiao.papers.reports.assistant.fact_sheets import (
     PASTED,
-    Sheet,
+    CurrentFactSheet,
     clear_news,
     describe_again,
     make_sheet,
 )
 from daibiao.papers.reports.assistant.request_choices import (
-    Choices,
     ListedItem,
+    RequestChoices,
     list_items,
     list_words,
     save_choices,
 )
 from daibiao.papers.reports.assistant.returned_texts import (
-    Origin,
+    TextOrigin,
     adopt_answer,
     apply_changes,
     compare_pasted,
     has_own_words,
     is_as_drafted,
 )
-from daibiao.papers.reports.assistant.revisions.comparison import Comparison
+from daibiao.papers.reports.assistant.revisions.comparison import DraftComparison
 from daibiao.papers.reports.assistant.revisions.text_comparison import NotPlaced
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.model_requests import request_of, send_request
@@ -53,10 +53,14 @@ from daibiao.papers.reports.models import (
     StoryPart,
 )
 from daibiao.papers.reports.writing.sheet.answer import require_paper
-from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
+from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
 from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION
-from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, Line, parse_lines
-from daibiao.papers.reports.writing.sheet.selection import Offer
+from daibiao.papers.reports.writing.sheet.incoming import (
+    MAX_ANSWER_CHARS,
+    IncomingLine,
+    parse_lines,
+)
+from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.model_requests import get_own_request
@@ -71,7 +75,7 @@ SAVED = "saved"
 _PART = rf"^[0-9]{{1,15}}:(?:{'|'.join(StoryPart.values)})?$"
 
 
-class SheetForm(forms.Form):
+class FactSheetForm(forms.Form):
     """`do` is the pressed button, and says which of the other fields count.
 
     `shown` is the digest of the request the clerk read, and `sent` the request to the service
@@ -119,7 +123,7 @@ class SheetForm(forms.Form):
 class ListedFact:
     """`number` is set if it is on the sheet; `text` is what would be sent."""
 
-    offer: Offer
+    offer: OfferedFact
     number: int | None
     text: str
 
@@ -127,7 +131,7 @@ class ListedFact:
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_sheet(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_writable_report(request, report)
-    form = SheetForm(request.POST if request.method == "POST" else None)
+    form = FactSheetForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
         try:
             return _STEPS[form.cleaned_data["do"]](request, desk, row, form.cleaned_data)
@@ -143,7 +147,7 @@ def show_reply(request: HttpRequest, report: int, pk: int) -> HttpResponse:
     sent = get_own_request(desk, pk)
     if sent.report not in {row.pk, None}:
         raise Http404
-    return _page(request, desk, row, SheetForm(), sent)
+    return _page(request, desk, row, FactSheetForm(), sent)
 
 
 def _make(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]) -> HttpResponse:
@@ -152,7 +156,7 @@ def _make(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
         line, requirement = sent["about"], sent["requirement"]
         describe_again(report=report, line=line, requirement=requirement, by=desk.author)
     else:
-        make_sheet(sheet=Sheet.of_report(report), by=desk.author)
+        make_sheet(sheet=CurrentFactSheet.of_report(report), by=desk.author)
     return redirect("report-sheet", report.pk)
 
 
@@ -162,9 +166,11 @@ def _save(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
     return redirect(reverse("report-sheet", args=[report.pk], query={SAVED: 1}))
 
 
-def _sheet_as_shown(report: Report, sent: dict[str, Any]) -> tuple[Sheet, list[Offer]]:
+def _sheet_as_shown(
+    report: Report, sent: dict[str, Any]
+) -> tuple[CurrentFactSheet, list[OfferedFact]]:
     """Raises Refused if the request is no longer the one that the page showed."""
-    sheet = Sheet.of_report(report)
+    sheet = CurrentFactSheet.of_report(report)
     offers = sheet.offers(with_others=True)
     if not sheet.is_current(offers) or identity_of(sheet.request(offers)) != sent["shown"]:
         raise Refused("台账刚有改动，没有保存，也没有发送。请看过现在的清单再按一次。")
@@ -172,10 +178,14 @@ def _sheet_as_shown(report: Report, sent: dict[str, Any]) -> tuple[Sheet, list[O
 
 
 def _save_whole_form(
-    desk: Desk, report: Report, sent: dict[str, Any], sheet: Sheet, offers: list[Offer]
+    desk: Desk,
+    report: Report,
+    sent: dict[str, Any],
+    sheet: CurrentFactSheet,
+    offers: list[OfferedFact],
 ) -> None:
     parts = (one.partition(":") for one in sent["part"])
-    choices = Choices(
+    choices = RequestChoices(
         line=sent["about"],
         requirement=sent["requirement"],
         items=set(sent["item"]),
@@ -191,13 +201,13 @@ def _save_whole_form(
 
 
 def _choose(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]) -> HttpResponse:
-    make_sheet(sheet=Sheet.of_report(report), by=desk.author, ticked=set(sent["fact"]))
+    make_sheet(sheet=CurrentFactSheet.of_report(report), by=desk.author, ticked=set(sent["fact"]))
     messages.success(request, "清单已保存，请重新复制或发送。")
     return redirect("report-sheet", report.pk)
 
 
 def _cases(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]) -> HttpResponse:
-    make_sheet(sheet=Sheet.of_report(report), by=desk.author, cases=set(sent["case"]))
+    make_sheet(sheet=CurrentFactSheet.of_report(report), by=desk.author, cases=set(sent["case"]))
     messages.success(request, f"已选用{len(sent['case'])}个事例，请重新复制或发送。")
     return redirect("report-sheet", report.pk)
 
@@ -220,8 +230,8 @@ def _describe(
 def _clear(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]) -> HttpResponse:
     if not sent["news"]:
         raise Refused("没有勾选信息稿，清单没有改动。")
-    clear_news(sheet=Sheet.of_report(report), keys=sent["news"], by=desk.author)
-    make_sheet(sheet=Sheet.of_report(report), by=desk.author)
+    clear_news(sheet=CurrentFactSheet.of_report(report), keys=sent["news"], by=desk.author)
+    make_sheet(sheet=CurrentFactSheet.of_report(report), by=desk.author)
     messages.success(request, f"已确认{len(sent['news'])}篇信息稿，请重新复制或发送。")
     return redirect("report-sheet", report.pk)
 
@@ -231,7 +241,7 @@ def _send(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
     sheet, offers = _sheet_as_shown(report, sent)
     if sent["whole"]:
         _save_whole_form(desk, report, sent, sheet, offers)
-        sheet = Sheet.of_report(report)
+        sheet = CurrentFactSheet.of_report(report)
         offers = sheet.offers(with_others=True)
     text = sheet.request(offers)
     started = send_request(report, RequestPurpose.DRAFT, text, desk.author)
@@ -247,7 +257,7 @@ def _answer(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, An
     require_paper(lines)
     comparison = None
     with suppress(NotPlaced):
-        comparison = compare_pasted(report, text, Origin(model=model))
+        comparison = compare_pasted(report, text, TextOrigin(model=model))
     if is_as_drafted(report) and _is_whole(report, lines, comparison):
         paper = adopt_answer(report=report, version=version, text=text, model=model, by=by)
         remarks = [
@@ -270,9 +280,11 @@ def _answer(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, An
     return redirect("report-page", report.pk)
 
 
-def _is_whole(report: Report, lines: list[Line], comparison: Comparison | None) -> bool:
+def _is_whole(
+    report: Report, lines: list[IncomingLine], comparison: DraftComparison | None
+) -> bool:
     """Whether an answer stands for the whole draft, and is not some of its parts written anew."""
-    if any(line.voice is Voice.OMISSION for line in lines):
+    if any(line.voice is LineVoice.OMISSION for line in lines):
         return False
     is_framed = {line.kind for line in lines} >= {"title", "issued_on"}
     return report.is_described or is_framed or comparison is None or comparison.is_whole
@@ -292,13 +304,13 @@ _STEPS: dict[str, Callable[[HttpRequest, Desk, Report, dict[str, Any]], HttpResp
 
 
 def _page(
-    request: HttpRequest, desk: Desk, report: Report, form: SheetForm, sent: ModelRequest | None
+    request: HttpRequest, desk: Desk, report: Report, form: FactSheetForm, sent: ModelRequest | None
 ) -> HttpResponse:
     if sent and sent.state == State.DONE:
         form.initial["answer"] = sent.text
     context = {"desk": desk, "report": report, "form": form, "why": describe_errors(form)}
     try:
-        context |= _sheet_context(Sheet.of_report(report), desk, form)
+        context |= _sheet_context(CurrentFactSheet.of_report(report), desk, form)
     except Refused as error:
         context |= {"why": str(error), "is_refused": True}
     context |= {
@@ -313,7 +325,7 @@ def _page(
     return render_part(request, "fact_sheet", context, status_of(form))
 
 
-def _sheet_context(sheet: Sheet, desk: Desk, form: SheetForm) -> dict[str, Any]:
+def _sheet_context(sheet: CurrentFactSheet, desk: Desk, form: FactSheetForm) -> dict[str, Any]:
     if not sheet.stored.pk:
         return {"is_made": False}
     offers = sheet.offers(with_others=True)
@@ -355,7 +367,11 @@ def _sheet_context(sheet: Sheet, desk: Desk, form: SheetForm) -> dict[str, Any]:
 
 
 def _texts_context(
-    sheet: Sheet, offers: list[Offer], items: list[ListedItem], desk: Desk, form: SheetForm
+    sheet: CurrentFactSheet,
+    offers: list[OfferedFact],
+    items: list[ListedItem],
+    desk: Desk,
+    form: FactSheetForm,
 ) -> dict[str, Any]:
     """Return the texts and their doubtful words; after a refusal, with the ticks that she sent."""
     book, past = sheet.book, sheet.past_report

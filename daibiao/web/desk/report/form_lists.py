@@ -24,7 +24,7 @@ DONE = {
 }
 
 
-class ListForm(VersionForm):
+class ListChangeForm(VersionForm):
     """A `change` of the list at `index`. `value` is a link, a condition or a register."""
 
     index = hidden_number()
@@ -49,7 +49,7 @@ def show_lists(request: HttpRequest, report: int) -> HttpResponse:
     return render(request, "desk/report/form_lists.html", context)
 
 
-def change_list(form: ListForm, report: Report, by: Author) -> str:
+def change_list(form: ListChangeForm, report: Report, by: Author) -> str:
     sent = form.cleaned_data
     value, column = sent["value"], -1 if sent["column"] is None else sent["column"]
     changes: dict[str, choices.Change] = {

@@ -15,8 +15,8 @@ from daibiao.core.people.models import Person
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
-from daibiao.papers.reports.creation import Start
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.creation import ReportStart
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.first_draft import (
     EventChoice,
     deputy_named_in,
@@ -30,11 +30,11 @@ from daibiao.papers.reports.export.templates import (
 )
 from daibiao.papers.reports.export.word_files import store_checked_upload, word_file_of
 from daibiao.papers.reports.filling import sample_template
-from daibiao.papers.reports.filling.file_purpose import Purpose, purpose_of
+from daibiao.papers.reports.filling.file_purpose import FilePurpose, purpose_of
 from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
 from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import (
     draft_of_report,
     is_borrowed,
@@ -48,8 +48,8 @@ from daibiao.papers.reports.uploads.reader import (
 )
 from daibiao.papers.reports.uploads.structure import load_structure
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
 from daibiao.text.documents.reader import MAX_FILE_BYTES
@@ -62,7 +62,11 @@ from daibiao.web.form_input import PresenceField
 FILE = "file"
 BLANK = "blank"
 OWN = "own"
-LENGTHS = ((Length.SHORT.value, "简短"), (Length.USUAL.value, "适中"), (Length.LONG.value, "详细"))
+LENGTHS = (
+    (ParagraphLength.SHORT.value, "简短"),
+    (ParagraphLength.USUAL.value, "适中"),
+    (ParagraphLength.LONG.value, "详细"),
+)
 REPORT = "report-"
 
 
@@ -123,7 +127,7 @@ class NewReportForm(forms.Form):
         self.initial = {
             "source": asked if asked in {*built_in, *earlier} else self._usual_form(),
             "span": next(iter(self.spans)),
-            "length": Length.USUAL.value,
+            "length": ParagraphLength.USUAL.value,
         }
 
     def _usual_form(self) -> str:
@@ -150,7 +154,7 @@ class NewReportForm(forms.Form):
 
     @cached_property
     def is_first_session(self) -> bool:
-        return opens_new_term(Facts(Scope(self.desk.town, self.desk.period)))
+        return opens_new_term(ReportFacts(ReportScope(self.desk.town, self.desk.period)))
 
     @property
     def ready_lines(self) -> dict[str, tuple[str, str]]:
@@ -174,7 +178,7 @@ class NewReportForm(forms.Form):
 
     @cached_property
     def events(self) -> list[EventChoice]:
-        return events_for(BY_SLUG["bulletin"], Scope(self.desk.town, self.desk.period))
+        return events_for(BY_SLUG["bulletin"], ReportScope(self.desk.town, self.desk.period))
 
     def _choices(self, name: str, keys: list[str]) -> None:
         field = self.fields[name]
@@ -200,7 +204,7 @@ class NewReportForm(forms.Form):
             cleaned["chosen"] = self._chosen(cleaned)
         return cleaned
 
-    def _chosen(self, values: dict[str, Any]) -> Span | None:
+    def _chosen(self, values: dict[str, Any]) -> ReportSpan | None:
         """Return the chosen span up to the cut-off day, or add an error and return None."""
         span = self.spans.get(values.get("span") or OWN)
         first, last, cut_off = values.get("first"), values.get("last"), values.get("cut_off")
@@ -233,7 +237,7 @@ class NewReportForm(forms.Form):
         except Refused as error:
             self.add_error("file", str(error))
 
-    def start(self, by: Author) -> Start:
+    def start(self, by: Author) -> ReportStart:
         """Return the parameters of the new report; a file to fill is saved as a template.
 
         A model writes from the facts; an earlier report gives it its kind, and its `past_text`.
@@ -248,20 +252,20 @@ class NewReportForm(forms.Form):
             return replace(start, earlier=None, form=OTHER.slug, about=start.earlier.about)
         title = start.pattern.strip().partition("\n")[0]
         form = start.earlier.form if start.earlier else kind_of_paper(title, self.desk.town)
-        return Start(
+        return ReportStart(
             township=start.township,
             year=start.year,
             period=start.period,
             form=form if form in BY_SLUG else main_form(self.desk.town),
             pattern=start.pattern,
             is_borrowed=start.is_borrowed,
-            length=Length(int(self.cleaned_data["length"] or Length.USUAL)),
+            length=ParagraphLength(int(self.cleaned_data["length"] or ParagraphLength.USUAL)),
         )
 
-    def _start(self, by: Author) -> Start:
+    def _start(self, by: Author) -> ReportStart:
         cleaned, town = self.cleaned_data, self.desk.town
-        span: Span = cleaned["chosen"]
-        start = Start(
+        span: ReportSpan = cleaned["chosen"]
+        start = ReportStart(
             township=town,
             year=span.period.last.year,
             period=span.period,
@@ -275,7 +279,7 @@ class NewReportForm(forms.Form):
             return replace(
                 start,
                 form=cleaned["source"],
-                length=Length(int(cleaned["length"] or Length.USUAL)),
+                length=ParagraphLength(int(cleaned["length"] or ParagraphLength.USUAL)),
                 book=register_slug,
                 row=int(key) if key else None,
             )
@@ -284,11 +288,11 @@ class NewReportForm(forms.Form):
         if self.earlier and cleaned["source"].startswith(REPORT):
             return replace(start, earlier=self.earlier, word_file=word_file_of(self.earlier))
         purpose = purpose_of(self._text_of(cleaned["source"]), start.year, town.name)
-        if purpose is Purpose.CHECK and cleaned["source"] == FILE and not cleaned["by_model"]:
+        if purpose is FilePurpose.CHECK and cleaned["source"] == FILE and not cleaned["by_model"]:
             return self._to_check(start)
         template = self._get_or_save_template(by)
         words, structure = template.text, load_structure(template.headings, template.beside)
-        if purpose is Purpose.FILL:
+        if purpose is FilePurpose.FILL:
             words, structure = words_to_fill(template)
         scope = self.scope_of(template.text)
         return replace(
@@ -296,7 +300,7 @@ class NewReportForm(forms.Form):
             words=words,
             pattern=template.text,  # without residents, as a model may get it
             is_borrowed=is_borrowed(template),
-            only_fills=purpose is Purpose.FILL,
+            only_fills=purpose is FilePurpose.FILL,
             carried=structure,
             pictures=[file for file in files_of(template) if file.is_picture],
             word_file=word_file_of(template),
@@ -304,7 +308,7 @@ class NewReportForm(forms.Form):
             row=scope.row,
         )
 
-    def scope_of(self, text: str) -> Scope:
+    def scope_of(self, text: str) -> ReportScope:
         """Return the chosen subject and period, or else those that the text names."""
         period = self.cleaned_data["chosen"].period
         subject = self.scope_choices.subject_for(self.cleaned_data["subject"], text, period)
@@ -314,7 +318,7 @@ class NewReportForm(forms.Form):
         """Return the upload without reading its gaps as blanks. Raises Refused."""
         return read_uploaded_report(self.content)
 
-    def _to_check(self, start: Start) -> Start:
+    def _to_check(self, start: ReportStart) -> ReportStart:
         """Return the start of a finished paper, whose words stay as they are. Raises Refused."""
         upload, scope = self.as_written(), self.scope_of(self.past.text)
         with snapshot():
@@ -332,7 +336,7 @@ class NewReportForm(forms.Form):
             word_file=own_file,
         )
 
-    def _described(self, start: Start) -> Start:
+    def _described(self, start: ReportStart) -> ReportStart:
         """A name that was typed for a blank page serves as its line."""
         cleaned = self.cleaned_data
         line = cleaned["about"] or cleaned["name"]
@@ -347,7 +351,7 @@ class NewReportForm(forms.Form):
             form=OTHER.slug,
             about=line,
             requirement=cleaned["requirement"],
-            length=Length(int(cleaned["length"] or Length.USUAL)),
+            length=ParagraphLength(int(cleaned["length"] or ParagraphLength.USUAL)),
             book=register_slug or (DEPUTY if row else ""),
             row=row,
         )

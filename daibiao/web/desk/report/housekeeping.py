@@ -17,7 +17,7 @@ from daibiao.web.desk.report.page import render_part
 from daibiao.web.form_input import PresenceField, cleaned_or_refused, posted_data, status_of
 
 
-class NameForm(forms.Form):
+class RenameReportForm(forms.Form):
     name = forms.CharField(label="名称", max_length=MAX_NAME_CHARS)
 
 
@@ -28,7 +28,7 @@ class DeletionForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def rename_paper(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_writable_report(request, report)
-    form = NameForm(posted_data(request), initial={"name": row.name}, auto_id="%s")
+    form = RenameReportForm(posted_data(request), initial={"name": row.name}, auto_id="%s")
     if form.is_valid():
         rename_report(report=row, name=form.cleaned_data["name"], by=desk.author)
         messages.success(request, f"已改名为《{row.name}》。")

@@ -11,7 +11,7 @@ from daibiao.papers.reports.filling.value_choices import find_totals
 from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.values import format_value
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.figure_subjects import SUBJECTS, subject_of
@@ -21,7 +21,7 @@ from daibiao.web.figure_subjects import SUBJECTS, subject_of
 def find(request: HttpRequest, report: int) -> HttpResponse:
     """Return as JSON the figures and sentences that match the editor's search box."""
     _, row = get_desk_and_report(request, report)
-    facts = recent_facts(Scope.of_report(row))
+    facts = recent_facts(ReportScope.of_report(row))
     matches = find_totals(request.GET.get("words", ""), facts)
     counted = totals_of(row.place, period_of(row), matches)
     values = {figure: format_value(counted[figure.code].value) for figure in matches}

@@ -15,8 +15,8 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import add_chart, dress_report
 from daibiao.papers.reports.drafts.charts import CHARTS, nonzero_bars
-from daibiao.papers.reports.editing.picture_edits import Photo, add_photo
-from daibiao.papers.reports.export.letterhead import Dress
+from daibiao.papers.reports.editing.picture_edits import UploadedPhoto, add_photo
+from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, dress_of, wanted_of
@@ -74,8 +74,11 @@ def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
     if request.method == "POST":
         _must_write(desk, row)
         if form.is_valid():
-            cleaned = {field.name: form.cleaned_data[field.name].strip() for field in fields(Dress)}
-            dress_report(report=row, dress=Dress(**cleaned), by=desk.author)
+            cleaned = {
+                field.name: form.cleaned_data[field.name].strip()
+                for field in fields(ReportLetterhead)
+            }
+            dress_report(report=row, dress=ReportLetterhead(**cleaned), by=desk.author)
             signed = "已定稿的各版不变，要带上请再定稿一版。" if row.editions.exists() else ""
             messages.success(request, f"版头和版记已存，导出时就在纸上。{signed}")
             return redirect("report-page", row.pk)
@@ -117,7 +120,7 @@ class ChartForm(PlacementForm):
         add_chart(report=report, version=version, slug=slug, after=after, by=by)
 
 
-class PhotoForm(PlacementForm):
+class ReportPhotoForm(PlacementForm):
     """`instead` is the key of a picture to replace."""
 
     photo = forms.FileField(label="照片", error_messages={"required": CHOOSE_A_PHOTO})
@@ -133,7 +136,7 @@ class PhotoForm(PlacementForm):
     def insert(self, report: Report, by: Author) -> None:
         """Raises FileRejected, Refused."""
         cleaned = self.cleaned_data
-        photo = Photo(
+        photo = UploadedPhoto(
             content=cleaned["photo"],
             words=" ".join(cleaned["words"].splitlines()),
             after=cleaned["after"],
@@ -147,11 +150,11 @@ def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
     """Insert a chart or photo at the end of a chosen section."""
     desk, row = get_desk_and_report(request, report)
     if request.method != "POST":
-        unbound = PhotoForm(initial={"instead": request.GET.get("instead", "")})
+        unbound = ReportPhotoForm(initial={"instead": request.GET.get("instead", "")})
         return _render_chooser(request, desk, row, unbound)
     _must_write(desk, row)
     is_photo = cleaned_or_refused(PictureKindForm(request.POST))["words"]
-    form = PhotoForm(request.POST, request.FILES) if is_photo else ChartForm(request.POST)
+    form = ReportPhotoForm(request.POST, request.FILES) if is_photo else ChartForm(request.POST)
     if form.is_valid():
         try:
             form.insert(row, desk.author)
@@ -165,7 +168,7 @@ def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _render_chooser(
-    request: HttpRequest, desk: Desk, report: Report, form: PhotoForm | ChartForm
+    request: HttpRequest, desk: Desk, report: Report, form: ReportPhotoForm | ChartForm
 ) -> HttpResponse:
     counted = wanted_of(report)
     charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
@@ -181,8 +184,8 @@ def _render_chooser(
         "sections": [(n, p.text.partition("。")[0]) for n, p in paragraphs if p.level],
         "may_write": report.is_written_by(desk.author),
         "why": describe_errors(form),
-        "photo_form" if isinstance(form, PhotoForm) else "chart_form": form,
-        "instead": (form["instead"].value() or "") if isinstance(form, PhotoForm) else "",
+        "photo_form" if isinstance(form, ReportPhotoForm) else "chart_form": form,
+        "instead": (form["instead"].value() or "") if isinstance(form, ReportPhotoForm) else "",
     }
     return render_part(request, "chart", context, status_of(form))
 

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import take_in_statements
-from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.from_records.gaps import unknown_subjects
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
@@ -20,8 +20,8 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.material import NamesResident, state_facts
 from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.groups import CONGRESS_ONLY
@@ -60,7 +60,7 @@ class StatementsForm(forms.Form):
     `needed` and `optional` are (heading, fields): the subjects without records, and the others.
     """
 
-    def __init__(self, data: Any, facts: Facts) -> None:
+    def __init__(self, data: Any, facts: ReportFacts) -> None:
         super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
         self.facts = facts
         # A number typed for a part of the year would replace the total of the whole.
@@ -145,16 +145,16 @@ class StatementsForm(forms.Form):
         }
 
 
-def _scope(request: HttpRequest) -> tuple[Desk, Report | None, Scope]:
+def _scope(request: HttpRequest) -> tuple[Desk, Report | None, ReportScope]:
     """With `?report=` the statements are of that report's year or half-year."""
     if "report" not in request.GET:
         desk = get_reporting_desk(request)
-        own = Scope(desk.town, desk.period)
-        return desk, None, own if own.is_year else Scope(desk.town, Period.year(desk.year))
+        own = ReportScope(desk.town, desk.period)
+        return desk, None, own if own.is_year else ReportScope(desk.town, Period.year(desk.year))
     desk, report = get_desk_and_report(request, parse_number(request.GET["report"]))
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     if scope.town and scope.is_several_years and not scope.register_slug:
-        return desk, report, Scope(scope.place, Period.year(scope.year))
+        return desk, report, ReportScope(scope.place, Period.year(scope.year))
     if not (scope.takes_statements or (scope.town and scope.register_slug)):
         raise Http404
     return desk, report, scope
@@ -164,7 +164,7 @@ def _scope(request: HttpRequest) -> tuple[Desk, Report | None, Scope]:
 def edit_material(request: HttpRequest) -> HttpResponse:
     desk, report, scope = _scope(request)
     must_write(desk)
-    facts = Facts(scope)
+    facts = ReportFacts(scope)
     if report and report.book:
         return _ask_beside_paper(request, desk, report, facts)
     data = posted_data(request)
@@ -200,11 +200,11 @@ def _planned_subjects(report: Report | None) -> list[str]:
     if report is None or not is_by_program(report):
         return []
     recipes = (p.recipe for p in draft_of_report(report).paragraphs)
-    return [key for r in recipes if r and r.reader is not Reader.FILE for key in r.subjects]
+    return [key for r in recipes if r and r.reader is not Readership.FILE for key in r.subjects]
 
 
 def _ask_beside_paper(
-    request: HttpRequest, desk: Desk, report: Report, facts: Facts
+    request: HttpRequest, desk: Desk, report: Report, facts: ReportFacts
 ) -> HttpResponse:
     """Ask what a paper on one record lacks: the story of its event, or the deputy's own words."""
     context: dict[str, Any] = {"desk": desk, "report": report, "title": "补充内容"}
@@ -225,7 +225,11 @@ def _ask_beside_paper(
 
 
 def _save(
-    request: HttpRequest, desk: Desk, report: Report | None, facts: Facts, values: dict[str, str]
+    request: HttpRequest,
+    desk: Desk,
+    report: Report | None,
+    facts: ReportFacts,
+    values: dict[str, str],
 ) -> HttpResponse:
     changed = state_facts(scope=facts.scope, values=values, by=desk.author)
     if report is None:

@@ -8,7 +8,11 @@ from django.views.decorators.http import require_safe
 
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.papers.reports.drafts.evidence.proofs import (
+    BackedSentence,
+    SentenceGround,
+    assess_sentences,
+)
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.sentences import written_spans
 from daibiao.papers.reports.filling.todo_list import list_hints
@@ -23,11 +27,11 @@ from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.pane import list_lines
 
 MAX_QUOTE_CHARS = 60
-SHOWN_GROUNDS = (Ground.RELATED, Ground.PROVED, Ground.PLAN)
+SHOWN_GROUNDS = (SentenceGround.RELATED, SentenceGround.PROVED, SentenceGround.PLAN)
 
 
 @dataclass(frozen=True)
-class OutlineLine:
+class OutlineLink:
     number: int
     text: str
     level: int
@@ -63,16 +67,18 @@ def show_outline(request: HttpRequest, report: int) -> HttpResponse:
     return render_part(request, "outline", context)
 
 
-def _headings(draft: Draft) -> Iterator[OutlineLine]:
+def _headings(draft: Draft) -> Iterator[OutlineLink]:
     """Yield each heading with the number of figures under it, down to the next of any level."""
     headings = [(n, p) for n, p in enumerate(draft.paragraphs) if p.level]
     ends = [*(number for number, _ in headings[1:]), len(draft.paragraphs)]
     for (number, paragraph), end in zip(headings, ends, strict=False):
         figures = sum(number <= placed.paragraph < end for placed in draft.chips)
-        yield OutlineLine(number, paragraph.text.partition("。")[0], paragraph.level or 1, figures)
+        yield OutlineLink(number, paragraph.text.partition("。")[0], paragraph.level or 1, figures)
 
 
-def group_by_evidence(draft: Draft, context: ReportContext) -> dict[Ground, list[SentenceEvidence]]:
+def group_by_evidence(
+    draft: Draft, context: ReportContext
+) -> dict[SentenceGround, list[SentenceEvidence]]:
     """Group the sentences that have figures on their subject by their evidence."""
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or was checked, needs no search for figures behind it.
@@ -89,7 +95,7 @@ def group_by_evidence(draft: Draft, context: ReportContext) -> dict[Ground, list
     return {ground: lines for ground, lines in groups.items() if lines}
 
 
-def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceEvidence:
+def _line(sentence: BackedSentence, draft: Draft, context: ReportContext) -> SentenceEvidence:
     counted = ((code, context.values[code]) for code in sentence.figures)
     figures = tuple(
         (code, figure.name, f"{format_number(figure.value)}{figure.unit}")

@@ -21,7 +21,7 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.approval import may_approve
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
@@ -45,7 +45,7 @@ def render_page(
     status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     """Render the page. `parts` may have the HTML of its `pane`, or of a `dialog` that is open."""
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     context = {
         "desk": desk,
         "report": report,

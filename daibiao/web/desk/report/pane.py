@@ -32,7 +32,7 @@ from daibiao.web.desk.report.draft_html import chip_label
 from daibiao.web.desk.report.page import render_page
 from daibiao.web.desk.report.paper_scope import lacks_scope
 from daibiao.web.desk.report.paragraphs import gaps_context
-from daibiao.web.desk.report.place_cards import Action
+from daibiao.web.desk.report.place_cards import CardAction
 from daibiao.web.desk.report_notices import request_notices
 from daibiao.web.office_wording import worded
 from daibiao.web.readers import current_reader
@@ -61,7 +61,7 @@ class TodoLine:
 
     item: TodoItem
     words: str
-    action: Action | None = None
+    action: CardAction | None = None
 
 
 @require_safe
@@ -161,10 +161,10 @@ def _summary(lines: Sequence[TodoLine], *, may_write: bool) -> Iterator[TodoLine
             yield TodoLine(own[0].item, f"{name}{len(own)}处", action)
 
 
-def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> Action | None:
+def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None:
     """No such press fills blanks, or confirms a case or a sentence that is in doubt."""
     if kind is TodoKind.PROPOSAL:
-        return Action("全部采用", "steer", {"decision": "accept_all"})
+        return CardAction("全部采用", "steer", {"decision": "accept_all"})
     if kind is TodoKind.SPELLING:
         label, verb = "照改", "mend-all"
         chosen = [item for item in items if item.has_sure_correction]
@@ -179,7 +179,7 @@ def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> Action | None:
     if len(chosen) < len(items):
         label = f"{len(chosen)}处{label}"
     identities = [remark.identity for item in chosen for remark in item.remarks]
-    return Action(label, verb, {"identity": identities}) if chosen else None
+    return CardAction(label, verb, {"identity": identities}) if chosen else None
 
 
 def _marks(

@@ -37,10 +37,10 @@ from daibiao.papers.reports.filling.rescoping import (
     state_years,
 )
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.periods import Span, custom_span
+from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.totals.term_totals import NOTHING_ELSE
 from daibiao.text.prose.outline import reviewed_years
 from daibiao.web.date_fields import DayField
@@ -64,7 +64,7 @@ class ScopeChoices:
 
     town: Township
     subjects: dict[str, PaperSubject]
-    spans: dict[str, Span]
+    spans: dict[str, ReportSpan]
 
     @classmethod
     def of(cls, town: Township, year: int) -> ScopeChoices:
@@ -79,7 +79,7 @@ class ScopeChoices:
         same = next((one for one in choices.spans.values() if one.period == own.period), own)
         return cls(town, choices.subjects, {same.key: same} | choices.spans), same.key
 
-    def span_for(self, key: str, text: str) -> Span:
+    def span_for(self, key: str, text: str) -> ReportSpan:
         """Return the chosen span, or without a choice the one that the text names."""
         return self.spans.get(key) or propose_span(text, [*self.spans.values()])
 
@@ -90,7 +90,7 @@ class ScopeChoices:
         return self.subjects.get(key) or propose_subject(text, self.town, period)
 
 
-class ScopeForm(VersionForm):
+class PaperScopeForm(VersionForm):
     subject = forms.ChoiceField(label="写谁")
     span = forms.ChoiceField(label="统计期间")
     whose = forms.ChoiceField(label="这是谁的稿子", choices=WHOSE, required=False)
@@ -166,7 +166,7 @@ class StatedYearsForm(VersionForm):
 
 def lacks_scope(report: Report) -> bool:
     """Whether a paper on several years is counted for one, or lacks the totals of some."""
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     if scope.is_several_years:
         years = (year for total in incomplete_totals(report) for year in total.years)
         return any(year.stated is None for year in years)
@@ -174,7 +174,7 @@ def lacks_scope(report: Report) -> bool:
 
 
 def _scope_context(report: Report) -> dict[str, Any]:
-    scope, source = Scope.of_report(report), PaperSource.load(report.source)
+    scope, source = ReportScope.of_report(report), PaperSource.load(report.source)
     context: dict[str, Any] = {"scope": scope, "stated_years": StatedYearsForm(report=report)}
     context["source"] = source if source.template else None
     if scope.town is None or not may_rescope(report):
@@ -203,7 +203,7 @@ def change_scope(request: HttpRequest, report: int) -> HttpResponse:
     if request.method != "POST":
         return _dialog(request, desk, row)
     choices, _ = ScopeChoices.of_report(desk.town, row)
-    form = ScopeForm(request.POST, choices=choices)
+    form = PaperScopeForm(request.POST, choices=choices)
 
     def write(cleaned: dict[str, Any]) -> None:
         subject, span = choices.subjects.get(cleaned["subject"]), choices.spans[cleaned["span"]]
@@ -233,7 +233,7 @@ def date_term(request: HttpRequest, report: int) -> HttpResponse:
         save_term(term=term, by=desk.author)
         terms = [one for one in ScopeChoices.of(desk.town, row.year).spans.values() if one.is_term]
         if span := term_to_review(terms, row.year):
-            scope = Scope(desk.town, span.period, row.book, row.row)
+            scope = ReportScope(desk.town, span.period, row.book, row.row)
             rescope_report(report=row, version=cleaned["version"], scope=scope, by=desk.author)
         messages.success(request, "已记下首次会议日期；写错了可以在“设置 › 届次”里改。")
 

@@ -19,7 +19,7 @@ from daibiao.papers.reports.filling.paragraph_scope import (
 )
 from daibiao.papers.reports.filling.stored_table import StoredTable
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, Blank
+from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, TemplateBlank
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
 
 Choices = Sequence[tuple[str, str]]
@@ -139,12 +139,12 @@ def _link_selects(
 
 
 def _line_selects(
-    table: StoredTable, linker: BlankLinker, blank: Blank, paragraphs: range
+    table: StoredTable, linker: BlankLinker, blank: TemplateBlank, paragraphs: range
 ) -> Iterator[LinkSelect]:
     """A column or a row can be linked as a whole if each of its cells is somebody else's."""
     draft = table.review.draft
 
-    def position(one: Blank) -> tuple[int, int]:
+    def position(one: TemplateBlank) -> tuple[int, int]:
         index = draft.paragraph_at(one.start)
         return index, draft.text.count("\t", draft.starts[index], one.start)
 

@@ -11,7 +11,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.assistant.fact_sheets import form_of
 from daibiao.papers.reports.assistant.revisions.order import fingerprints_of
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft
-from daibiao.papers.reports.drafts.review import Review
+from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.from_records.first_draft import news_body, opens_new_term
@@ -31,8 +31,8 @@ from daibiao.papers.reports.editing.paragraph_edits import decide
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, without_breaks
 from daibiao.papers.reports.writing.outlines.composer import follows_outline, subjects_in
@@ -41,13 +41,13 @@ from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.stories.questions import questions_for
 from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (
-    DecisionForm,
+    ParagraphDecisionForm,
 )
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.sentence_sources import sentence_context
@@ -58,9 +58,9 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
     return "、".join(worded(subjects()[key].name) for key in keys if key in subjects())
 
 
-def gaps_context(report: Report, review: Review) -> dict[str, Any]:
+def gaps_context(report: Report, review: DraftReview) -> dict[str, Any]:
     """Return what `gaps.html` shows: the subjects and the facts that the paper lacks."""
-    facts = recent_facts(Scope.of_report(report))
+    facts = recent_facts(ReportScope.of_report(report))
     draft, scope = review.draft, facts.scope
     # Any other report lacks nearly every subject; writing them all waits until the clerk asks.
     is_built_in = report.form in BY_SLUG and follows_outline(draft, BY_SLUG[report.form])
@@ -85,7 +85,7 @@ def gaps_context(report: Report, review: Review) -> dict[str, Any]:
             (note, REGISTERS[note.book].name, why)
             for note, why in (unwritten_stars(draft, facts) if is_yearly else ())
         ],
-        "first_year": plain_text(Renderer(facts).render("{first_event:year}"))
+        "first_year": plain_text(PatternRenderer(facts).render("{first_event:year}"))
         if scope.is_several_years
         else "",
         "has_subjects": scope.town is not None and is_prose,
@@ -100,7 +100,7 @@ def gaps_context(report: Report, review: Review) -> dict[str, Any]:
     }
 
 
-def _invitation(report: Report, draft: Draft, facts: Facts) -> str:
+def _invitation(report: Report, draft: Draft, facts: ReportFacts) -> str:
     """Say what the paper lacks that only a person can tell; nothing if it takes no answers."""
     scope = facts.scope
     if scope.register_slug == DEPUTY:
@@ -131,7 +131,7 @@ def _invitation(report: Report, draft: Draft, facts: Facts) -> str:
     return asked
 
 
-def _unused(report: Report, draft: Draft, facts: Facts) -> list[tuple[str, str, str]]:
+def _unused(report: Report, draft: Draft, facts: ReportFacts) -> list[tuple[str, str, str]]:
     offered = {key for old in outdated_paragraphs(draft, facts) for key in old.subjects}
     texts = unused_subjects(draft, report.form, facts)
     return [
@@ -150,7 +150,7 @@ def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
     draft = draft_of_report(row)
     if "unused" in request.GET and row.is_written_by(desk.author):
-        unused = _unused(row, draft, recent_facts(Scope.of_report(row)))
+        unused = _unused(row, draft, recent_facts(ReportScope.of_report(row)))
         return render_part(
             request,
             "unused",
@@ -160,14 +160,14 @@ def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
     context = {"desk": desk, "report": row, "title": "调整本段", "index": index}
     context["may_write"] = row.is_written_by(desk.author)
     if (position := parse_number(request.GET.get("sentence", ""))) >= 0:
-        facts = recent_facts(Scope.of_report(row))
+        facts = recent_facts(ReportScope.of_report(row))
         context |= sentence_context(row, draft, facts, index, position)
         context["title"] = "依据和调整" if context["may_write"] else "依据"
     return render_part(request, "paragraph", context | _choices(row, draft, index, desk.author))
 
 
 def _choices(report: Report, draft: Draft, index: int, viewer: Author) -> dict[str, Any]:
-    chosen, facts = draft.paragraphs[index], recent_facts(Scope.of_report(report))
+    chosen, facts = draft.paragraphs[index], recent_facts(ReportScope.of_report(report))
     present = subjects_in(draft)
     old = next((one for one in outdated_paragraphs(draft, facts) if one.index == index), None)
     has_topics = old is not None and not old.is_written and facts.scope.town is not None
@@ -202,6 +202,6 @@ def _choices(report: Report, draft: Draft, index: int, viewer: Author) -> dict[s
     }
 
 
-def apply_paragraph_choice(form: DecisionForm, report: Report, by: Author) -> str:
+def apply_paragraph_choice(form: ParagraphDecisionForm, report: Report, by: Author) -> str:
     version = form.cleaned_data["version"]
     return decide(report=report, version=version, decision=form.chosen, by=by) + "。"

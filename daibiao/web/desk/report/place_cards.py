@@ -28,7 +28,7 @@ from daibiao.papers.reports.filling.value_table import (
     ValueState,
     first_offers,
 )
-from daibiao.papers.reports.links import Linker
+from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
@@ -49,7 +49,7 @@ Fields = Mapping[str, str | int | Sequence[str]]
 
 
 @dataclass(frozen=True)
-class Action:
+class CardAction:
     """A press that sends `fields` to the edit called `verb`, or else opens the dialog at `url`.
 
     `detail` is the address of what the pane shows while it is highlighted. The `url` of one that
@@ -73,7 +73,7 @@ class Action:
 
 
 @dataclass(frozen=True)
-class Card:
+class PlaceCard:
     """`name` tells the place from the others. `minor` are the actions in its foot.
 
     `entry` sends what is typed as its field `entry_field`. `detail` is as for an action.
@@ -81,14 +81,14 @@ class Card:
 
     name: str
     lines: Sequence[str] = ()
-    actions: Sequence[Action] = ()
-    minor: Sequence[Action] = ()
-    entry: Action | None = None
+    actions: Sequence[CardAction] = ()
+    minor: Sequence[CardAction] = ()
+    entry: CardAction | None = None
     entry_field: str = "words"
     detail: str = ""
 
     @property
-    def options(self) -> list[tuple[str, Action, bool]]:
+    def options(self) -> list[tuple[str, CardAction, bool]]:
         """All actions, each with the id of its form and whether it is minor."""
         actions = enumerate([*self.actions, *self.minor])
         return [(f"place-{n}", action, n >= len(self.actions)) for n, action in actions]
@@ -109,11 +109,13 @@ def show_place(request: HttpRequest, report: int) -> HttpResponse:
     elif value:
         context |= {"card": cards.of_value(value, item), **value_context(table, value, desk.author)}
     else:
-        context["card"] = cards.of_item(item) if item else Card("这一处已经变了", [str(RowGone())])
+        context["card"] = (
+            cards.of_item(item) if item else PlaceCard("这一处已经变了", [str(RowGone())])
+        )
     return render_part(request, "place", context)
 
 
-def _list_card(report: Report, value: ValueRow, desk: Desk) -> Card | None:
+def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
     """Return the card of the one blank that stands for a list's column, or for all its rows."""
     is_open = value.state is ValueState.OPEN
     shown, column = open_place_at(report, value.start, desk.author) if is_open else (None, None)
@@ -122,19 +124,19 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> Card | None:
     if column is None:
         fields: Fields = {"index": shown.index, "change": "confirm"}
         why = f"看不出“{shown.settings.unread}”要的是哪些记录，可以先加条件。"
-        fill = Action(
+        fill = CardAction(
             f"填入{len(shown.records)}行", "list", fields, f"一行是{shown.listed.row_name}"
         )
-        return Card("这张表的各行", [why], [fill])
+        return PlaceCard("这张表的各行", [why], [fill])
     fields = {"index": shown.index, "change": "link", "column": column.index}
     offers = [
-        Action(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
+        CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
         for one in column.offers
     ]
-    leave = Action("这一列不填", "list", {**fields, "value": NOTHING})
-    by_hand = Action("各行自己填", "list", {**fields, "value": BY_HAND})
+    leave = CardAction("这一列不填", "list", {**fields, "value": NOTHING})
+    by_hand = CardAction("各行自己填", "list", {**fields, "value": BY_HAND})
     name = f"“{column.heading}”一列"
-    return Card(name, [f"{name}填什么？选一次，整列都填上。"], offers, [by_hand, leave])
+    return PlaceCard(name, [f"{name}填什么？选一次，整列都填上。"], offers, [by_hand, leave])
 
 
 class CardBuilder:
@@ -142,36 +144,38 @@ class CardBuilder:
         self.desk, self.report, self.table, self.draft = desk, report, table, table.review.draft
         self.facts = table.reader.period.book.facts
 
-    def of_value(self, row: ValueRow, item: TodoItem | None) -> Card:
+    def of_value(self, row: ValueRow, item: TodoItem | None) -> PlaceCard:
         """Return the card of a blank or a value, whether or not it has an `item` to do."""
         lines = [*self._known_of(row), row.why, row.earlier and f"原稿是{row.earlier}"]
-        card = Card(
+        card = PlaceCard(
             self._name_of(row),
             [line for line in lines if line],
             minor=[*self._chooser(row), *self._usual_shortcomings(row.paragraph)],
             detail=self._detail_of(row),
         )
         if row.takes_typing:
-            card = replace(card, entry=Action("填上", "type", {"span": row.span}, "或者自己填"))
+            card = replace(card, entry=CardAction("填上", "type", {"span": row.span}, "或者自己填"))
         if row.state is ValueState.OPEN:
             stay = ("保留原文", "confirm") if row.is_marked else ("照原样留着", "leave")
-            minor = [Action(*stay, {"span": row.span}), *card.minor]
+            minor = [CardAction(*stay, {"span": row.span}), *card.minor]
             card = replace(card, lines=[*card.lines, *self._told_in_news(row)], minor=minor)
             return replace(card, actions=[*self._columns(row), *self._offers(row)])
         if row.state is ValueState.LEFT:
-            return replace(card, actions=[Action("还是要填", "reopen", {"span": row.span})])
+            return replace(card, actions=[CardAction("还是要填", "reopen", {"span": row.span})])
         if item and row.state is ValueState.ERROR:
             return self._of_error(card, row, item)
         if item:
-            adopt = [Action("照台账改", "adopt", _choice(row, one.key)) for one in row.offers[:1]]
+            adopt = [
+                CardAction("照台账改", "adopt", _choice(row, one.key)) for one in row.offers[:1]
+            ]
             return replace(card, actions=[*adopt, _not_this_number(row)])
         return replace(card, actions=[*self._offers(row)])
 
-    def _of_error(self, card: Card, row: ValueRow, item: TodoItem) -> Card:
+    def _of_error(self, card: PlaceCard, row: ValueRow, item: TodoItem) -> PlaceCard:
         actions = []
         if row.value and row.value.correction:
             label = f"改为{row.value.correction}"
-            actions.append(Action(label, "correct", {"span": row.span}, is_highlighted=True))
+            actions.append(CardAction(label, "correct", {"span": row.span}, is_highlighted=True))
         if not item.remarks:
             return replace(card, actions=[*actions, _not_this_number(row)])
         return _with_reason(replace(card, actions=actions), item)
@@ -192,13 +196,13 @@ class CardBuilder:
         elif row.state.needs_clerk:
             yield value.message
         elif row.state is ValueState.NOT_COMPARED:
-            is_said = value.linker is not Linker.PROGRAM
+            is_said = value.linker is not LinkAuthor.PROGRAM
             yield f"台账里没有这个数（{value.linked_by}）" if is_said else "没能同台账核对"
         else:
             is_total = value.counterpart is not None and value.counterpart.total is not None
             recorded = value.counterpart.text if value.counterpart and is_total else value.recorded
             how = "取自台账" if row.state is ValueState.FILLED else "与台账一致"
-            who = "" if value.linker is Linker.PROGRAM else f"（{value.linked_by}）"
+            who = "" if value.linker is LinkAuthor.PROGRAM else f"（{value.linked_by}）"
             yield f"{how}{who}：{recorded}" if recorded else "与正文或统计期间一致"
 
     def _told_in_news(self, row: ValueRow) -> Iterator[str]:
@@ -212,7 +216,7 @@ class CardBuilder:
                     f"信息稿里写到：{one}" for one in sentences_that_may_answer(labels, notes)
                 )
 
-    def _columns(self, row: ValueRow) -> Iterator[Action]:
+    def _columns(self, row: ValueRow) -> Iterator[CardAction]:
         """In a paper on a subject, offer what its record has for the blank."""
         if self.facts.scope.subject is None or row.suggestion or row.offers:
             return
@@ -222,12 +226,12 @@ class CardBuilder:
             one for blank in blanks for one in linker.offered_columns(blank)
         ):
             fields = {"span": row.span, "link": link}
-            yield Action(value, "link", fields, f"登记的{label}", is_highlighted=True)
+            yield CardAction(value, "link", fields, f"登记的{label}", is_highlighted=True)
 
-    def _offers(self, row: ValueRow) -> Iterator[Action]:
+    def _offers(self, row: ValueRow) -> Iterator[CardAction]:
         """A place that somebody has linked gets the offers back that it had at first."""
         if row.suggestion:
-            yield Action(row.suggestion, "choose", _choice(row, SUGGESTED), is_highlighted=True)
+            yield CardAction(row.suggestion, "choose", _choice(row, SUGGESTED), is_highlighted=True)
         likely = None if row.suggestion or row.state is not ValueState.OPEN else row.likely_offer
         for offer in row.offers:
             yield self._offer(row, offer, offer.key, is_highlighted=offer is likely)
@@ -239,14 +243,14 @@ class CardBuilder:
 
     def _offer(
         self, row: ValueRow, offer: ValueOffer, key: str, *, is_highlighted: bool = False
-    ) -> Action:
-        who = "" if offer.link.linker is Linker.PROGRAM else offer.link.linker.label
+    ) -> CardAction:
+        who = "" if offer.link.linker is LinkAuthor.PROGRAM else offer.link.linker.label
         who = offer.chosen_before or who
         is_towns = offer.fact.total and self.facts.scope.subject and not subject_of(offer.fact.key)
         notes = [worded("全镇的：") if is_towns else "", offer.counts_what, who and f"（{who}）"]
         if not offer.fact.total:
             notes.append("\n" + excerpt(current_reader().star(offer.fact.text), MAX_FACT_CHARS))
-        return Action(
+        return CardAction(
             offer.words if row.takes_typing else "就是这个数",
             "choose",
             _choice(row, key),
@@ -255,10 +259,12 @@ class CardBuilder:
             is_highlighted=is_highlighted,
         )
 
-    def _chooser(self, row: ValueRow) -> Iterator[Action]:
+    def _chooser(self, row: ValueRow) -> Iterator[CardAction]:
         if row.place and row.can_be_linked:
             query = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
-            yield Action("另选", url=reverse("report-sources", args=[self.report.pk], query=query))
+            yield CardAction(
+                "另选", url=reverse("report-sources", args=[self.report.pk], query=query)
+            )
 
     def _detail_of(self, row: ValueRow) -> str:
         """Return the address of its chip's evidence, or of the rows that it was compared with."""
@@ -282,9 +288,9 @@ class CardBuilder:
         query = {"index": paragraph, "sentence": before}
         return reverse("report-paragraph", args=[self.report.pk], query=query)
 
-    def of_item(self, item: TodoItem) -> Card:
+    def of_item(self, item: TodoItem) -> PlaceCard:
         """Return the card of anything to do but a blank or a value."""
-        card = Card(item.message, [item.message])
+        card = PlaceCard(item.message, [item.message])
         if item.chip:
             return self._of_changed_chip(card, item)
         if item.sentence or item.case:
@@ -300,97 +306,98 @@ class CardBuilder:
         }.get(item.kind, self._of_finding)
         return build(card, item)
 
-    def _of_changed_chip(self, card: Card, item: TodoItem) -> Card:
+    def _of_changed_chip(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         query = {"report": self.report.pk, "start": item.start}
         code = item.chip.placed.chip.code if item.chip else ""
         return replace(
             card,
             lines=[*card.lines, "更正后还在的，请改写这一句。"],
-            actions=[Action("按台账更正", "refresh")],
+            actions=[CardAction("按台账更正", "refresh")],
             detail=reverse("evidence", args=[code], query=query),
         )
 
-    def _of_finding(self, card: Card, item: TodoItem) -> Card:
+    def _of_finding(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         remark = item.remarks[0]
         fields, replacement = {"identity": remark.identity}, remark.finding.replacement
         if not item.sentence:
             card = replace(card, lines=[f"{item.message}（{remark.finding.code}）"])
         if remark.mended:
             label = f"改成“{replacement}”" if replacement else "删去"
-            card = replace(card, actions=[Action(label, "mend", fields, is_highlighted=True)])
+            card = replace(card, actions=[CardAction(label, "mend", fields, is_highlighted=True)])
         if item.kind is TodoKind.ERROR:
             return _with_reason(card, item)
-        keep = Action("不用改", "keep", {**fields, "reason": SEEN})
+        keep = CardAction("不用改", "keep", {**fields, "reason": SEEN})
         return replace(card, actions=[*card.actions, keep])
 
-    def _of_sentence(self, card: Card, item: TodoItem) -> Card:
+    def _of_sentence(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         fields = {"identity": item.remarks[0].identity}
-        return replace(card, actions=[Action("已核对，这句话属实", "settle", fields)])
+        return replace(card, actions=[CardAction("已核对，这句话属实", "settle", fields)])
 
-    def _of_borrowed(self, card: Card, item: TodoItem) -> Card:
+    def _of_borrowed(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         rows = borrowed_rows(self.report, self.table.review)
         row = next(one for one in rows if item.remarks[0] in one.remarks)
         actions = [
-            Action(one.label, "instead", {"choice": one.key}, one.words) for one in row.alternatives
+            CardAction(one.label, "instead", {"choice": one.key}, one.words)
+            for one in row.alternatives
         ]
         label = "仍要保留" if row.is_out_of_date else "确有其事，保留"
-        keep = Action(label, "ours", {"identity": [one.identity for one in row.remarks]})
+        keep = CardAction(label, "ours", {"identity": [one.identity for one in row.remarks]})
         return replace(card, actions=[keep, *actions])
 
-    def _of_case(self, card: Card, item: TodoItem) -> Card:
+    def _of_case(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         if item.case is None:
             return card
         shown = show_case(item.case, self.table.review, self.facts)
-        actions = [Action("确认事例", "settle", {"identity": item.case.identity})]
+        actions = [CardAction("确认事例", "settle", {"identity": item.case.identity})]
         if shown.slot:
             fields: Fields = {
                 "decision": "remove_case",
                 "index": item.paragraph,
                 "value": shown.slot,
             }
-            actions.append(Action("删除", "steer", fields))
+            actions.append(CardAction("删除", "steer", fields))
         lines = [*card.lines, *(f"记录里写的是：{text}" for text in shown.quoted)]
         if shown.doubtful:
             lines.append(f"可能是姓名或私事：{'、'.join(shown.doubtful)}")
         return replace(card, lines=lines, actions=actions)
 
-    def _usual_shortcomings(self, index: int) -> Iterator[Action]:
+    def _usual_shortcomings(self, index: int) -> Iterator[CardAction]:
         """Offered for a proposed paragraph with a gap, and for that gap."""
         has_gap = "＿＿" in self.draft.paragraphs[index].text
         if has_gap and index in self.table.review.proposals and not self.report.book:
             query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
             url = reverse("report-material", query=query, fragment=anchor)
-            yield Action("从常见的不足里选", url=url, leaves_page=True)
+            yield CardAction("从常见的不足里选", url=url, leaves_page=True)
 
-    def _of_proposal(self, card: Card, item: TodoItem) -> Card:
+    def _of_proposal(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         minor = [*self._usual_shortcomings(item.paragraph)]
         actions = [_decision("采用", "accept", item), _decision("删除", "remove", item)]
         return replace(card, actions=actions, minor=minor)
 
-    def _of_comment(self, card: Card, item: TodoItem) -> Card:
+    def _of_comment(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         fields = {"identity": item.remarks[0].identity}
         note = next(one for one in open_remarks(self.report) if one.identity == fields["identity"])
-        minor = [Action("删去", "withdraw", fields)] * is_own_remark(note, self.desk.author)
-        actions = [Action("已处理", "settle", fields)]
+        minor = [CardAction("删去", "withdraw", fields)] * is_own_remark(note, self.desk.author)
+        actions = [CardAction("已处理", "settle", fields)]
         return replace(card, lines=[f"批注：{item.message}"], actions=actions, minor=minor)
 
-    def _of_marked(self, card: Card, item: TodoItem) -> Card:
+    def _of_marked(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         """Last year's heading, row of a table or picture."""
         fields, paragraph = (
             {"identity": item.remarks[0].identity},
             self.draft.paragraphs[item.paragraph],
         )
         actions = [
-            Action("保留", "mend", {**fields, "stays": "kept"}),
-            Action("删除", "mend", fields),
+            CardAction("保留", "mend", {**fields, "stays": "kept"}),
+            CardAction("删除", "mend", fields),
         ]
         if paragraph.is_pictured and len(paragraph.pictures) == 1:
             query = {"instead": paragraph.pictures[0]}
             url = reverse("report-chart", args=[self.report.pk], query=query)
-            actions.insert(1, Action("换一张", url=url))
+            actions.insert(1, CardAction("换一张", url=url))
         return replace(card, actions=actions)
 
-    def _of_paragraph(self, card: Card, item: TodoItem) -> Card:
+    def _of_paragraph(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         """Last year's paragraph, with this year's words for it."""
         outdated = [*outdated_paragraphs(self.draft, self.facts)]
         old = next((one for one in outdated if one.index == item.paragraph), None)
@@ -406,9 +413,11 @@ class CardBuilder:
         )
         minor = []
         if count := sum(one.replacement is not None for one in outdated):
-            minor.append(Action(f"全部换成今年的（{count}段）", "steer", {"decision": "replace"}))
+            minor.append(
+                CardAction(f"全部换成今年的（{count}段）", "steer", {"decision": "replace"})
+            )
         elif len(outdated) > 1:
-            minor.append(Action("全部删除去年的句子", "steer", {"decision": "cut"}))
+            minor.append(CardAction("全部删除去年的句子", "steer", {"decision": "cut"}))
         detail = reverse("report-paragraph", args=[self.report.pk], query={"index": item.paragraph})
         return replace(card, lines=lines, actions=actions, minor=minor, detail=detail)
 
@@ -417,15 +426,17 @@ def _choice(row: ValueRow, key: str) -> Fields:
     return {"choice": f"{row.span} {key}"}
 
 
-def _not_this_number(row: ValueRow) -> Action:
-    return Action("说的不是这个数", "choose", _choice(row, NO_FACT))
+def _not_this_number(row: ValueRow) -> CardAction:
+    return CardAction("说的不是这个数", "choose", _choice(row, NO_FACT))
 
 
-def _decision(label: str, decision: str, item: TodoItem) -> Action:
-    return Action(label, "steer", {"decision": decision, "index": item.paragraph})
+def _decision(label: str, decision: str, item: TodoItem) -> CardAction:
+    return CardAction(label, "steer", {"decision": decision, "index": item.paragraph})
 
 
-def _with_reason(card: Card, item: TodoItem) -> Card:
+def _with_reason(card: PlaceCard, item: TodoItem) -> PlaceCard:
     """An error stays only for a reason, which is stored with the edition."""
-    entry = Action("保留原文", "keep", {"identity": item.remarks[0].identity}, "不改的，写明理由")
+    entry = CardAction(
+        "保留原文", "keep", {"identity": item.remarks[0].identity}, "不改的，写明理由"
+    )
     return replace(card, entry=entry, entry_field="reason")

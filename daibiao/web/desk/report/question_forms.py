@@ -8,11 +8,11 @@ from django import forms
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
 from daibiao.papers.reports.writing.facts.material import NamesResident, last_years_answers
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import year_plan
 from daibiao.papers.reports.writing.sentences.answer_frames import answer_frames
 from daibiao.papers.reports.writing.sentences.catalogue import highlight_of, subjects
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.web.office_wording import worded
 
 MAX_NAME_LENGTH = 30
@@ -48,10 +48,10 @@ def _ticks(label: str, choices: dict[str, str]) -> forms.MultipleChoiceField:
     )
 
 
-class AnswersForm(forms.Form):
+class StatedFactsForm(forms.Form):
     """Each field is named by the code of its stated fact. `groups` are (heading, fields)."""
 
-    def __init__(self, data: Any, facts: Facts) -> None:
+    def __init__(self, data: Any, facts: ReportFacts) -> None:
         super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
         self.facts = facts
         self.groups: list[tuple[str, list[forms.BoundField]]] = []
@@ -75,8 +75,8 @@ class AnswersForm(forms.Form):
         }
 
 
-class DeputyAnswersForm(AnswersForm):
-    def __init__(self, data: Any, facts: Facts) -> None:
+class DeputyAnswersForm(StatedFactsForm):
+    def __init__(self, data: Any, facts: ReportFacts) -> None:
         super().__init__(data, facts)
         deeds = _answer("办成的一两件事", "我多次到水利站反映，三组的水管8月换成了新的")
         intention = _answer("明年想办的一件事", "明年我想把村口到学校的路灯装起来")
@@ -84,13 +84,13 @@ class DeputyAnswersForm(AnswersForm):
         self._add("请代表用自己的话说", {f"{prefix}deeds": deeds, f"{prefix}intention": intention})
 
 
-class YearQuestionsForm(AnswersForm):
+class YearQuestionsForm(StatedFactsForm):
     """Highlights and directions are ticked as proposed until the clerk has chosen.
 
     Beside a speech or briefing they are ticked as it has them: `present` are its subjects.
     """
 
-    def __init__(self, data: Any, facts: Facts, present: Sequence[str] = ()) -> None:
+    def __init__(self, data: Any, facts: ReportFacts, present: Sequence[str] = ()) -> None:
         super().__init__(data, facts)
         planned = present or [
             *year_plan.chosen_highlights(facts),
@@ -118,7 +118,7 @@ class YearQuestionsForm(AnswersForm):
             "year.request": _answer("请上级帮助的事", "为新任代表安排一次集中培训"),
         })  # fmt: skip
         directions = {
-            key: plain_text(Renderer(facts).render(subject.direction))
+            key: plain_text(PatternRenderer(facts).render(subject.direction))
             for key, subject in subjects().items()
             if subject.direction and key != year_plan.OWN_DIRECTION
         }

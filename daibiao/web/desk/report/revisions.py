@@ -11,10 +11,10 @@ from daibiao.core.model_service.actions import own_request, settle_request
 from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.actions import Gone, settle_notes
+from daibiao.papers.reports.actions import TargetGone, settle_notes
 from daibiao.papers.reports.assistant.fact_sheets import PASTED
 from daibiao.papers.reports.assistant.returned_texts import (
-    Origin,
+    TextOrigin,
     apply_changes,
     check_revisions,
     compare_file,
@@ -22,11 +22,11 @@ from daibiao.papers.reports.assistant.returned_texts import (
 )
 from daibiao.papers.reports.assistant.revision_orders import last_order
 from daibiao.papers.reports.assistant.revisions.chip_restore import (
-    Revision,
+    RevisedParagraph,
     apply_revisions,
     relink,
 )
-from daibiao.papers.reports.assistant.revisions.comparison import Comparison
+from daibiao.papers.reports.assistant.revisions.comparison import DraftComparison
 from daibiao.papers.reports.assistant.revisions.order import RevisionOrder
 from daibiao.papers.reports.assistant.revisions.outline import describe_length, parts_of
 from daibiao.papers.reports.assistant.second_readings import request_for_links
@@ -52,7 +52,7 @@ from daibiao.web.form_input import posted_data
 class ShownRevision:
     """`heading` is that of its part, and `doubted` are its sentences that are not proved."""
 
-    revision: Revision
+    revision: RevisedParagraph
     heading: str
     doubted: list[CheckedSentence]
 
@@ -82,7 +82,7 @@ def show_changes(
     desk: Desk,
     report: Report,
     form: IncomingForm,
-    comparison: Comparison | None = None,
+    comparison: DraftComparison | None = None,
 ) -> HttpResponse:
     """Render what the form's text or the uploaded file changes, unless the caller has compared."""
     context = {"desk": desk, "report": report, "title": "上传修改稿", "form": form}
@@ -102,28 +102,30 @@ def reply_to(report: Report, key: int | None, by: Author) -> ModelRequest | None
     return sent if is_usable else None
 
 
-def _compare(request: HttpRequest, report: Report, form: IncomingForm, by: Author) -> Comparison:
+def _compare(
+    request: HttpRequest, report: Report, form: IncomingForm, by: Author
+) -> DraftComparison:
     part, cleaned = form.chosen_part(report), form.cleaned_data
     if files := request.FILES.getlist("file"):
-        comparison = compare_file(report, files[-1].read(MAX_FILE_BYTES + 1), Origin(part=part))
+        comparison = compare_file(report, files[-1].read(MAX_FILE_BYTES + 1), TextOrigin(part=part))
         add_notes(report, comparison.comments, by)
         return comparison
     if not cleaned["text"]:
         raise Refused("请选择修改后的 Word 文件（.docx），或者粘贴改好的文字。")
-    origin = Origin(part=part)
+    origin = TextOrigin(part=part)
     if sent := reply_to(report, cleaned["sent"], by):
         order = (
             RevisionOrder.model_validate(sent.context)
             if sent.purpose == RequestPurpose.REVISION
             else None
         )
-        origin = Origin(part=part, model=sent.model_name, order=order)
+        origin = TextOrigin(part=part, model=sent.model_name, order=order)
     elif cleaned["ordered"]:
-        origin = Origin(part=part, model=PASTED, order=last_order(report))
+        origin = TextOrigin(part=part, model=PASTED, order=last_order(report))
     return compare_pasted(report, cleaned["text"], origin)
 
 
-def _preview(report: Report, comparison: Comparison) -> dict[str, Any]:
+def _preview(report: Report, comparison: DraftComparison) -> dict[str, Any]:
     draft = draft_of_report(report)
     revisions, parts = relink(draft, comparison.changes), parts_of(draft)
     checked = check_revisions(report, revisions)
@@ -157,7 +159,7 @@ def _preview(report: Report, comparison: Comparison) -> dict[str, Any]:
     }
 
 
-def _answered_remarks(report: Report, comparison: Comparison) -> list[MarginNote]:
+def _answered_remarks(report: Report, comparison: DraftComparison) -> list[MarginNote]:
     """Return the open remarks that the model was told of, and whose paragraph it has changed."""
     order = last_order(report)
     changed = {
@@ -175,7 +177,7 @@ def accept_revision(form: RevisionForm, report: Report, by: Author) -> str:
     version, changes = form.cleaned_data["version"], form.cleaned_data["change"]
     apply_changes(report=report, version=version, changes=changes, by=by)
     if form.cleaned_data["remark"]:
-        with suppress(Gone):  # a colleague has dealt with them
+        with suppress(TargetGone):  # a colleague has dealt with them
             settle_notes(report=report, identities=form.cleaned_data["remark"], by=by)
     finish_request(report, reply_to(report, form.cleaned_data["sent"], by), by)
     return f"已采用{len(changes)}处修改。"

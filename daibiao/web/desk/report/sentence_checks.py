@@ -8,12 +8,12 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
-from daibiao.papers.reports.check_results import Cause, CheckedSentence, Fact, Level
-from daibiao.papers.reports.drafts.findings import Remark
+from daibiao.papers.reports.check_results import CheckedSentence, Fact, ProblemCause, ProblemLevel
+from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
-from daibiao.papers.reports.drafts.review import Review, UnseenCase
+from daibiao.papers.reports.drafts.review import DraftReview, UnseenCase
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
 from daibiao.records.catalogue import BY_SLUG
@@ -66,7 +66,7 @@ class ShownSentence:
 
 
 @dataclass(frozen=True)
-class Passage:
+class CheckedPassage:
     """Sentences of one paragraph, each with the positions of its facts in the list beside them."""
 
     sentences: list[tuple[str, list[int]]]
@@ -92,12 +92,12 @@ class SentencesToConfirm:
     Those with a value that was not compared share one tick, and the others another.
     """
 
-    passages: list[Passage]
+    passages: list[CheckedPassage]
     identities_to_read: str
     uncompared_identities: str
 
 
-def sentences_to_confirm(review: Review, report: Report) -> SentencesToConfirm:
+def sentences_to_confirm(review: DraftReview, report: Report) -> SentencesToConfirm:
     """Return the checked sentences that nobody has confirmed, once none of them is in doubt."""
     unsettled = review.unsettled
     paragraphs = groupby((sentence for sentence, _ in unsettled), key=lambda one: one.paragraph)
@@ -109,21 +109,23 @@ def sentences_to_confirm(review: Review, report: Report) -> SentencesToConfirm:
     )
 
 
-def _passage(sentences: Sequence[CheckedSentence], report: Report) -> Passage:
+def _passage(sentences: Sequence[CheckedSentence], report: Report) -> CheckedPassage:
     facts = [*dict.fromkeys(fact for sentence in sentences for fact in sentence.facts)]
     said = {fact: "".join(one.text for one in sentences if fact in one.facts) for fact in facts}
-    return Passage(
+    return CheckedPassage(
         [(one.text, [facts.index(fact) + 1 for fact in one.facts]) for one in sentences],
         [shown_fact(fact, report, said[fact]) for fact in facts],
     )
 
 
-def shown_sentence(sentence: CheckedSentence, remark: Remark, report: Report) -> ShownSentence:
+def shown_sentence(
+    sentence: CheckedSentence, remark: DraftFinding, report: Report
+) -> ShownSentence:
     levels = [""] * len(sentence.text)
     for value in sentence.uncompared:
         levels[value.start : value.end] = [UNCOMPARED] * (value.end - value.start)
-    for problem in sorted(sentence.problems, key=lambda one: one.level is Level.ERROR):
-        if problem.cause is not Cause.NO_SOURCE:
+    for problem in sorted(sentence.problems, key=lambda one: one.level is ProblemLevel.ERROR):
+        if problem.cause is not ProblemCause.NO_SOURCE:
             levels[problem.start : problem.end] = [problem.level] * (problem.end - problem.start)
     stretches = groupby(zip(sentence.text, levels, strict=False), key=lambda pair: pair[1])
     words = [("".join(sign for sign, _ in pairs), level) for level, pairs in stretches]
@@ -145,7 +147,7 @@ def shown_fact(fact: Fact, report: Report, said: str = "") -> ShownFact:
     return ShownFact(fact.key, fact.text, url, said)
 
 
-def show_case(case: UnseenCase, review: Review, facts: Facts) -> ShownCase:
+def show_case(case: UnseenCase, review: DraftReview, facts: ReportFacts) -> ShownCase:
     parts = dict.fromkeys(facts.unconfirmed_parts(case.chips))
     texts = (facts.story(record)[part] for record, part in parts)
     paragraph = review.draft.paragraphs[case.sentence.paragraph]

@@ -25,10 +25,10 @@ from daibiao.papers.reports.editing.sentence_facts import (
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.value_choices import choices_for
-from daibiao.papers.reports.links import Link, Linker, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
@@ -41,7 +41,7 @@ from daibiao.web.readers import current_reader
 MAX_SEARCH_CHARS = 60
 MAX_CLAUSE_CHARS = 16
 _CLAUSE_END = lazy_re("[，；：\t]")
-_FIXED_LINKS = {"none": Link(Linker.CLERK), "auto": Link(Linker.PROGRAM)}
+_FIXED_LINKS = {"none": Link(LinkAuthor.CLERK), "auto": Link(LinkAuthor.PROGRAM)}
 
 
 class SourceForm(VersionForm):
@@ -58,7 +58,7 @@ class SourceForm(VersionForm):
 
 
 def sentence_context(
-    report: Report, draft: Draft, facts: Facts, index: int, position: int
+    report: Report, draft: Draft, facts: ReportFacts, index: int, position: int
 ) -> dict[str, Any]:
     """Return the facts and problems of a paragraph's sentence, which `position` counts from 0."""
     sentences = [sentence for sentence in sentences_of(draft) if sentence.paragraph == index]
@@ -126,7 +126,7 @@ def _set_fact(form: SourceForm, report: Report, by: Author) -> str:
     cleaned = form.cleaned_data
     if cleaned["link"] and cleaned["value"] is not None:
         key, _, selector = cleaned["link"].partition(" ")
-        link = _FIXED_LINKS.get(key) or Link(Linker.CLERK, (Operand(key, selector),))
+        link = _FIXED_LINKS.get(key) or Link(LinkAuthor.CLERK, (Operand(key, selector),))
         value = (cleaned["identity"], cleaned["value"])
         choose_link(report=report, version=cleaned["version"], by=by, value=value, link=link)
         return "依据已改好，这句话重新核对过了。"

@@ -12,7 +12,7 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import NotAllowed
 from daibiao.figures.subjects import KINDS_BY_SLUG
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.assistant.fact_sheets import Sheet, form_of, make_sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, form_of, make_sheet
 from daibiao.papers.reports.creation import start_report
 from daibiao.papers.reports.editing.from_records.case_choice import likely_cases, takes_cases
 from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
@@ -28,8 +28,8 @@ from daibiao.papers.reports.queries import (
     templates_of,
 )
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER
 from daibiao.papers.reports.writing.sheet.past_report import choice_of
@@ -121,7 +121,7 @@ def _start(request: HttpRequest, form: NewReportForm) -> HttpResponse:
     start = form.start(by)
     report = start_report(start=start, by=by)
     if form.cleaned_data["by_model"] and form_of(report):
-        sheet = Sheet.of_report(report)
+        sheet = CurrentFactSheet.of_report(report)
         choice = choice_of(form.past_text, is_borrowed=start.is_borrowed)
         sheet.stored.past_report = choice if form.past_text else {}
         make_sheet(sheet=sheet, by=by, length=start.length)
@@ -139,7 +139,7 @@ def _first_step(report: Report, form: NewReportForm) -> str:
     """Return the route of the page, or of the dialog that asks what the paper leaves open."""
     if report.form:
         wants_cases = form.cleaned_data["choose_cases"] and takes_cases(report)
-        has_cases = wants_cases and likely_cases(recent_facts(Scope.of_report(report)))
+        has_cases = wants_cases and likely_cases(recent_facts(ReportScope.of_report(report)))
         return "report-cases" if has_cases else "report-page"
     if not report.book and unnamed_subject_kind(draft_of_report(report).text):
         return "report-each"
@@ -152,7 +152,7 @@ def _commented_copy(form: NewReportForm) -> HttpResponse:
     It is compared only with the words that the town has confirmed.
     """
     with snapshot():
-        facts = Facts(form.scope_of(form.past.text), only_confirmed=True)
+        facts = ReportFacts(form.scope_of(form.past.text), only_confirmed=True)
         paper = verify_upload(form.as_written(), facts)
         show_own_text(paper.draft.text)
         return file_response(paper.word_file(), f"{form.upload_name}（核对）", "docx")

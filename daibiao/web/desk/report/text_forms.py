@@ -4,13 +4,17 @@ from typing import Any
 
 from django import forms
 
-from daibiao.papers.reports.assistant.revisions.draft_merge import Keep
+from daibiao.papers.reports.assistant.revisions.draft_merge import MergeSide
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import from_lines, from_page
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.form_input import PresenceField
 
-KEEP_LABELS = {Keep.OURS: "用我写的", Keep.THEIRS: "用对方的", Keep.BOTH: "两段都保留"}
+KEEP_LABELS = {
+    MergeSide.OURS: "用我写的",
+    MergeSide.THEIRS: "用对方的",
+    MergeSide.BOTH: "两段都保留",
+}
 
 
 class EditLockForm(forms.Form):
@@ -18,7 +22,7 @@ class EditLockForm(forms.Form):
     take = PresenceField()
 
 
-class TextForm(VersionForm):
+class ReportTextForm(VersionForm):
     """The editor sends `draft`, the plain box `text`.
 
     `base` is the text of `version`, in the format of `draft`. Without it nothing can be merged.
@@ -54,7 +58,7 @@ class ClashChoicesForm(forms.Form):
             self.fields[f"keep-{number}"] = forms.TypedChoiceField(
                 label="保留哪一段",
                 choices=list(KEEP_LABELS.items()),
-                coerce=Keep,
+                coerce=MergeSide,
                 widget=forms.RadioSelect,
                 error_messages={"required": "请选择保留哪一段。"},
             )

@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.borrowed_rows import keep_words, take_alternative
 from daibiao.papers.reports.filling.rescoping import rescope_paragraph
 from daibiao.papers.reports.filling.stored_table import table_of
@@ -41,7 +41,7 @@ class LinkForm(PlacesForm):
     link = forms.CharField(max_length=MAX_CHOICE_CHARS, error_messages={"required": "请先选一项。"})
 
 
-class ChoiceForm(VersionForm):
+class OfferChoiceForm(VersionForm):
     """Each `choice` is a span and the key of its offer, or the key of other words."""
 
     choice = ListField(forms.CharField(max_length=MAX_CHOICE_CHARS), label="所选的内容")
@@ -66,12 +66,12 @@ def type_words(form: TypedForm, report: Report, by: Author) -> str:
     return _answer(form, report, by, typed={form.spans[0]: form.cleaned_data["words"]})
 
 
-def choose_offers(form: ChoiceForm, report: Report, by: Author) -> str:
+def choose_offers(form: OfferChoiceForm, report: Report, by: Author) -> str:
     chosen = form.chosen
     return _answer(form, report, by, chosen=chosen, in_bulk=chosen if len(chosen) > 1 else ())
 
 
-def adopt_recorded_value(form: ChoiceForm, report: Report, by: Author) -> str:
+def adopt_recorded_value(form: OfferChoiceForm, report: Report, by: Author) -> str:
     span, key = form.chosen.popitem()
     adopt_offer(report=report, version=form.cleaned_data["version"], span=span, key=key, by=by)
     return "已照台账改好。"
@@ -103,13 +103,13 @@ def link_blanks(form: LinkForm, report: Report, by: Author) -> str:
 def change_paragraph_scope(form: ParagraphScopeForm, report: Report, by: Author) -> str:
     cleaned = form.cleaned_data
     if cleaned["version"] != report.version:
-        raise Conflict(report)
+        raise DraftConflict(report)
     scope = ParagraphScopes(table_of(report)).chosen(cleaned["subject"], cleaned["months"])
     rescope_paragraph(report=report, index=cleaned["index"], scope=scope, by=by)
     return "这一段已照新的条件重数。"
 
 
-def replace_borrowed(form: ChoiceForm, report: Report, by: Author) -> str:
+def replace_borrowed(form: OfferChoiceForm, report: Report, by: Author) -> str:
     take_alternative(report=report, choice=form.cleaned_data["choice"][0], by=by)
     return "已改好。"
 

@@ -13,7 +13,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.editing.from_records.news_piece import FORM, follow_account
 from daibiao.papers.reports.writing.facts.material import note_of
-from daibiao.papers.reports.writing.sheet.doubts import Answers, Doubts, text_mark
+from daibiao.papers.reports.writing.sheet.doubts import MaskingAnswers, MaskingDoubts, text_mark
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable, is_tagger_available
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.rows.access import get_row
@@ -37,12 +37,12 @@ class AnswersForm(forms.Form):
     struck = ListField(forms.CharField(max_length=40), label="略去的句子", required=False)
     released = ListField(forms.CharField(max_length=40), label="装订的信息稿", required=False)
 
-    def answers(self, *released: str) -> Answers:
+    def answers(self, *released: str) -> MaskingAnswers:
         """Return what she sent, and these further texts as passed. Raises Refused."""
         if not self.is_valid():
             raise Refused(describe_errors(self))
         sent = self.cleaned_data
-        return Answers(
+        return MaskingAnswers(
             digest=sent["asked"],
             masked=sent["masked"],
             struck=sent["struck"],
@@ -63,7 +63,7 @@ def confirm_doubts(request: HttpRequest, slug: str, pk: int, paper: str) -> Http
         messages.error(request, str(TaggerUnavailable()))
         return redirect("row", slug, pk)
     note, form = note_of(entry), AnswersForm(posted_data(request))
-    doubts = Doubts(desk.town, [note])
+    doubts = MaskingDoubts(desk.town, [note])
     if not form.is_bound and paper != FORM and not doubts:
         return _go_on(desk, entry, paper)
     if form.is_bound:

@@ -19,7 +19,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.news.own_news import as_topic, count_news
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.actions import take_in_statements
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.from_records.news_piece import (
     FORM,
     cleared_account,
@@ -35,13 +35,13 @@ from daibiao.papers.reports.writing.facts.material import (
     save_note,
     save_story,
 )
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import RESTRICTED_STORIES, Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import RESTRICTED_STORIES, ReportFacts
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.sheet.cleared_news import release_news
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.papers.reports.writing.stories.questions import questions_for
-from daibiao.papers.reports.writing.stories.sources import Source, as_statement, sources_of
+from daibiao.papers.reports.writing.stories.sources import StorySource, as_statement, sources_of
 from daibiao.papers.reports.writing.stories.story import COLUMNS, story_of
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion
@@ -162,7 +162,7 @@ class NoteForm(forms.Form):
     @cached_property
     def sources(self) -> list[PickableText]:
         """The record's texts and its news item, from which the clerk picks the story's words."""
-        facts = Facts(Scope(self.entry.township, Period.year(self.entry.year)))
+        facts = ReportFacts(ReportScope(self.entry.township, Period.year(self.entry.year)))
         texts = [] if self.is_hidden else sources_of(self.entry.row, date.max)
         # A short cell that already stands in its box leaves nothing to pick.
         texts = [
@@ -170,7 +170,7 @@ class NoteForm(forms.Form):
         ]
         picked = [pickable(text, facts, self[COLUMNS[text.part]].auto_id) for text in texts]
         if news := self.initial.get("material"):
-            picked.append(pickable(Source("", "简报原文", news), facts))
+            picked.append(pickable(StorySource("", "简报原文", news), facts))
         return picked
 
     @property
@@ -252,7 +252,7 @@ def _open_paper(form: NoteForm, desk: Desk) -> HttpResponse:
     """Go to the chosen paper. A news piece is her account, so its doubtful words come first."""
     entry, note, sent = form.entry, form.note, form.cleaned_data
     if sent["may_ask"] and sent["paper"] == FORM and form.has_account and note.material:
-        if Doubts(desk.town, [note]):
+        if MaskingDoubts(desk.town, [note]):
             return redirect("row-doubts", entry.slug, entry.row.pk, FORM)
         if not note.is_released:
             release_news(note=note, by=desk.author)
@@ -268,7 +268,7 @@ def paper_about(entry: RegisterRow, kind: str, desk: Desk, asker: int | None = N
             take_in_statements(report=report, codes=(), by=desk.author)
         return report
     year = _year_of(entry, note)
-    start = Start(
+    start = ReportStart(
         township=desk.town, year=year, period=Period.year(year), form=kind, book=note.book,
         row=note.row,
     )  # fmt: skip
@@ -285,7 +285,7 @@ def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None
     if not note.is_starred:
         messages.success(request, "已保存，这条记录没有标为写进报告。")
         return
-    facts = Facts(Scope(entry.township, Period.year(_year_of(entry, note))))
+    facts = ReportFacts(ReportScope(entry.township, Period.year(_year_of(entry, note))))
     if text := sentences_about(note, facts):
         messages.success(request, f"已标为写进报告，起草或刷新时会写入：{text}")
     else:

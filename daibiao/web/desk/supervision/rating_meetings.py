@@ -35,7 +35,7 @@ from daibiao.papers.meetings.rating_papers import (
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG as REPORT_FORMS
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper, line
@@ -149,7 +149,9 @@ def _draft(desk: Desk, meeting: RatingMeeting, entry: RegisterRow) -> Paper:
     """Draft a deputy's report on the selected year, as far as it has run by the meeting."""
     day = meeting.day or timezone.localdate()
     period = desk.period_of(min(desk.year, day.year))
-    scope = Scope(desk.town, period.until(max(day, period.first)), DEPUTY, entry.row.deputy_id)
+    scope = ReportScope(
+        desk.town, period.until(max(day, period.first)), DEPUTY, entry.row.deputy_id
+    )
     draft = draft_paper(REPORT_FORMS["deputy"], scope, is_final=True).draft
     blanks = [(place.start, place.end) for place in open_places(draft)]
     return replace(paper_of(draft, blanks), issued_on=line(format_day(day)))

@@ -31,12 +31,12 @@ from daibiao.news.description import describe
 from daibiao.news.source import split_source
 from daibiao.office.reminders.queries import dues_on
 from daibiao.papers.binder.queries import items_in_force
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.figure_answers import answer_questions
 from daibiao.papers.reports.queries import wanted_for_draft
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.walls.queries import boards_of
@@ -107,7 +107,7 @@ def test_every_paper_of_a_street_is_its_working_committees(street: Township) -> 
     some_opinions(street, 3)
     forms = [form for form in FORMS if form.is_for(street) and form.scope == "town"]
     for form in (*forms, BY_SLUG["bulletin"]):
-        paper = draft_paper(form, Scope(street, YEAR))
+        paper = draft_paper(form, ReportScope(street, YEAR))
         reviewed = review(paper.draft, wanted_for_draft(paper.draft, paper.facts, 2025))
         assert not any("工委" in remark.finding.message for remark in reviewed.remarks)
         text = paper.draft.text
@@ -204,7 +204,7 @@ def test_no_page_of_a_street_in_a_district_has_a_towns_words(
     assert [one.mandate for one in board.deputies] == ["区人大代表"]
 
     clerk = clerk_of(street)
-    start = Start(township=street, year=2025, period=YEAR, form=main_form(street))
+    start = ReportStart(township=street, year=2025, period=YEAR, form=main_form(street))
     addresses = [
         *sorted(set(re.findall('<a [^>]*href="(/[^"#]*)"', clerk.get("/").content.decode()))),
         reverse("report-side", args=[start_report(start=start, by=OPERATOR).pk]),

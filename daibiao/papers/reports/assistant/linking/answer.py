@@ -22,8 +22,8 @@ from daibiao.papers.reports.checking.formulas import MAX_FORMULA_CHARS, PERCENT
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.paper_reader import PaperReader
-from daibiao.papers.reports.checking.verdicts import Records
-from daibiao.papers.reports.links import OPERAND_NAME, Link, Linker, Operand
+from daibiao.papers.reports.checking.verdicts import ComparedRecords
+from daibiao.papers.reports.links import OPERAND_NAME, Link, LinkAuthor, Operand
 from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer
 from daibiao.text.prose.quantities.amounts import Amount, find_amounts
 
@@ -221,16 +221,16 @@ def _count_queries(lines: Sequence[_Line], reader: PaperReader) -> dict[str, Lin
     return links
 
 
-def _counted_link(link: Link | None, records: Records) -> tuple[Link, AnswerFault | None]:
+def _counted_link(link: Link | None, records: ComparedRecords) -> tuple[Link, AnswerFault | None]:
     """A query that gives no count links to no record, so that no guess fills in."""
     if link is None:
-        return Link(Linker.MODEL, is_unread=True), AnswerFault.NO_QUERY
+        return Link(LinkAuthor.MODEL, is_unread=True), AnswerFault.NO_QUERY
     if all(records.fact(operand.key) for operand in link.operands):
         return link, None
-    return Link(Linker.MODEL), AnswerFault.NOT_COUNTED
+    return Link(LinkAuthor.MODEL), AnswerFault.NOT_COUNTED
 
 
-def _recorded(operand: Operand, records: Records) -> ValueMention:
+def _recorded(operand: Operand, records: ComparedRecords) -> ValueMention:
     fact = records.fact(operand.key)
     value = operands_of(fact, records.index).get(operand) if fact else None
     if value is None:
@@ -304,7 +304,7 @@ def _link_of(
     may_be_cut: bool,
 ) -> Link:
     if line.facts == ():
-        return Link(Linker.MODEL)
+        return Link(LinkAuthor.MODEL)
     if line.facts is None or not line.value:
         raise _Dropped(AnswerFault.CUT_OFF)
     if len(line.facts) > MAX_CITED_FACTS or not facts.keys() >= set(line.facts):
@@ -336,7 +336,7 @@ def _day_link(written: Sequence[ValueMention], cited: Sequence[_Values]) -> Link
     if not fitting:
         raise _Dropped(AnswerFault.NO_VALUE)
     same = (operand for operand, recorded in fitting.items() if recorded.says(days[0]))
-    return Link(Linker.MODEL, (next(same, next(iter(fitting))),))
+    return Link(LinkAuthor.MODEL, (next(same, next(iter(fitting))),))
 
 
 def _amount_link(words: str, said: ValueMention, cited: Sequence[_Values]) -> Link:
@@ -353,7 +353,7 @@ def _amount_link(words: str, said: ValueMention, cited: Sequence[_Values]) -> Li
             operands.append(_operand_of(part, said, cited, operands))
     if not operands:
         raise _Dropped(AnswerFault.NO_FORMULA)
-    return Link(Linker.MODEL, tuple(operands), formula if len(parts) > 1 else "")
+    return Link(LinkAuthor.MODEL, tuple(operands), formula if len(parts) > 1 else "")
 
 
 def _operand_of(

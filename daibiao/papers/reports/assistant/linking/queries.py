@@ -7,8 +7,8 @@ from daibiao.figures.register_queries.notation import QUERY, UnknownQuery, parse
 from daibiao.figures.register_queries.offers import RegisterOffer, find_offers
 from daibiao.figures.register_queries.query import Query
 from daibiao.papers.reports.checking.formulas import PERCENT
-from daibiao.papers.reports.links import OPERAND_NAME, Link, Linker, Operand
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.links import OPERAND_NAME, Link, LinkAuthor, Operand
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_QUERIES_IN_A_LINE = 6
 _OFFERS = "query offers"
@@ -16,7 +16,7 @@ _BETWEEN_QUERIES = re.compile(rf"(?:[-+*/() ]|{PERCENT}%?)*")
 SIGNS = str.maketrans("×÷−", "*/-")
 
 
-def offers_of(facts: Facts) -> list[RegisterOffer]:
+def offers_of(facts: ReportFacts) -> list[RegisterOffer]:
     """Return the registers in use, of which the paper's subject has rows. One event has none."""
     if _OFFERS not in facts.derived:
         scope = facts.scope
@@ -27,13 +27,13 @@ def offers_of(facts: Facts) -> list[RegisterOffer]:
     return offers
 
 
-def code_for(query: Query, facts: Facts) -> str:
+def code_for(query: Query, facts: ReportFacts) -> str:
     """Return the query's code for the paper's subject; "" if it cannot be narrowed to that."""
     subject = facts.scope.subject
     return of_subject(query.code, subject) if subject else query.code
 
 
-def query_link(words: str, facts: Facts) -> Link:
+def query_link(words: str, facts: ReportFacts) -> Link:
     """Return a model's link for one query, or for the four operations on several.
 
     Raises UnknownQuery.
@@ -55,4 +55,4 @@ def query_link(words: str, facts: Facts) -> Link:
     names = ["", *map(OPERAND_NAME.format, range(len(found)))]
     formula = "".join(name + sign.replace("%", "") for name, sign in zip(names, signs, strict=True))
     formula = formula.replace(" ", "")
-    return Link(Linker.MODEL, operands, "" if formula == names[1] else formula)
+    return Link(LinkAuthor.MODEL, operands, "" if formula == names[1] else formula)

@@ -23,7 +23,7 @@ from daibiao.papers.reports.checking.period_records import is_private
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
-from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT, Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT, OutgoingFilter
 
 MAX_REQUEST_CHARS = 20_000
 MIN_FACT_CHARS = 10_000  # however long the paper is
@@ -101,7 +101,7 @@ class LinkRequest:
 def link_request(
     reader: PaperReader,
     sentences: Sequence[DraftSentence],
-    gate: Outgoing,
+    gate: OutgoingFilter,
     cited: Collection[str] = (),
     *,
     only_sheet: bool = False,
@@ -151,7 +151,7 @@ def _scope_words(reader: PaperReader) -> str:
 
 
 def questions_about(
-    reader: PaperReader, sentences: Sequence[DraftSentence], gate: Outgoing
+    reader: PaperReader, sentences: Sequence[DraftSentence], gate: OutgoingFilter
 ) -> LinkQuestions:
     """Return what `link_request` would ask now, without wording the facts."""
     return _questions(reader, sentences, _asked_places(reader, sentences, gate))
@@ -199,7 +199,7 @@ def _register_lines(reader: PaperReader) -> list[str]:
 
 
 def _asked_places(
-    reader: PaperReader, sentences: Sequence[DraftSentence], gate: Outgoing
+    reader: PaperReader, sentences: Sequence[DraftSentence], gate: OutgoingFilter
 ) -> dict[DraftSentence, list[ValueSpan]]:
     """Return the places to blank. The day that opens the story of an event is not one of them.
 
@@ -218,7 +218,9 @@ def _asked_places(
     return asked
 
 
-def _askable(reader: PaperReader, sentence: DraftSentence, gate: Outgoing) -> Iterator[ValueSpan]:
+def _askable(
+    reader: PaperReader, sentence: DraftSentence, gate: OutgoingFilter
+) -> Iterator[ValueSpan]:
     """Yield its blanks, numbers and days, less those in words that may not leave."""
     places = reader.places_in(sentence)
     held = gate.held_spans(sentence.text) if places else ()
@@ -249,7 +251,10 @@ def _questions(
 
 
 def _blanked(
-    sentence: DraftSentence, places: Sequence[ValueSpan], numbers: dict[str, int], gate: Outgoing
+    sentence: DraftSentence,
+    places: Sequence[ValueSpan],
+    numbers: dict[str, int],
+    gate: OutgoingFilter,
 ) -> str:
     changes = [(start, end, LEFT_OUT) for start, end in gate.held_spans(sentence.text)]
     for place in places:
@@ -300,7 +305,7 @@ def _fact_line(
     nearness: float,
     *,
     reader: PaperReader,
-    gate: Outgoing,
+    gate: OutgoingFilter,
     typed: TypedWords,
     paper: str,
 ) -> str | None:

@@ -6,8 +6,8 @@ Her choice holds for that one request. It adds to the cases of a fact sheet, and
 from dataclasses import dataclass, field
 
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.writing.sheet.cases import Case
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 MAX_PROPOSED = 12
 
@@ -24,7 +24,7 @@ NO_CHOICE = LinkChoice()
 
 
 @dataclass(frozen=True)
-class ListedRecord:
+class OutgoingRecord:
     """A record's line as it would be sent."""
 
     key: str
@@ -40,11 +40,11 @@ class TypedWords:
     """
 
     choice: LinkChoice = NO_CHOICE
-    records: list[ListedRecord] = field(default_factory=list)
-    cases: list[tuple[Case, bool]] = field(default_factory=list)
-    proposed: list[Case] = field(default_factory=list)
+    records: list[OutgoingRecord] = field(default_factory=list)
+    cases: list[tuple[OutgoingCase, bool]] = field(default_factory=list)
+    proposed: list[OutgoingCase] = field(default_factory=list)
 
-    def line_of(self, fact: Fact, gate: Outgoing, paper: str, nearness: float) -> str | None:
+    def line_of(self, fact: Fact, gate: OutgoingFilter, paper: str, nearness: float) -> str | None:
         """List the record, and return its line; None if nothing of it leaves.
 
         `nearness` is 0 if the record shares no words with the paper.
@@ -61,5 +61,5 @@ class TypedWords:
         line = gate.text_for_links(fact, paper, with_case=with_case)
         is_sent = fact.key not in self.choice.left_out
         if line:
-            self.records.append(ListedRecord(fact.key, line, is_sent))
+            self.records.append(OutgoingRecord(fact.key, line, is_sent))
         return line if is_sent else None

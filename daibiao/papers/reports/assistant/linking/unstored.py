@@ -12,16 +12,16 @@ from daibiao.papers.reports.assistant.linking.request import (
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 
 class UnstoredLinking:
     """Such a paper has no fact sheet, so a case leaves only if it is chosen for the request."""
 
-    def __init__(self, draft: Draft, facts: Facts) -> None:
+    def __init__(self, draft: Draft, facts: ReportFacts) -> None:
         self.reader, self._sentences = reader_of(draft, facts), whole_paper(draft)
-        self._gate = Outgoing(self.reader.period.book, draft=draft)
+        self._gate = OutgoingFilter(self.reader.period.book, draft=draft)
 
     def request(self, choice: LinkChoice = NO_CHOICE) -> LinkRequest:
         return link_request(self.reader, self._sentences, self._gate, choice=choice)

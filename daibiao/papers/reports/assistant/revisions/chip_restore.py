@@ -9,14 +9,14 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from daibiao.lib.round_numbers import QUANTITY
-from daibiao.papers.reports.assistant.revisions.comparison import Change
-from daibiao.papers.reports.assistant.revisions.diffing import Edit, edits_between
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
+from daibiao.papers.reports.assistant.revisions.diffing import LineEdit, edits_between
 from daibiao.papers.reports.drafts.draft import (
     BODY,
     KINDS,
     Chip,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
     merge_text,
@@ -37,10 +37,10 @@ CONTEXT_CHARS = 2  # beside a chip they must be the same, or it may stand for so
 
 
 @dataclass(frozen=True)
-class Revision:
+class RevisedParagraph:
     """One change, with the paragraph that it replaces and the one that it makes."""
 
-    change: Change
+    change: ParagraphChange
     old: Paragraph | None
     paragraph: Paragraph
 
@@ -57,7 +57,7 @@ class Revision:
         return [(old.text, new) for old, new in pairs if not says_truly(new, old)]
 
 
-def relink(draft: Draft, changes: Sequence[Change]) -> list[Revision]:
+def relink(draft: Draft, changes: Sequence[ParagraphChange]) -> list[RevisedParagraph]:
     """Return each change as a paragraph with its chips, pictures and kind."""
     touched = {change.index for change in changes if not change.is_new}
     sentences = [sentence for sentence in sentences_of(draft) if sentence.paragraph in touched]
@@ -81,11 +81,11 @@ def relink(draft: Draft, changes: Sequence[Change]) -> list[Revision]:
         untouched = _with_untouched(change.text, source) if source else (change.text,)
         linked = (_linked(pieces, sentences) for pieces in split_sentences(untouched))
         new = Paragraph(kind, merge_text(chain(*linked)), source.recipe if source else None)
-        revisions.append(Revision(change, old, new))
+        revisions.append(RevisedParagraph(change, old, new))
     return revisions
 
 
-def apply_revisions(draft: Draft, revisions: Sequence[Revision]) -> Draft:
+def apply_revisions(draft: Draft, revisions: Sequence[RevisedParagraph]) -> Draft:
     """Return the draft with the revisions, which are in the order of the text."""
     for revision in reversed(revisions):
         at, new = revision.change.index, revision.paragraph
@@ -117,19 +117,19 @@ def _with_untouched(text: str, old: Paragraph) -> Pieces:
         if start >= at:
             pieces += [text[at:start], piece]
             at = start + len(piece.text)
-        elif isinstance(piece, Inset):
+        elif isinstance(piece, DraftInset):
             pieces.append(piece)
     return merge_text([*pieces, text[at:]])
 
 
-def _untouched(text: str, old: Paragraph) -> Iterator[tuple[int, Chip | Inset]]:
+def _untouched(text: str, old: Paragraph) -> Iterator[tuple[int, Chip | DraftInset]]:
     edits, end = edits_between(old.text, text), 0
     for piece in old.pieces:
         start, end = end, end + len(piece_text(piece))
         if isinstance(piece, str):
             continue
         at = _shifted(start, edits)
-        if isinstance(piece, Inset):
+        if isinstance(piece, DraftInset):
             yield at, piece
             continue
         before = old.text[max(0, start - CONTEXT_CHARS) : start]
@@ -146,7 +146,7 @@ def _untouched(text: str, old: Paragraph) -> Iterator[tuple[int, Chip | Inset]]:
                 yield at, piece
 
 
-def _shifted(offset: int, edits: Sequence[Edit]) -> int:
+def _shifted(offset: int, edits: Sequence[LineEdit]) -> int:
     inside = next((edit.start for edit in edits if edit.start < offset < edit.end), offset)
     return inside + sum(len(e.text) - (e.end - e.start) for e in edits if e.end <= inside)
 
@@ -157,6 +157,6 @@ def _linked(pieces: Pieces, old: Sequence[DraftSentence]) -> Pieces:
     same = [sentence for sentence in old if sentence.text == text]
     if any(sentence.pieces == pieces for sentence in same):
         return pieces
-    if len(same) == 1 and not any(isinstance(piece, Inset) for piece in pieces):
+    if len(same) == 1 and not any(isinstance(piece, DraftInset) for piece in pieces):
         return same[0].pieces
     return pieces

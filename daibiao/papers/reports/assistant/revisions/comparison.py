@@ -18,7 +18,7 @@ MIN_MOVED_SHARE = 0.25
 _BROKEN_INTO_LINES = frozenset({"title", "subtitle", "annex_title"})
 
 
-class Change(BaseModel):
+class ParagraphChange(BaseModel):
     """The new `text` of a paragraph (empty: it goes), or a new paragraph before `index`.
 
     `is_conflict`: it would undo what a person has written here and its writer has not seen.
@@ -46,13 +46,13 @@ class Change(BaseModel):
 
 
 @dataclass(frozen=True)
-class Comparison:
+class DraftComparison:
     """`elsewhere` are changed lines that belong to no paragraph, such as the letterhead.
 
     `doubt` says that the text seems to break off.
     """
 
-    changes: list[Change]
+    changes: list[ParagraphChange]
     elsewhere: list[str] = field(default_factory=list)
     comments: list[MarginNote] = field(default_factory=list)
     is_whole: bool = False
@@ -63,13 +63,13 @@ def lines_of(text: str) -> list[str]:
     return [line.strip(" \u3000\xa0") for line in text.split("\n") if line.strip()]
 
 
-def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> Comparison:
+def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> DraftComparison:
     """Merge three ways: the lines as exported, the lines that came back, today's draft.
 
     Whatever typesetting did to a paragraph is in both files, and so is no change.
     """
     paragraphs, alignment = _paragraph_of_lines(exported, draft), align(exported, returned)
-    changes: dict[int, Change] = {}
+    changes: dict[int, ParagraphChange] = {}
     elsewhere = []
     for number, base in enumerate(exported):
         theirs = returned[alignment[number]] if number in alignment else ""
@@ -84,7 +84,7 @@ def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> C
         if not theirs and merged and draft.paragraphs[index].kind not in _BROKEN_INTO_LINES:
             merged = None  # he deleted what the clerk has added to
         text = theirs if merged is None else merged
-        changes[index] = Change(index=index, text=text, is_conflict=merged is None)
+        changes[index] = ParagraphChange(index=index, text=text, is_conflict=merged is None)
     edited = [c for c in changes.values() if c.text != draft.paragraphs[c.index].text]
     # A line that stands in the draft already was taken over from an earlier upload.
     known = {p.text for n, p in enumerate(draft.paragraphs) if n not in {*paragraphs.values()}}
@@ -92,13 +92,13 @@ def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> C
     _follow_moves(added, edited, {paragraphs[n]: exported[n] for n in paragraphs}, draft)
     found = sorted([*added, *edited], key=lambda change: change.index)
     tie_to_conflicts(found, draft)
-    return Comparison(found if _changes_text(found, draft) else [], elsewhere, is_whole=True)
+    return DraftComparison(found if _changes_text(found, draft) else [], elsewhere, is_whole=True)
 
 
-def tie_to_conflicts(changes: Sequence[Change], draft: Draft) -> None:
+def tie_to_conflicts(changes: Sequence[ParagraphChange], draft: Draft) -> None:
     """Mark the changes that join a conflict's paragraph with another, or split it."""
 
-    def pairs_of(change: Change) -> tuple[set[str], set[str]]:
+    def pairs_of(change: ParagraphChange) -> tuple[set[str], set[str]]:
         """Return the pairs of characters that it takes away, and those that it brings."""
         old = set() if change.is_new else character_pairs(draft.paragraphs[change.index].text)
         new = character_pairs(change.text)
@@ -120,7 +120,7 @@ def tie_to_conflicts(changes: Sequence[Change], draft: Draft) -> None:
 
 
 def _follow_moves(
-    added: list[Change], edited: list[Change], bases: dict[int, str], draft: Draft
+    added: list[ParagraphChange], edited: list[ParagraphChange], bases: dict[int, str], draft: Draft
 ) -> None:
     """Take the clerk's later edits along with a paragraph that he moved."""
     for deletion in (change for change in edited if not change.text):
@@ -130,7 +130,7 @@ def _follow_moves(
             moved.text, deletion.is_conflict = merged, False
 
 
-def _changes_text(changes: list[Change], draft: Draft) -> bool:
+def _changes_text(changes: list[ParagraphChange], draft: Draft) -> bool:
     texts = [paragraph.text for paragraph in draft.paragraphs]
     for change in reversed(changes):
         texts[change.index : change.index + (not change.is_new)] = filter(None, [change.text])
@@ -139,13 +139,13 @@ def _changes_text(changes: list[Change], draft: Draft) -> bool:
 
 def _added(
     returned: Sequence[str], alignment: dict[int, int], paragraphs: dict[int, int]
-) -> Iterator[Change]:
+) -> Iterator[ParagraphChange]:
     origins, after = {new: old for old, new in alignment.items()}, -1
     for number, line in enumerate(returned):
         if number in origins:
             after = paragraphs.get(origins[number], after)
         else:
-            yield Change(index=after + 1, text=line, is_new=True)
+            yield ParagraphChange(index=after + 1, text=line, is_new=True)
 
 
 def _paragraph_of_lines(exported: Sequence[str], draft: Draft) -> dict[int, int]:

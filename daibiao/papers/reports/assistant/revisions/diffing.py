@@ -9,7 +9,7 @@ MAX_EXACT_TOKENS = 3000  # above it difflib skips frequent characters, to stay q
 _TOKEN = re.compile(r"\d+(?:\.\d+)?|.", re.DOTALL)
 
 
-class Edit(NamedTuple):
+class LineEdit(NamedTuple):
     """The characters from `start` to `end` of the old text become `text`."""
 
     start: int
@@ -17,12 +17,12 @@ class Edit(NamedTuple):
     text: str
 
 
-def edits_between(old: str, new: str) -> list[Edit]:
+def edits_between(old: str, new: str) -> list[LineEdit]:
     before, after = _TOKEN.findall(old), _TOKEN.findall(new)
     offsets = [*accumulate(map(len, before), initial=0)]
     matcher = SequenceMatcher(None, before, after, autojunk=len(after) > MAX_EXACT_TOKENS)
     return [
-        Edit(offsets[a], offsets[b], "".join(after[c:d]))
+        LineEdit(offsets[a], offsets[b], "".join(after[c:d]))
         for tag, a, b, c, d in matcher.get_opcodes()
         if tag != "equal"
     ]

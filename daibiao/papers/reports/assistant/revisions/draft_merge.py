@@ -11,40 +11,42 @@ from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 Paragraphs = tuple[Paragraph, ...]
 
 
-class Keep(StrEnum):
+class MergeSide(StrEnum):
     OURS = "ours"
     THEIRS = "theirs"
     BOTH = "both"
 
 
 @dataclass(frozen=True)
-class Clash:
+class MergeClash:
     """A place that both sides changed differently; a side that deleted it is empty."""
 
     theirs: Paragraphs
     ours: Paragraphs
 
-    def settled(self, keep: Keep) -> Paragraphs:
+    def settled(self, keep: MergeSide) -> Paragraphs:
         both = self.theirs + self.ours
-        return {Keep.THEIRS: self.theirs, Keep.OURS: self.ours, Keep.BOTH: both}[keep]
+        return {MergeSide.THEIRS: self.theirs, MergeSide.OURS: self.ours, MergeSide.BOTH: both}[
+            keep
+        ]
 
 
 @dataclass(frozen=True)
 class MergedDraft:
     """The paragraphs in order, with a clash wherever a person has to choose."""
 
-    parts: tuple[Paragraph | Clash, ...]
+    parts: tuple[Paragraph | MergeClash, ...]
 
     @property
-    def clashes(self) -> list[Clash]:
-        return [part for part in self.parts if isinstance(part, Clash)]
+    def clashes(self) -> list[MergeClash]:
+        return [part for part in self.parts if isinstance(part, MergeClash)]
 
-    def settled(self, choices: Sequence[Keep] = ()) -> Draft:
+    def settled(self, choices: Sequence[MergeSide] = ()) -> Draft:
         """Return the draft, given one choice for each clash."""
         remaining = iter(choices)
         paragraphs: list[Paragraph] = []
         for part in self.parts:
-            paragraphs += part.settled(next(remaining)) if isinstance(part, Clash) else [part]
+            paragraphs += part.settled(next(remaining)) if isinstance(part, MergeClash) else [part]
         return Draft(tuple(paragraphs))
 
 
@@ -57,7 +59,7 @@ def merge_drafts(base: Draft | None, theirs: Draft, ours: Draft) -> MergedDraft:
     return MergedDraft(tuple(parts))
 
 
-def _three_way(base: Draft, theirs: Draft, ours: Draft) -> Iterator[Paragraph | Clash]:
+def _three_way(base: Draft, theirs: Draft, ours: Draft) -> Iterator[Paragraph | MergeClash]:
     contents = (_content(draft.paragraphs) for draft in (base, theirs, ours))
     for place in merge_paragraphs(*contents):
         their = () if place.theirs is None else (theirs.paragraphs[place.theirs],)
@@ -67,14 +69,14 @@ def _three_way(base: Draft, theirs: Draft, ours: Draft) -> Iterator[Paragraph | 
         elif place.take is Take.OURS:
             yield from our
         else:
-            yield Clash(their, our)
+            yield MergeClash(their, our)
 
 
-def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | Clash]:
+def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | MergeClash]:
     left, right = theirs.paragraphs, ours.paragraphs
     matcher = SequenceMatcher(None, _content(left), _content(right), autojunk=False)
     for tag, a, b, c, d in matcher.get_opcodes():
-        yield from left[a:b] if tag == "equal" else [Clash(left[a:b], right[c:d])]
+        yield from left[a:b] if tag == "equal" else [MergeClash(left[a:b], right[c:d])]
 
 
 def _content(paragraphs: Paragraphs) -> list[Content]:

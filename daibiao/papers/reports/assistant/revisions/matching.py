@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from rapidfuzz import fuzz
 
-from daibiao.papers.reports.assistant.revisions.outline import Section, after_gaps
+from daibiao.papers.reports.assistant.revisions.outline import HeadedLines, after_gaps
 from daibiao.papers.reports.writing.outlines.sections import OUTLOOK
 from daibiao.papers.reports.writing.sheet.chat_remarks import is_close
 from daibiao.text.prose.clauses import character_pairs
@@ -20,7 +20,7 @@ HEADINGS_OF_ONE_PART = 2  # its own, and the main heading above it
 
 
 @dataclass(frozen=True)
-class Replacement:
+class ParagraphMatch:
     """The incoming lines `new` take the place of the paragraphs `old`, or stand before `at`.
 
     One that `is_guess` deletes what the text may merely not have repeated.
@@ -36,7 +36,7 @@ class Replacement:
 class IncomingOutline:
     """`omissions` are the lines, by index, that stand for text which was not repeated."""
 
-    sections: Sequence[Section]
+    sections: Sequence[HeadedLines]
     has_title: bool = False
     omissions: Mapping[int, str] = field(default_factory=dict)
 
@@ -72,7 +72,7 @@ def pair_paragraphs(old: Sequence[str], new: Sequence[str], least: float) -> dic
     return pair_in_order(len(old), len(new), lambda a, b: likeness(left[a], right[b]) - least)
 
 
-def _section_gain(old: Section, new: Section) -> float:
+def _section_gain(old: HeadedLines, new: HeadedLines) -> float:
     if (old.level, old.stands_apart) != (new.level, new.stands_apart):
         return 0
     if not (new.level or new.stands_apart):
@@ -88,22 +88,22 @@ def _section_gain(old: Section, new: Section) -> float:
     return gain + (old.number == new.number) * SAME_NUMBER_BONUS
 
 
-def _closes(section: Section) -> bool:
+def _closes(section: HeadedLines) -> bool:
     return section.stands_apart and any(map(is_close, section.lines.values()))
 
 
-def _is_outlook(section: Section) -> bool:
+def _is_outlook(section: HeadedLines) -> bool:
     return section.level == 1 and bool(OUTLOOK.search(section.heading))
 
 
-def _lines_of(sections: Sequence[Section]) -> dict[int, str]:
+def _lines_of(sections: Sequence[HeadedLines]) -> dict[int, str]:
     return {index: text for section in sections for index, text in section.lines.items()}
 
 
 class OutlineMatch:
     """A text replaces the sections that it matches. Another section goes only for a reason."""
 
-    def __init__(self, old: Sequence[Section], incoming: IncomingOutline) -> None:
+    def __init__(self, old: Sequence[HeadedLines], incoming: IncomingOutline) -> None:
         self._old, self._new, self._incoming = old, incoming.sections, incoming
         headed = [section for section in self._new if section.level]
         starts_at_one = bool(headed) and (headed[0].level, headed[0].number) == (1, 1)
@@ -145,7 +145,7 @@ class OutlineMatch:
         old, new = ("".join(_lines_of(own).values()) for own in (self._old, self._new))
         return len(new) * 2 >= len(old)
 
-    def replace_all(self, *, keeps_frame: bool) -> list[Replacement]:
+    def replace_all(self, *, keeps_frame: bool) -> list[ParagraphMatch]:
         """Replace every section; `keeps_frame` keeps an opening or close that the text lacks."""
         old = [*self._old]
         if keeps_frame and len(old) > 1 and self._new:
@@ -154,34 +154,34 @@ class OutlineMatch:
             if _closes(old[-1]) and not (self._closes or self._incoming.has_title):
                 old.pop()
         paragraphs = [*_lines_of(old)]
-        return [Replacement(min(paragraphs, default=0), paragraphs, [*_lines_of(self._new)])]
+        return [ParagraphMatch(min(paragraphs, default=0), paragraphs, [*_lines_of(self._new)])]
 
-    def replace_parts(self) -> list[Replacement]:
+    def replace_parts(self) -> list[ParagraphMatch]:
         """Return nothing if no line of the text can be placed."""
         if self._completes_draft:
-            return [Replacement(max(self._old[-1].lines) + 1, new=[*_lines_of(self._new)])]
-        found: list[Replacement] = []
+            return [ParagraphMatch(max(self._old[-1].lines) + 1, new=[*_lines_of(self._new)])]
+        found: list[ParagraphMatch] = []
         for position, section in enumerate(self._new):
             if position in self._pairs:
                 found += self._matched(self._old[self._pairs[position]], position)
             elif not (section.level or section.stands_apart):
                 found += self._paragraphs(section.lines, position, found)
             elif (at := self._place_of(position)) is not None:
-                found.append(Replacement(at, new=[*section.lines]))
+                found.append(ParagraphMatch(at, new=[*section.lines]))
         if {index for one in found for index in one.new} != {*_lines_of(self._new)}:
             return []
         taken = {index for one in found for index in one.old}
         return [*found, *self._deletions(taken)]
 
-    def _matched(self, old: Section, position: int) -> Iterator[Replacement]:
+    def _matched(self, old: HeadedLines, position: int) -> Iterator[ParagraphMatch]:
         new = self._new[position]
         (heading, *below), (first, *rest) = old.lines, new.lines
         if self._is_cut_short(position) or new.is_bare_heading:
-            yield Replacement(heading, [heading], [first])
+            yield ParagraphMatch(heading, [heading], [first])
             lines = {index: new.lines[index] for index in rest}
             yield from _match_lines({n: old.lines[n] for n in below}, lines, max(old.lines) + 1)
         else:
-            yield Replacement(heading, [*old.lines], [*new.lines])
+            yield ParagraphMatch(heading, [*old.lines], [*new.lines])
 
     def _is_cut_short(self, position: int) -> bool:
         """Whether some of its text is omitted; 其余部分不变 speaks of other sections."""
@@ -200,8 +200,8 @@ class OutlineMatch:
         return before, after
 
     def _paragraphs(
-        self, lines: Mapping[int, str], position: int, found: Sequence[Replacement]
-    ) -> Iterator[Replacement]:
+        self, lines: Mapping[int, str], position: int, found: Sequence[ParagraphMatch]
+    ) -> Iterator[ParagraphMatch]:
         before, after = self._neighbours(position)
         taken = {index for one in found for index in one.old}
         between = self._old[before + 1 : after]
@@ -224,7 +224,7 @@ class OutlineMatch:
         first = next((section for section in self._new if section.number), None)
         return self._end_of_numbering(first) if first else None
 
-    def _end_of_numbering(self, new: Section) -> int | None:
+    def _end_of_numbering(self, new: HeadedLines) -> int | None:
         """A （六） goes where the draft's numbering stops at （五）."""
         headed = [section for section in self._old if 0 < section.level <= new.level]
         places = []
@@ -236,16 +236,16 @@ class OutlineMatch:
                 places.append(max(own[-1].lines) + 1)
         return places[-1] if places else None
 
-    def _deletions(self, taken: Collection[int]) -> Iterator[Replacement]:
+    def _deletions(self, taken: Collection[int]) -> Iterator[ParagraphMatch]:
         for position, section in enumerate(self._old):
             if not section.level or not set(section.lines).isdisjoint(taken):
                 continue
             before = max((n for n, old in self._pairs.items() if old < position), default=None)
             after = min((n for n, old in self._pairs.items() if old > position), default=None)
             if self._is_skipped(before, after) or self._is_absorbed(position):
-                yield Replacement(min(section.lines), [*section.lines])
+                yield ParagraphMatch(min(section.lines), [*section.lines])
             elif self._is_surplus(position):
-                yield Replacement(min(section.lines), [*section.lines], is_guess=True)
+                yield ParagraphMatch(min(section.lines), [*section.lines], is_guess=True)
 
     def _is_skipped(self, before: int | None, after: int | None) -> bool:
         """Whether one half of a paper runs past this place without a break."""
@@ -287,7 +287,7 @@ class OutlineMatch:
 
 def _match_lines(
     old: Mapping[int, str], new: Mapping[int, str], otherwise: int | None
-) -> Iterator[Replacement]:
+) -> Iterator[ParagraphMatch]:
     """Each line replaces the paragraph that it rewords, or follows the line before it."""
     indexes = [*old]
     pairs = pair_paragraphs([*old.values()], [*new.values()], MIN_PARAGRAPH_LIKENESS)
@@ -297,7 +297,7 @@ def _match_lines(
     for position, line in enumerate(new):
         if position in pairs:
             index = indexes[pairs[position]]
-            yield Replacement(index, [index], [line])
+            yield ParagraphMatch(index, [index], [line])
             at = index + 1
         else:
-            yield Replacement(at, new=[line])
+            yield ParagraphMatch(at, new=[line])

@@ -10,7 +10,7 @@ from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentences import fingerprint, sentences_of
 from daibiao.papers.reports.writing.sheet.incoming import HEAD_KINDS
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING, NumberedFact, fact_lines
 
 POLISH = "把文字改得通顺、朴实，适合朗读，意思和篇幅不变。"
@@ -71,7 +71,7 @@ class RevisionRequest:
         draft: Draft,
         checked: Iterable[CheckedSentence],
         facts: Sequence[NumberedFact],
-        outgoing: Outgoing,
+        outgoing: OutgoingFilter,
     ) -> None:
         self._draft, self._facts, self._outgoing = draft, facts, outgoing
         self._checked = {sentence.identity: sentence for sentence in checked}

@@ -18,7 +18,7 @@ _THANKS = lazy_re("(?:各位代表|同志们).*(?:感谢|敬意)")
 
 
 @dataclass
-class Section:
+class HeadedLines:
     """A main or second heading with the lines up to the next, by their indexes.
 
     Level 0 has no heading: the opening, or what `stands_apart` from the section before it, as the
@@ -27,7 +27,7 @@ class Section:
 
     level: int = 0
     stands_apart: bool = False
-    parent: Section | None = None
+    parent: HeadedLines | None = None
     lines: dict[int, str] = field(default_factory=dict)
 
     @property
@@ -52,7 +52,7 @@ class Section:
 
 
 @dataclass(frozen=True)
-class Part:
+class RevisablePart:
     """A heading with all below it, as a range of the draft's paragraphs."""
 
     name: str
@@ -75,27 +75,27 @@ def body_indexes(draft: Draft) -> list[int]:
     return indexes
 
 
-def split_sections(lines: Iterable[tuple[int, str, str]]) -> list[Section]:
+def split_sections(lines: Iterable[tuple[int, str, str]]) -> list[HeadedLines]:
     """Group lines, each given as index, kind and text."""
-    sections: list[Section] = []
+    sections: list[HeadedLines] = []
     for index, kind, text in lines:
         if kind in _LEVELS:
             above = (one for one in reversed(sections) if 0 < one.level < _LEVELS[kind])
-            sections.append(Section(_LEVELS[kind], parent=next(above, None)))
+            sections.append(HeadedLines(_LEVELS[kind], parent=next(above, None)))
         elif is_close(text) or _THANKS.match(text):
-            sections.append(Section(stands_apart=True))
+            sections.append(HeadedLines(stands_apart=True))
         elif not sections or sections[-1].stands_apart:
-            sections.append(Section())
+            sections.append(HeadedLines())
         sections[-1].lines[index] = text
     return sections
 
 
-def sections_of(draft: Draft) -> list[Section]:
+def sections_of(draft: Draft) -> list[HeadedLines]:
     paragraphs = draft.paragraphs
     return split_sections((n, paragraphs[n].kind, paragraphs[n].text) for n in body_indexes(draft))
 
 
-def parts_of(draft: Draft) -> list[Part]:
+def parts_of(draft: Draft) -> list[RevisablePart]:
     sections, parts = sections_of(draft), []
     for position, section in enumerate(sections):
         if not section.level:
@@ -107,11 +107,11 @@ def parts_of(draft: Draft) -> list[Part]:
             if following.level:
                 last = following
         paragraphs = range(min(section.lines), max(last.lines) + 1)
-        parts.append(Part(section.heading, section.level, paragraphs))
+        parts.append(RevisablePart(section.heading, section.level, paragraphs))
     return parts
 
 
-def after_gaps(sections: Iterable[Section]) -> Iterator[Section]:
+def after_gaps(sections: Iterable[HeadedLines]) -> Iterator[HeadedLines]:
     """Yield each section whose number shows that one before it is missing."""
     last = {1: 0, 2: 0}
     for section in sections:

@@ -15,7 +15,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.revisions.diffing import edits_between
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.writing.facts.store import names_person
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 TAG_LETTERS = 5
 _SALT = "reports.whole_paper"
@@ -29,7 +29,7 @@ class UnknownPlaceholder(Refused):
         super().__init__(f"认不出占位符“{placeholder}”，没有比对。请把它改回原来的文字后再核对。")
 
 
-class Placeholders:
+class PrivacyPlaceholders:
     """Stand for the given people, those whom the draft quotes, its long numbers and `words`."""
 
     def __init__(self, draft: Draft, people: Iterable[str], words: Iterable[str] = ()) -> None:
@@ -54,7 +54,7 @@ def tag_of(words: str) -> str:
     return "".join(ascii_uppercase[byte % len(ascii_uppercase)] for byte in digest)
 
 
-def with_placeholders(text: str, outgoing: Outgoing) -> tuple[str, list[str]]:
+def with_placeholders(text: str, outgoing: OutgoingFilter) -> tuple[str, list[str]]:
     """Return the text as it may leave, and the words that its placeholders stand for."""
     spans = [(edit.start, edit.end) for edit in edits_between(text, outgoing.clear(text))]
     # Whole clauses, because a model that rewords around half a word garbles it.

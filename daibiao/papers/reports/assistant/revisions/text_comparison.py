@@ -9,23 +9,23 @@ from rapidfuzz import fuzz
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.revisions.comparison import (
     MIN_MOVED_RATIO,
-    Change,
-    Comparison,
+    DraftComparison,
+    ParagraphChange,
 )
 from daibiao.papers.reports.assistant.revisions.matching import (
     MIN_PARAGRAPH_LIKENESS,
     IncomingOutline,
     OutlineMatch,
-    Replacement,
+    ParagraphMatch,
     pair_paragraphs,
 )
 from daibiao.papers.reports.assistant.revisions.outline import body_indexes, split_sections
 from daibiao.papers.reports.drafts.draft import BODY, ROWS, Draft
-from daibiao.papers.reports.writing.sheet.chat_remarks import OMISSION, Voice
+from daibiao.papers.reports.writing.sheet.chat_remarks import OMISSION, LineVoice
 from daibiao.papers.reports.writing.sheet.incoming import (
     FOOT_KINDS,
     HEAD_KINDS,
-    Line,
+    IncomingLine,
     UnusableAnswer,
     bare_words,
 )
@@ -61,7 +61,9 @@ def split_off_tables(text: str, draft: Draft) -> tuple[str, list[str]]:
     return "\n".join(kept), rows
 
 
-def compare_text(lines: Sequence[Line], draft: Draft, part: range | None = None) -> Comparison:
+def compare_text(
+    lines: Sequence[IncomingLine], draft: Draft, part: range | None = None
+) -> DraftComparison:
     """Return the changes. The text stands for the paragraphs `part`, or is placed by its words.
 
     Raises NotPlaced.
@@ -74,25 +76,25 @@ def compare_text(lines: Sequence[Line], draft: Draft, part: range | None = None)
     own = {n: line for n, line in enumerate(lines) if n not in framing}
     incoming = IncomingOutline(
         split_sections(
-            (n, one.kind, one.text) for n, one in own.items() if one.voice is Voice.PAPER
+            (n, one.kind, one.text) for n, one in own.items() if one.voice is LineVoice.PAPER
         ),
         has_title=any(line.kind in HEAD_KINDS for line in lines),
-        omissions={n: line.text for n, line in own.items() if line.voice is Voice.OMISSION},
+        omissions={n: line.text for n, line in own.items() if line.voice is LineVoice.OMISSION},
     )
     replacements, is_whole = _replacements(incoming, draft, part)
     placed = [*frame]
     for replacement in replacements:
         placed += _changes(replacement, lines, draft)
     for number, line in own.items():
-        if line.voice in {Voice.CHAT, Voice.DOUBTFUL}:
+        if line.voice in {LineVoice.CHAT, LineVoice.DOUBTFUL}:
             placed.append((number, _remark(number, line, placed)))
     placed.sort(key=lambda pair: (pair[1].index, not pair[1].is_new, pair[0]))
-    return Comparison([c for _, c in placed if _differs(c, draft)], is_whole=is_whole)
+    return DraftComparison([c for _, c in placed if _differs(c, draft)], is_whole=is_whole)
 
 
 def _replacements(
     incoming: IncomingOutline, draft: Draft, part: range | None
-) -> tuple[list[Replacement], bool]:
+) -> tuple[list[ParagraphMatch], bool]:
     """Return what replaces what, and whether the text is the whole paper. Raises NotPlaced."""
 
     def match_to(indexes: Sequence[int]) -> OutlineMatch:
@@ -106,7 +108,7 @@ def _replacements(
         end = max(
             (n + 1 for n, p in enumerate(draft.paragraphs) if p.kind in HEAD_KINDS), default=0
         )
-        return [Replacement(end, new=[n for one in incoming.sections for n in one.lines])], True
+        return [ParagraphMatch(end, new=[n for one in incoming.sections for n in one.lines])], True
     match = match_to(body)
     inside = [n for n in body if part is not None and n in part]
     if match.is_whole or (inside == body and not incoming.omissions):
@@ -129,22 +131,24 @@ def _replacements(
     return found, False
 
 
-def _compare_paragraph(lines: Sequence[Line], draft: Draft, index: int) -> Comparison:
+def _compare_paragraph(lines: Sequence[IncomingLine], draft: Draft, index: int) -> DraftComparison:
     """The text is meant for this one paragraph, whatever it looks like."""
     old = draft.paragraphs[index]
-    own = [line for line in lines if line.voice is not Voice.OMISSION]
-    first = next((line for line in own if line.voice is not Voice.CHAT), None)
+    own = [line for line in lines if line.voice is not LineVoice.OMISSION]
+    first = next((line for line in own if line.voice is not LineVoice.CHAT), None)
     changes = []
     for line in sorted(own, key=lambda one: one is not first):
-        is_remark = line is not first and line.voice is not Voice.PAPER
+        is_remark = line is not first and line.voice is not LineVoice.PAPER
         if len(own) == 1 and fuzz.ratio(line.text, old.text) >= MIN_MOVED_RATIO:
             first, is_remark = line, False
         change = _change(line, index + (line is not first), is_new=line is not first)
         changes.append(change.model_copy(update={"is_afterword": is_remark, "kind": ""}))
-    return Comparison([change for change in changes if _differs(change, draft)])
+    return DraftComparison([change for change in changes if _differs(change, draft)])
 
 
-def _as_in_draft(lines: Sequence[Line], draft: Draft, body: Sequence[int]) -> Iterator[Line]:
+def _as_in_draft(
+    lines: Sequence[IncomingLine], draft: Draft, body: Sequence[int]
+) -> Iterator[IncomingLine]:
     """What the draft has already is no remark of a chat, and keeps its kind and its line breaks."""
     known = {bare_words(p.text): p for p in draft.paragraphs}
     texts = [draft.paragraphs[n].text for n in body]
@@ -152,30 +156,30 @@ def _as_in_draft(lines: Sequence[Line], draft: Draft, body: Sequence[int]) -> It
     while waiting:
         line = waiting.pop()
         is_split = waiting and bare_words(line.text + waiting[-1].text) in known
-        if is_split and (waiting[-1].voice is Voice.CHAT or not parse_numbering(line.text)):
+        if is_split and (waiting[-1].voice is LineVoice.CHAT or not parse_numbering(line.text)):
             rest = waiting.pop()
             line = replace(line, text=line.text + rest.text, cited=line.cited + rest.cited)
         omission = OMISSION.search(line.text)
         if same := known.get(bare_words(line.text)):
-            yield replace(line, kind=same.kind, voice=Voice.PAPER)
+            yield replace(line, kind=same.kind, voice=LineVoice.PAPER)
         elif omission and omission.start() and parse_numbering(line.text):
             yield replace(line, text=line.text[: omission.start()])
-            yield Line(omission[0], voice=Voice.OMISSION)
+            yield IncomingLine(omission[0], voice=LineVoice.OMISSION)
         elif (
-            line.voice is not Voice.PAPER
+            line.voice is not LineVoice.PAPER
             and any(fuzz.ratio(line.text, text) >= MIN_MOVED_RATIO for text in texts)
         ) or (
-            line.voice is Voice.DOUBTFUL
+            line.voice is LineVoice.DOUBTFUL
             and pair_paragraphs(texts, [line.text], MIN_PARAGRAPH_LIKENESS)
         ):
-            yield replace(line, voice=Voice.PAPER)
+            yield replace(line, voice=LineVoice.PAPER)
         else:
             yield line
 
 
 def _frame_changes(
-    lines: Sequence[Line], draft: Draft, body: Sequence[int]
-) -> tuple[list[tuple[int, Change]], set[int]]:
+    lines: Sequence[IncomingLine], draft: Draft, body: Sequence[int]
+) -> tuple[list[tuple[int, ParagraphChange]], set[int]]:
     """Return the changes to title, greeting, signature and annexes, and the lines that they use.
 
     What the text lacks of these stays, and so does our signature where a model has made one up.
@@ -185,7 +189,7 @@ def _frame_changes(
     changes, used = [], set()
     for number, line in enumerate(lines):
         is_frame = line.kind in HEAD_KINDS | FOOT_KINDS
-        if not is_frame and line.voice is not Voice.CHAT:
+        if not is_frame and line.voice is not LineVoice.CHAT:
             continue
         ratios = {n: fuzz.ratio(line.text, p.text) for n, p in free.items()}
         kin = [
@@ -215,13 +219,13 @@ def _frame_changes(
 
 
 def _changes(
-    replacement: Replacement, lines: Sequence[Line], draft: Draft
-) -> Iterator[tuple[int, Change]]:
+    replacement: ParagraphMatch, lines: Sequence[IncomingLine], draft: Draft
+) -> Iterator[tuple[int, ParagraphChange]]:
     """Yield each change with the number of its line, pairing paragraphs that are alike."""
     old, new, at = replacement.old, replacement.new, replacement.at
     texts = [draft.paragraphs[n].text for n in old]
     if len(old) == len(new) == 1 and _repeats_lead(lines[new[0]], texts[0]):
-        yield new[0], Change(index=at, text=texts[0])
+        yield new[0], ParagraphChange(index=at, text=texts[0])
         return
     pairs = pair_paragraphs(texts, [lines[n].text for n in new], MIN_SHOWN_LIKENESS)
     done_old = done_new = 0
@@ -234,13 +238,13 @@ def _changes(
                 continue
             at = index + 1
             if number is None:
-                yield -1, Change(index=index, text="", is_guess=replacement.is_guess)
+                yield -1, ParagraphChange(index=index, text="", is_guess=replacement.is_guess)
             else:
                 yield number, _change(lines[number], index)
         done_old, done_new = old_end + 1, new_end + 1
 
 
-def _repeats_lead(line: Line, old: str) -> bool:
+def _repeats_lead(line: IncomingLine, old: str) -> bool:
     """Whether the line is only the heading with which the old paragraph begins."""
     return (
         line.kind != BODY
@@ -248,12 +252,14 @@ def _repeats_lead(line: Line, old: str) -> bool:
     )
 
 
-def _change(line: Line, index: int, *, is_new: bool = False) -> Change:
+def _change(line: IncomingLine, index: int, *, is_new: bool = False) -> ParagraphChange:
     kind = line.kind if line.kind in HEAD_KINDS | FOOT_KINDS else ""
-    return Change(index=index, text=line.text, is_new=is_new, cited=line.cited, kind=kind)
+    return ParagraphChange(index=index, text=line.text, is_new=is_new, cited=line.cited, kind=kind)
 
 
-def _remark(number: int, line: Line, placed: Sequence[tuple[int, Change]]) -> Change:
+def _remark(
+    number: int, line: IncomingLine, placed: Sequence[tuple[int, ParagraphChange]]
+) -> ParagraphChange:
     """Offer the line after the one that it follows."""
     earlier = [pair for pair in placed if 0 <= pair[0] < number]
     at = min(change.index for _, change in placed)
@@ -263,7 +269,7 @@ def _remark(number: int, line: Line, placed: Sequence[tuple[int, Change]]) -> Ch
     return _change(line, at, is_new=True).model_copy(update={"is_afterword": True})
 
 
-def _differs(change: Change, draft: Draft) -> bool:
+def _differs(change: ParagraphChange, draft: Draft) -> bool:
     if change.is_new or not change.text:
         return True
     return bare_words(change.text) != bare_words(draft.paragraphs[change.index].text)

@@ -8,16 +8,16 @@ from functools import reduce
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
-from daibiao.papers.reports.checking.borrowing.lookup import Borrowed, TownRecords
+from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, TownRecords
 from daibiao.papers.reports.checking.borrowing.particulars import ParticularKind
 from daibiao.papers.reports.checking.paper_layout import PaperLayout
 from daibiao.papers.reports.drafts.draft import MARKS, CutsAChip, Draft, Piece, chip
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import DraftSentence, chips_of, plain_text
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.item_subjects import OPENING, figures_of
 from daibiao.papers.reports.writing.outlines.items import without_item_paragraph
 from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS, fault_paragraphs
@@ -47,7 +47,7 @@ _OCCASION = lazy_re(
 
 
 @dataclass(frozen=True)
-class Alternative:
+class SentenceAlternative:
     """A button's `label`, the `words` that it writes or deletes, and the paper afterwards."""
 
     label: str
@@ -62,10 +62,12 @@ class Alternative:
         return identity_of(self.asked, self.label, self.words)
 
 
-def alternatives_for(found: Sequence[Borrowed], draft: Draft, facts: Facts) -> list[Alternative]:
+def alternatives_for(
+    found: Sequence[BorrowedWords], draft: Draft, facts: ReportFacts
+) -> list[SentenceAlternative]:
     """Return those for the borrowed words of one sentence, the smallest change first."""
     sentence, layout = found[0].sentence, PaperLayout(draft)
-    offered: list[Alternative] = []
+    offered: list[SentenceAlternative] = []
     for one in found:
         with suppress(CutsAChip):
             offered += _own_words(one, draft, facts, is_review=layout.is_review(sentence))
@@ -76,7 +78,9 @@ def alternatives_for(found: Sequence[Borrowed], draft: Draft, facts: Facts) -> l
             one.particular.kind not in {ParticularKind.COUNTY, ParticularKind.TERM} for one in found
         ):
             offered += _own_sentence(sentence, draft, facts, is_plan=layout.is_plan(sentence))
-        offered.append(Alternative("删去这一句", "", _without(draft, sentence), is_deletion=True))
+        offered.append(
+            SentenceAlternative("删去这一句", "", _without(draft, sentence), is_deletion=True)
+        )
         named = (
             one
             for one in found
@@ -85,21 +89,23 @@ def alternatives_for(found: Sequence[Borrowed], draft: Draft, facts: Facts) -> l
         if later := {s for one in named for s in one.later if layout.is_prose(s)}:
             last_first = sorted({sentence, *later}, key=lambda one: -one.start)
             label, shorter = f"连同后面{len(later)}句都删去", reduce(_without, last_first, draft)
-            offered.append(Alternative(label, "", shorter, is_deletion=True))
+            offered.append(SentenceAlternative(label, "", shorter, is_deletion=True))
     asked = " ".join(one.quote for one in found)
     return [*{one.draft: replace(one, asked=asked) for one in offered}.values()]
 
 
 def _own_words(
-    one: Borrowed, draft: Draft, facts: Facts, *, is_review: bool
-) -> Iterator[Alternative]:
+    one: BorrowedWords, draft: Draft, facts: ReportFacts, *, is_review: bool
+) -> Iterator[SentenceAlternative]:
     """A list is replaced where it stands; a county, a term or a town wherever it is named."""
     kind, start, end = one.particular.kind, one.particular.start, one.particular.end
     records, town = TownRecords.of(facts), facts.scope.town
     if kind is ParticularKind.LIST and is_review:
         around = draft.text[end : one.sentence.end], draft.text[one.sentence.start : start]
         if pieces := _own_list(around, facts):
-            yield Alternative("换成自己的", plain_text(pieces), draft.changed(start, end, pieces))
+            yield SentenceAlternative(
+                "换成自己的", plain_text(pieces), draft.changed(start, end, pieces)
+            )
         return
     old, new = one.quote, ""
     if kind is ParticularKind.COUNTY:
@@ -122,10 +128,10 @@ def _own_words(
             sentence.start <= first < sentence.end for sentence in asked
         ):
             draft = draft.changed(first, last, (piece,))
-    yield Alternative("换成自己的", new, draft)
+    yield SentenceAlternative("换成自己的", new, draft)
 
 
-def _own_list(around: Sequence[str], facts: Facts) -> list[Piece]:
+def _own_list(around: Sequence[str], facts: ReportFacts) -> list[Piece]:
     """Return the town's items for a list that has these words after and before it."""
     fitting = (row for words in around for row in _LISTS if re.search(row[0], words))
     if (row := next(fitting, None)) is None:
@@ -139,7 +145,7 @@ def _own_list(around: Sequence[str], facts: Facts) -> list[Piece]:
     return pieces[1:]
 
 
-def _without_clause(one: Borrowed, draft: Draft) -> Iterator[Alternative]:
+def _without_clause(one: BorrowedWords, draft: Draft) -> Iterator[SentenceAlternative]:
     """Yield the paper without the word's clause, or its part up to a semicolon."""
     sentence, at = one.sentence, one.particular
     text = draft.text.replace(MARK, MARK.replace("，", " "))  # the mark is no two clauses
@@ -155,7 +161,7 @@ def _without_clause(one: Borrowed, draft: Draft) -> Iterator[Alternative]:
         )
         if stop and (is_whole or is_aside) and words.count("“") == words.count("”"):
             shorter, words = draft.changed(start, stop.end(), ()), draft.text[start : stop.end()]
-            yield Alternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
+            yield SentenceAlternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
             return
     # Any other clause may go if the town's numbers would otherwise go with the sentence.
     start = max(first, *(text.rfind(stop, first, at.start) + 1 for stop in "，；"))
@@ -168,12 +174,12 @@ def _without_clause(one: Borrowed, draft: Draft) -> Iterator[Alternative]:
     is_apart = own and not any(start <= place < end for place in own)
     if is_apart and all(words.count(left) == words.count(right) for left, right in ("“”", "《》")):
         shorter = draft.changed(start, end, ())
-        yield Alternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
+        yield SentenceAlternative("只删去", MARKS.sub("", words), shorter, is_deletion=True)
 
 
 def _own_sentence(
-    sentence: DraftSentence, draft: Draft, facts: Facts, *, is_plan: bool
-) -> Iterator[Alternative]:
+    sentence: DraftSentence, draft: Draft, facts: ReportFacts, *, is_plan: bool
+) -> Iterator[SentenceAlternative]:
     """Yield what the records say on the sentence's subject, unless the paper says it elsewhere."""
     is_of_one_subject = "；" not in sentence.text and not is_frame(sentence.pieces)
     if not is_of_one_subject or facts.scope.register_slug or facts.scope.town is None:
@@ -188,13 +194,13 @@ def _own_sentence(
     key = max(mentions, key=mentions.__getitem__)
     others = (one for one in draft.chips if not sentence.start <= one.start < sentence.end)
     said = figures_of(one.chip for one in others)
-    recipe = new_recipe([key], Length.SHORT).changed(has_lead=False, is_embedded=True)
+    recipe = new_recipe([key], ParagraphLength.SHORT).changed(has_lead=False, is_embedded=True)
     for new in plan_sentences(recipe, facts) if mentions[key] else ():
         words = plain_text(new.pieces)
         if chips_of(new.pieces) and words not in draft.text and not figures_of(new.pieces) & said:
             label = _LABEL.match(draft.text, sentence.start)
             start = label.end() if label else sentence.start
-            yield Alternative(
+            yield SentenceAlternative(
                 "整句换成今年的", words, draft.changed(start, sentence.end, new.pieces)
             )
             return

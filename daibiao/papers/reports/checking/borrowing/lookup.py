@@ -14,7 +14,7 @@ from django.utils import timezone
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese
 from daibiao.papers.reports.checking.borrowing.particulars import (
-    Particular,
+    LocalDetail,
     ParticularKind,
     find_particulars,
 )
@@ -29,8 +29,8 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.uploads.renewing.source_town import short_name_pattern
 from daibiao.papers.reports.writing.facts.queries import current_term
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.homes.queries import standards_for
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.proofreading.times.campaigns import find_campaigns
@@ -45,12 +45,12 @@ _IDLE_WORDS = frozenset(
 
 
 @dataclass(frozen=True)
-class Borrowed:
+class BorrowedWords:
     """A particular at its offsets in the draft, where it first stands; `later` sentences have it
     too. Of a list, the particular has only the words that were not found.
     """
 
-    particular: Particular
+    particular: LocalDetail
     quote: str
     message: str
     sentence: DraftSentence
@@ -79,18 +79,18 @@ class TownRecords:
     They are the facts as the check has them, so a confidential record changes no answer.
     """
 
-    def __init__(self, facts: Facts) -> None:
+    def __init__(self, facts: ReportFacts) -> None:
         self.scope, self._facts = facts.scope, facts
 
     @classmethod
-    def of(cls, facts: Facts) -> TownRecords:
+    def of(cls, facts: ReportFacts) -> TownRecords:
         """Return those that were read for these facts before, if any."""
         records: TownRecords = facts.derived.setdefault(cls.__name__, cls(facts))
         return records
 
     @cached_property
     def _lines(self) -> list[str]:
-        whole = Scope(self.scope.place, self.scope.period)
+        whole = ReportScope(self.scope.place, self.scope.period)
         facts = recent_facts(whole) if self.scope.register_slug else self._facts
         known = PeriodRecords.of(facts).records.index.facts
         campaigns = (facts.words(one, "name") for one in facts.candidates("campaign"))
@@ -120,7 +120,7 @@ class TownRecords:
     def county_kind(self) -> str:
         return self.county_name[-1] if self.county_name.endswith(("区", "市", "旗")) else "县"
 
-    def lacking(self, particular: Particular) -> tuple[str, ...]:
+    def lacking(self, particular: LocalDetail) -> tuple[str, ...]:
         """Return its words that no record has. A list passes if most of its items are found."""
         words = particular.words
         if particular.kind is ParticularKind.COUNTY:
@@ -157,14 +157,14 @@ def sentences_from_elsewhere(
 
 
 def find_borrowed(
-    draft: Draft, facts: Facts, sentences: Iterable[DraftSentence], writer: str = ""
-) -> list[Borrowed]:
+    draft: Draft, facts: ReportFacts, sentences: Iterable[DraftSentence], writer: str = ""
+) -> list[BorrowedWords]:
     """Return each word of the sentences once, in the order of the text.
 
     `writer` is the town whose paper it was; its name without 镇 is looked for too.
     """
     lookup = _Lookup(draft, facts, writer)
-    first: dict[str, Borrowed] = {}
+    first: dict[str, BorrowedWords] = {}
     for sentence in sentences:
         for one in lookup.in_sentence(sentence):
             earlier = first.setdefault(one.key, one)
@@ -174,7 +174,7 @@ def find_borrowed(
 
 
 class _Lookup:
-    def __init__(self, draft: Draft, facts: Facts, writer: str) -> None:
+    def __init__(self, draft: Draft, facts: ReportFacts, writer: str) -> None:
         self._draft, self._scope, self._layout = draft, facts.scope, PaperLayout(draft)
         self._records = TownRecords.of(facts)
         short = short_name_pattern(writer, facts.scope.place.name)
@@ -183,7 +183,7 @@ class _Lookup:
         )
         self._today = facts.scope.signed_on or timezone.localdate()
 
-    def in_sentence(self, sentence: DraftSentence) -> Iterator[Borrowed]:
+    def in_sentence(self, sentence: DraftSentence) -> Iterator[BorrowedWords]:
         """Of two that overlap the first counts, but a list may hold others. No chip is borrowed."""
         text = self._draft.text[sentence.start : sentence.end]
         chips = [(one.start, one.end) for one in self._draft.chips]
@@ -197,14 +197,14 @@ class _Lookup:
             if not any(first < end and start < last for first, last in others):
                 taken.append((start, end))
                 placed = replace(found, start=start, end=end)
-                yield Borrowed(placed, text[found.start : found.end], message, sentence)
+                yield BorrowedWords(placed, text[found.start : found.end], message, sentence)
 
-    def _unrecorded(self, text: str, sentence: DraftSentence) -> Iterator[tuple[Particular, str]]:
+    def _unrecorded(self, text: str, sentence: DraftSentence) -> Iterator[tuple[LocalDetail, str]]:
         if self._draft.paragraphs[sentence.paragraph].kind in ROWS:
             return  # a form's labels and examples state nothing
         named = self._writer.finditer(text) if self._writer else ()
         kinds = ParticularKind.PLACE, ParticularKind.WRITER
-        writers = (Particular(kinds[bool(m["short"])], *m.span(), (m[0],)) for m in named)
+        writers = (LocalDetail(kinds[bool(m["short"])], *m.span(), (m[0],)) for m in named)
         for found in (*writers, *find_particulars(text)):
             if words := self._records.lacking(found):
                 # A namesake among the residents is in the records, though not on the roster.
@@ -214,12 +214,15 @@ class _Lookup:
                     f"{book}里没有" + "".join(f"“{w}”" for w in words),
                 )
 
-    def _out_of_date(self, text: str, sentence: DraftSentence) -> Iterator[tuple[Particular, str]]:
+    def _out_of_date(self, text: str, sentence: DraftSentence) -> Iterator[tuple[LocalDetail, str]]:
         is_plan = self._layout.is_plan(sentence)
         since = self._scope.cut_off if is_plan else self._scope.period.first
         for match, campaign in find_campaigns(text):
             if campaign.is_over_by(since):
-                yield Particular(ParticularKind.CAMPAIGN, *match.span(), (match[0],)), str(campaign)
+                yield (
+                    LocalDetail(ParticularKind.CAMPAIGN, *match.span(), (match[0],)),
+                    str(campaign),
+                )
         for time in find_time_mentions(text, self._year_planned(sentence)) if is_plan else ():
             clause = text[: time.start].rpartition("，")[2] + text[time.start :].partition("，")[0]
             is_planned = _INTENDS.search(clause) and not _RECURS.search(clause)
@@ -228,7 +231,7 @@ class _Lookup:
                 words = text[time.start : time.end]
                 dated = words if "年" in words else f"{time.days.last.year}年{words}"
                 yield (
-                    Particular(ParticularKind.MONTH, time.start, time.end, (words,)),
+                    LocalDetail(ParticularKind.MONTH, time.start, time.end, (words,)),
                     f"{dated}已经过去",
                 )
 

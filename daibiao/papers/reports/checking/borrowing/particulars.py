@@ -75,7 +75,7 @@ class ParticularKind(Enum):
 
 
 @dataclass(frozen=True)
-class Particular:
+class LocalDetail:
     """`words` are what is looked up for the stretch `start:end`: a name, or a list's items."""
 
     kind: ParticularKind
@@ -84,7 +84,7 @@ class Particular:
     words: tuple[str, ...]
 
 
-def find_particulars(sentence: str) -> Iterator[Particular]:
+def find_particulars(sentence: str) -> Iterator[LocalDetail]:
     """Yield them by kind; they may overlap. National formulas and laws are none."""
     for match in _QUOTED.finditer(sentence):
         is_name = _NAMES_NEXT.search(sentence, 0, match.start())
@@ -96,7 +96,7 @@ def find_particulars(sentence: str) -> Iterator[Particular]:
     names = (name.lstrip("了的和与有于及年") for name in find_certain_town_names(sentence))
     towns = ((sentence.index(name), name) for name in names)
     for start, end in (*find_places(sentence), *((at, at + len(name)) for at, name in towns)):
-        yield Particular(ParticularKind.PLACE, start, end, (sentence[start:end],))
+        yield LocalDetail(ParticularKind.PLACE, start, end, (sentence[start:end],))
     yield from (
         _of_group(ParticularKind.COUNTY, match, 0) for match in _COUNTY_OFFICE.finditer(sentence)
     )
@@ -104,7 +104,7 @@ def find_particulars(sentence: str) -> Iterator[Particular]:
     for clause in _CLAUSE.finditer(sentence):
         yield from _list_in(clause)
     for kind, find in ((ParticularKind.SITE, find_sites), (ParticularKind.PERSON, _officials_in)):
-        yield from (Particular(kind, *span, (sentence[slice(*span)],)) for span in find(sentence))
+        yield from (LocalDetail(kind, *span, (sentence[slice(*span)],)) for span in find(sentence))
 
 
 def _officials_in(sentence: str) -> Iterator[Span]:
@@ -121,8 +121,8 @@ def _officials_in(sentence: str) -> Iterator[Span]:
             yield start, end
 
 
-def _of_group(kind: ParticularKind, match: re.Match[str], group: int = 1) -> Particular:
-    return Particular(kind, *match.span(group), (match[group],))
+def _of_group(kind: ParticularKind, match: re.Match[str], group: int = 1) -> LocalDetail:
+    return LocalDetail(kind, *match.span(group), (match[group],))
 
 
 def _is_national(name: str) -> bool:
@@ -133,7 +133,7 @@ def _is_national(name: str) -> bool:
     return bool(_NATIONAL.search(name)) or name in column("series") or name in column("phrases")
 
 
-def _list_in(clause: re.Match[str]) -> Iterator[Particular]:
+def _list_in(clause: re.Match[str]) -> Iterator[LocalDetail]:
     """Yield the topics, projects or industries that a clause lists."""
     text = clause[0]
     closing = _LIST_END.search(text)
@@ -149,6 +149,6 @@ def _list_in(clause: re.Match[str]) -> Iterator[Particular]:
     shortest = 2 if "产业" in text[end:] else MIN_TOPIC_CHARS
     topics = [i for i in items if shortest <= len(i) <= MAX_ITEM_CHARS and not _NO_TOPIC.search(i)]
     if 2 * len(topics) > len(items):
-        yield Particular(
+        yield LocalDetail(
             ParticularKind.LIST, clause.start() + start, clause.start() + end, tuple(topics)
         )

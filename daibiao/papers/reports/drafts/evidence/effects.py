@@ -28,7 +28,7 @@ _INTENTION = lazy_re(r"(?:下一步|今后|明年|将|要|力争|确保|争取|�
 
 
 @dataclass(frozen=True)
-class Effect:
+class ClaimedEffect:
     """A claimed effect. `near` lists the codes of related figures, if any."""
 
     start: int
@@ -44,7 +44,7 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...]], ...]:
     return tuple((re.compile(words), tuple(codes.split())) for words, codes in rows)
 
 
-def find_effects(text: str) -> Iterator[Effect]:
+def find_effects(text: str) -> Iterator[ClaimedEffect]:
     """Yield the claimed effects that precede the outlook section."""
     outlook = OUTLOOK.search(text)
     for sentence in STATEMENT.finditer(text, 0, outlook.start() if outlook else len(text)):
@@ -53,7 +53,7 @@ def find_effects(text: str) -> Iterator[Effect]:
         if claim is None or _INTENTION.search(quote[: claim.start()]):
             continue
         near = next((codes for words, codes in _subjects() if words.search(quote)), ())
-        yield Effect(sentence.start(), sentence.end(), quote.strip(), near)
+        yield ClaimedEffect(sentence.start(), sentence.end(), quote.strip(), near)
 
 
 def added_effects(new: str, old: str) -> list[str]:

@@ -23,7 +23,7 @@ MAX_FIGURES = 6
 FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
 
 
-class Ground(TextChoices):
+class SentenceGround(TextChoices):
     """What a reader may take a sentence for."""
 
     PROVED = "proved", "有台账数字"
@@ -33,7 +33,7 @@ class Ground(TextChoices):
 
 
 @dataclass(frozen=True)
-class Sentence:
+class BackedSentence:
     """`figures` are codes: those that stand in it, then those that say something of it.
 
     `claims` are its parts that say what no register knows: that something grew, or got better.
@@ -42,7 +42,7 @@ class Sentence:
     start: int
     end: int
     quote: str
-    ground: Ground
+    ground: SentenceGround
     figures: tuple[str, ...]
     claims: tuple[str, ...] = ()
 
@@ -67,7 +67,7 @@ def assess_sentences(
     values: Values,
     names: Names = NO_NAMES,
     skipped: Collection[int] = (),
-) -> Iterator[Sentence]:
+) -> Iterator[BackedSentence]:
     """Yield each sentence, headings aside. `bound` are the places of the text's own figures.
 
     A sentence is proved only by figures that stand in it. Figures on its subject are related.
@@ -90,16 +90,16 @@ def assess_sentences(
         known = [code for code in codes if _is_known(code, values, own)]
         shown = tuple(known[: max(MAX_FIGURES, len(own) + 1)])
         if set(own) - {TOWN_FIGURE}:
-            ground = Ground.PROVED
+            ground = SentenceGround.PROVED
         elif not claims and any(values[code].value for code in shown):
-            ground = Ground.RELATED
+            ground = SentenceGround.RELATED
         else:
-            ground = Ground.CLAIM
-        yield Sentence(
+            ground = SentenceGround.CLAIM
+        yield BackedSentence(
             start,
             end,
             quote,
-            Ground.PLAN if start > outlook_start else ground,
+            SentenceGround.PLAN if start > outlook_start else ground,
             shown,
             tuple(effect.quote for effect in claims),
         )

@@ -28,16 +28,16 @@ from daibiao.papers.reports.writing.facts.material import (
     save_story,
     state_facts,
 )
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import MAX_MATTERS_READ, Facts, Record
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import MAX_MATTERS_READ, CitableRecord, ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR, case_sentence
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.stories.achievements import is_only_answered
-from daibiao.papers.reports.writing.stories.sources import Source, is_result_in_doubt
+from daibiao.papers.reports.writing.stories.sources import StorySource, is_result_in_doubt
 from daibiao.papers.reports.writing.stories.story import WHOLE, Story, set_parts, story_of
 
 MAX_CHOSEN = 20
@@ -67,7 +67,7 @@ _DEPUTYS_OPENINGS = {
 _PARTS = ("problem", "action", "result")
 
 
-class Likelihood(IntEnum):
+class CaseLikelihood(IntEnum):
     """How likely a matter is to make a case, the likeliest first."""
 
     CHOSEN = 0
@@ -84,18 +84,18 @@ class TooManyCases(Refused):
 
 
 @dataclass(frozen=True)
-class Case:
+class OfferedCase:
     """A matter on offer, with its texts and the words that its story has so far."""
 
-    record: Record
+    record: CitableRecord
     key: str
-    likelihood: Likelihood
-    sources: Sequence[Source]
+    likelihood: CaseLikelihood
+    sources: Sequence[StorySource]
     story: Story
 
     @property
     def is_chosen(self) -> bool:
-        return self.likelihood is Likelihood.CHOSEN
+        return self.likelihood is CaseLikelihood.CHOSEN
 
 
 @dataclass(frozen=True)
@@ -114,21 +114,21 @@ class OfferedSentence:
 
 def takes_cases(report: Report) -> bool:
     """Whether the report is of a kind, and on a period, for which cases are chosen."""
-    scope = Scope.of_report(report)
+    scope = ReportScope.of_report(report)
     if scope.town is None or scope.register_slug:
         return scope.register_slug == DEPUTY
     is_told = report.form not in BY_SLUG or "suggestion_cases" in BY_SLUG[report.form].subjects
     return is_told and (scope.takes_statements or scope.is_several_years)
 
 
-def likely_cases(facts: Facts) -> list[Case]:
+def likely_cases(facts: ReportFacts) -> list[OfferedCase]:
     """Return the matters that could be told, best first, and among equals of different fields."""
-    cases: dict[tuple[str, int], Case] = {}
+    cases: dict[tuple[str, int], OfferedCase] = {}
     for kind in _patterns(facts.scope):
         for record in facts.first_records(kind, MAX_MATTERS_READ):
             if record.address not in cases and (case := _as_case(record, facts)):
                 cases[record.address] = case
-    seen: Counter[tuple[Likelihood, str]] = Counter()
+    seen: Counter[tuple[CaseLikelihood, str]] = Counter()
     ranks = {}
     for case in cases.values():
         group = (case.likelihood, facts.field_of(case.record))
@@ -138,10 +138,10 @@ def likely_cases(facts: Facts) -> list[Case]:
     return _repeats_last(ranked)
 
 
-def _repeats_last(cases: Sequence[Case]) -> list[Case]:
+def _repeats_last(cases: Sequence[OfferedCase]) -> list[OfferedCase]:
     """The same result in another village makes no second case."""
-    first: list[Case] = []
-    repeats: list[Case] = []
+    first: list[OfferedCase] = []
+    repeats: list[OfferedCase] = []
     results: set[str] = set()
     for case in cases:
         is_repeat = case.story["result"] in results and not case.is_chosen
@@ -151,42 +151,50 @@ def _repeats_last(cases: Sequence[Case]) -> list[Case]:
     return first + repeats
 
 
-def _patterns(scope: Scope) -> dict[str, str]:
+def _patterns(scope: ReportScope) -> dict[str, str]:
     return _DEPUTY_PATTERNS if scope.register_slug == DEPUTY else _OFFICE_PATTERNS
 
 
-def _as_case(record: Record, facts: Facts) -> Case | None:
+def _as_case(record: CitableRecord, facts: ReportFacts) -> OfferedCase | None:
     until = facts.scope.cut_off
     sources = facts.sources(record)
     story = facts.in_own_voice(record, facts.offered_story(record))
     if is_result_in_doubt(record.row, until):
         story = story.without({WHOLE})
     if facts.is_starred(record):
-        likelihood = Likelihood.CHOSEN
+        likelihood = CaseLikelihood.CHOSEN
     elif is_only_answered(record.row, until):
         return None
     elif record.kind not in {"closed_opinion", "solved_suggestion"}:
         if not facts.is_shown_done(record):
             return None
-        likelihood = Likelihood.DONE
+        likelihood = CaseLikelihood.DONE
     else:
         likelihood = _likelihood(record, sources, story, facts)
-    return Case(record, facts.case_key(record), likelihood, sources, story)
+    return OfferedCase(record, facts.case_key(record), likelihood, sources, story)
 
 
-def _likelihood(record: Record, sources: list[Source], story: Story, facts: Facts) -> Likelihood:
+def _likelihood(
+    record: CitableRecord, sources: list[StorySource], story: Story, facts: ReportFacts
+) -> CaseLikelihood:
     if story[WHOLE] or (story.confirmed["problem"] and story.confirmed["result"]):
-        return Likelihood.READY
+        return CaseLikelihood.READY
     if any(is_private_matter(source.text) for source in sources):
-        return Likelihood.PRIVATE
+        return CaseLikelihood.PRIVATE
     if facts.is_shown_done(record):
         has_problem = story["problem"] or record.kind == "solved_suggestion"
-        return Likelihood.READY if has_problem and story["result"] else Likelihood.DONE
+        return CaseLikelihood.READY if has_problem and story["result"] else CaseLikelihood.DONE
     replies = (source.text for source in sources if source.part == "result")
-    return Likelihood.MAYBE_DONE if any(map(mentions_finished_work, replies)) else Likelihood.CLOSED
+    return (
+        CaseLikelihood.MAYBE_DONE
+        if any(map(mentions_finished_work, replies))
+        else CaseLikelihood.CLOSED
+    )
 
 
-def sentence_of(record: Record, texts: Mapping[str, str], form: str, facts: Facts) -> str:
+def sentence_of(
+    record: CitableRecord, texts: Mapping[str, str], form: str, facts: ReportFacts
+) -> str:
     """Return the sentence that a paper will have if these are the parts of the record's story."""
     note = RecordNote()
     set_parts(note, record.row, texts)
@@ -196,7 +204,7 @@ def sentence_of(record: Record, texts: Mapping[str, str], form: str, facts: Fact
     return plain_text(case_sentence(_patterns(facts.scope)[record.kind], record, recipe, facts))
 
 
-def offered_sentence(case: Case, form: str, facts: Facts) -> OfferedSentence:
+def offered_sentence(case: OfferedCase, form: str, facts: ReportFacts) -> OfferedSentence:
     """Return the text of the case's box: the clerk's sentence, the program's, or its start."""
     record, story = case.record, case.story
     parts = {part: story[part] for part in _PARTS if part != "action" or story[part]}
@@ -206,7 +214,7 @@ def offered_sentence(case: Case, form: str, facts: Facts) -> OfferedSentence:
     if composed and (case.is_chosen or story[WHOLE] or (has_problem and has_end)):
         return OfferedSentence(story[WHOLE] or composed, composed, parts)
     openings = _DEPUTYS_OPENINGS if facts.scope.register_slug == DEPUTY else _OPENINGS
-    opening = plain_text(Renderer(facts, case=record).render(openings[record.address[0]]))
+    opening = plain_text(PatternRenderer(facts, case=record).render(openings[record.address[0]]))
     return OfferedSentence(story[WHOLE] or opening, opening, parts, is_finished=False)
 
 
@@ -214,8 +222,8 @@ def offered_sentence(case: Case, form: str, facts: Facts) -> OfferedSentence:
 def choose_cases(
     *,
     report: Report,
-    kept: Mapping[Record, Mapping[str, str]],
-    passed_over: Sequence[Record],
+    kept: Mapping[CitableRecord, Mapping[str, str]],
+    passed_over: Sequence[CitableRecord],
     by: Author,
 ) -> None:
     """Store the kept cases with the words that the clerk saw, and write them into the report.
@@ -226,7 +234,7 @@ def choose_cases(
     report.must_be_written_by(by)
     if len(kept) > MAX_CHOSEN:
         raise TooManyCases
-    facts = Facts(Scope.of_report(report))
+    facts = ReportFacts(ReportScope.of_report(report))
     scope, is_deputys = facts.scope, facts.scope.register_slug == DEPUTY
     stated = {}
     for record, texts in kept.items():
@@ -248,15 +256,15 @@ def choose_cases(
     _write_in(report, [*kept], by)
 
 
-def _note_on(record: Record, facts: Facts) -> RecordNote:
+def _note_on(record: CitableRecord, facts: ReportFacts) -> RecordNote:
     slug, key = record.address
     town, year = facts.scope.town, facts.scope.year
     unsaved = RecordNote(township=town, book=slug, row=key, year=year, is_starred=False)
     return facts.notes.get(record.address, unsaved)
 
 
-def _write_in(report: Report, kept: Sequence[Record], by: Author) -> None:
-    facts, old = Facts(Scope.of_report(report)), draft_of_report(report)
+def _write_in(report: Report, kept: Sequence[CitableRecord], by: Author) -> None:
+    facts, old = ReportFacts(ReportScope.of_report(report)), draft_of_report(report)
     told = facts.cited_addresses(placed.chip for placed in old.chips)
     untold = [record for record in kept if record.address not in told]
     draft = _without_deletions(old, untold, facts)
@@ -272,7 +280,7 @@ def _write_in(report: Report, kept: Sequence[Record], by: Author) -> None:
         write_draft(report, report.version, draft, by, action, is_verified=True)
 
 
-def _without_deletions(draft: Draft, records: Sequence[Record], facts: Facts) -> Draft:
+def _without_deletions(draft: Draft, records: Sequence[CitableRecord], facts: ReportFacts) -> Draft:
     """Let the records be written again, though the clerk deleted or exchanged their sentences."""
     wanted = {(record.kind, str(facts.key(record))) for record in records}
 

@@ -18,13 +18,13 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import (
     BODY,
     Draft,
-    Inset,
+    DraftInset,
     Paragraph,
     Piece,
     chip,
     merge_text,
 )
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.papers.reports.export.insets import may_be_caption
@@ -36,13 +36,13 @@ from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.material import main_record
 from daibiao.papers.reports.writing.facts.queries import confirmed
 from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.outlines.described import is_described, working_title
-from daibiao.papers.reports.writing.outlines.form import OutlineLine, ReportForm
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.outlines.form import OutlineLine, PaperOutline
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.text.documents.paper import Join
 
@@ -73,7 +73,7 @@ class NoSuchRecord(Refused):
 @dataclass(frozen=True)
 class DraftedPaper:
     draft: Draft
-    facts: Facts
+    facts: ReportFacts
     pictures: list[Attachment] = field(default_factory=list)
 
 
@@ -85,14 +85,18 @@ class EventChoice:
 
 
 def draft_paper(
-    form: ReportForm, scope: Scope, length: Length = Length.USUAL, *, is_final: bool = False
+    form: PaperOutline,
+    scope: ReportScope,
+    length: ParagraphLength = ParagraphLength.USUAL,
+    *,
+    is_final: bool = False,
 ) -> DraftedPaper:
     """Write the paper; `facts.scope` is what it turned out to cover. Raises NoSuchRecord.
 
     One that `is_final` is printed with no sign-off, so it quotes only confirmed stories.
     """
     scope = _with_record(form, replace(scope, period=period_for(form, scope)))
-    facts = Facts(scope, only_confirmed=True) if is_final else recent_facts(scope)
+    facts = ReportFacts(scope, only_confirmed=True) if is_final else recent_facts(scope)
     if is_described(form):
         return DraftedPaper(Draft((Paragraph("title", (working_title(form.about),)),)), facts)
     if form.books and not scope.register_slug:
@@ -103,7 +107,7 @@ def draft_paper(
     return DraftedPaper(draft.spliced(0, 0, masthead), facts, pictures)
 
 
-def period_for(form: ReportForm, scope: Scope) -> Period:
+def period_for(form: PaperOutline, scope: ReportScope) -> Period:
     """Return the period asked for, unless the form always covers a half-year or a term."""
     last = scope.period.last
     if form.span == "half-year":
@@ -134,12 +138,12 @@ def deputy_named_in(line: str, town: Township) -> int | None:
     return named[0] if len(named) == 1 else None
 
 
-def opens_new_term(facts: Facts) -> bool:
+def opens_new_term(facts: ReportFacts) -> bool:
     """Whether the session that hears the report is the first of a term."""
-    return Renderer(facts).placeholder("new_term") is not None
+    return PatternRenderer(facts).placeholder("new_term") is not None
 
 
-def _with_record(form: ReportForm, scope: Scope) -> Scope:
+def _with_record(form: PaperOutline, scope: ReportScope) -> ReportScope:
     if not form.books:
         return replace(scope, register_slug="", row=None)
     if form.scope == "deputy":
@@ -156,7 +160,7 @@ def _with_record(form: ReportForm, scope: Scope) -> Scope:
     raise NoSuchRecord("这段时间没有视察调研的记录。请先登记，再起草。")
 
 
-def _event_scope(form: ReportForm, scope: Scope) -> Scope:
+def _event_scope(form: PaperOutline, scope: ReportScope) -> ReportScope:
     """The paper covers the event's own year, whichever year the desk is on."""
     ever = replace(scope, period=Period(date.min, date.max))
     row = (
@@ -168,7 +172,7 @@ def _event_scope(form: ReportForm, scope: Scope) -> Scope:
         raise NoSuchRecord(f"这条记录不存在、还没有举行或者已经作废，不能起草{form.name}。")
     day = value_at(row, REGISTERS[scope.register_slug].day)
     register_slug, key = main_record(scope.register_slug, row)
-    return Scope(
+    return ReportScope(
         scope.place,
         scope.period if day in scope.period else Period.year(day.year),
         register_slug,
@@ -176,7 +180,7 @@ def _event_scope(form: ReportForm, scope: Scope) -> Scope:
     )
 
 
-def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
+def events_for(form: PaperOutline, scope: ReportScope) -> list[EventChoice]:
     """Return the events that such a paper can be about, by register, the latest first."""
     choices: dict[str, EventChoice] = {}
     for register in (REGISTERS[slug] for slug in form.books):
@@ -189,7 +193,7 @@ def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
     return [*choices.values()]
 
 
-def _masthead(scope: Scope) -> tuple[Paragraph, ...]:
+def _masthead(scope: ReportScope) -> tuple[Paragraph, ...]:
     """An event keeps the number of its bulletin; another takes the year's next free one."""
     drafts = Report.objects.filter(township=scope.town, form=_DIGEST.slug, first__year=scope.year)
     issues = {
@@ -208,14 +212,14 @@ def _masthead(scope: Scope) -> tuple[Paragraph, ...]:
     )
 
 
-def _pictures(scope: Scope) -> list[Attachment]:
+def _pictures(scope: ReportScope) -> list[Attachment]:
     row = confirmed(scope.register_slug, scope).get(pk=scope.row)
     holders = filter(None, (getattr(row, "event", None), row))
     files = (file for holder in holders for file in files_of(holder))
     return [file for file in files if file.is_picture and not file.is_sign_in_sheet]
 
 
-def _photo_paragraphs(files: Sequence[Attachment], facts: Facts) -> list[Paragraph]:
+def _photo_paragraphs(files: Sequence[Attachment], facts: ReportFacts) -> list[Paragraph]:
     """Return one photograph over its caption, or several side by side as a table.
 
     Photographs without captions of their own, or all with the same, share one.
@@ -224,20 +228,20 @@ def _photo_paragraphs(files: Sequence[Attachment], facts: Facts) -> list[Paragra
         return []
     own = ["" if facts.residents.find(file.words) else file.words for file in files]
     own = [" ".join(words.split()) for words in own]  # a tab would end the cell
-    shared = (own[0],) if own[0] else Renderer(facts).render(_USUAL_CAPTION)
+    shared = (own[0],) if own[0] else PatternRenderer(facts).render(_USUAL_CAPTION)
     if len(files) == 1:
         return [Paragraph(BODY, (_inset(files[0]),)), Paragraph(BODY, shared)]
     captions: list[Sequence[Piece]]
     if len(set(own)) == 1:
-        captions = [shared, *[(Inset(joins=Join.LEFT.value),)] * (len(files) - 1)]
+        captions = [shared, *[(DraftInset(joins=Join.LEFT.value),)] * (len(files) - 1)]
     else:
         captions = [(words,) for words in own]
     return [_table_row([(_inset(file),) for file in files]), _table_row(captions)]
 
 
-def _inset(file: Attachment) -> Inset:
+def _inset(file: Attachment) -> DraftInset:
     width = LANDSCAPE_WIDTH_MM if file.width >= file.height else PORTRAIT_WIDTH_MM
-    return Inset(file.brought[:PICTURE_KEY_CHARS], width)
+    return DraftInset(file.brought[:PICTURE_KEY_CHARS], width)
 
 
 def _table_row(cells: Sequence[Sequence[Piece]]) -> Paragraph:

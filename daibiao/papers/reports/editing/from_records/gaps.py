@@ -6,12 +6,12 @@ from daibiao.core.places.models import County
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe, subjects_in
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
@@ -32,7 +32,7 @@ MAJOR_EVENTS = {
 }
 
 
-def usual_subjects(form: str, scope: Scope) -> list[str]:
+def usual_subjects(form: str, scope: ReportScope) -> list[str]:
     """Return the subjects that such a report may have; one without a form may have any."""
     if form in BY_SLUG and BY_SLUG[form].books and not scope.register_slug:
         return []  # it would be filled from all events of the period at once
@@ -41,7 +41,7 @@ def usual_subjects(form: str, scope: Scope) -> list[str]:
     return [key for key in offered_subjects() if key != "opening"] if scope.town else []
 
 
-def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
+def unused_subjects(draft: Draft, form: str, facts: ReportFacts) -> dict[str, str]:
     """Return what the records could say of each subject that no paragraph is written on."""
     present = subjects_in(draft)
     present |= covered_by(present)
@@ -52,7 +52,7 @@ def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
     return {key: text for key, text in texts.items() if text and not _has_sentence_in(text, draft)}
 
 
-def unreported_events(draft: Draft, planned: Collection[str], facts: Facts) -> dict[str, str]:
+def unreported_events(draft: Draft, planned: Collection[str], facts: ReportFacts) -> dict[str, str]:
     """Return what the records say of each major event that the office's own outline lacks.
 
     `planned` are the subjects that wait to replace last year's paragraphs.
@@ -69,7 +69,10 @@ def unreported_events(draft: Draft, planned: Collection[str], facts: Facts) -> d
     }
     facts.count_figures(codes.values())
     happened = (key for key, code in codes.items() if facts.number(code))
-    texts = {key: write_paragraph(new_recipe([key], Length.SHORT), facts).text for key in happened}
+    texts = {
+        key: write_paragraph(new_recipe([key], ParagraphLength.SHORT), facts).text
+        for key in happened
+    }
     return {key: text for key, text in texts.items() if text}
 
 
@@ -78,7 +81,7 @@ def _has_sentence_in(text: str, draft: Draft) -> bool:
     return any(f"{sentence}。" in draft.text for sentence in text.split("。") if sentence)
 
 
-def unwritten_stars(draft: Draft, facts: Facts) -> list[tuple[RecordNote, str]]:
+def unwritten_stars(draft: Draft, facts: ReportFacts) -> list[tuple[RecordNote, str]]:
     """Return the starred records that the draft does not quote, each with the reason."""
     stars = [note for note in facts.notes.values() if note.is_starred]
     written = facts.cited_addresses(placed.chip for placed in draft.chips) if stars else set()
@@ -89,13 +92,13 @@ def unwritten_stars(draft: Draft, facts: Facts) -> list[tuple[RecordNote, str]]:
     ]
 
 
-def _why_unwritten(note: RecordNote, facts: Facts) -> str:
+def _why_unwritten(note: RecordNote, facts: ReportFacts) -> str:
     if sentences_about(note, facts):
         return "点“写入新登记的事”；删掉过的，在那一段的“调整本段”里加回"
     return "记录里没有可以引用的话（如要求保密、写有群众姓名），请打开记录补写事例"
 
 
-def unknown_subjects(keys: list[str], facts: Facts) -> list[str]:
+def unknown_subjects(keys: list[str], facts: ReportFacts) -> list[str]:
     """Return those subjects whose main figures are neither recorded nor stated."""
     codes_by_subject = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
     facts.count_figures(code for codes in codes_by_subject.values() for code in codes)
@@ -107,7 +110,7 @@ def unknown_subjects(keys: list[str], facts: Facts) -> list[str]:
     ]
 
 
-def missing_towns(draft: Draft, scope: Scope) -> dict[str, list[str]]:
+def missing_towns(draft: Draft, scope: ReportScope) -> dict[str, list[str]]:
     """Return, by register, the towns that add nothing to the totals of a county's report."""
     if not isinstance(scope.place, County):
         return {}

@@ -11,7 +11,7 @@ from daibiao.papers.reports.models import RecordNote, Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION, ClearedNews
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 FORM = "bulletin"
@@ -30,7 +30,7 @@ def has_unanswered_masks(report: Report) -> bool:
     note = account_of(report)
     if note is None or not (note.is_released and is_tagger_available()):
         return False
-    return bool(Doubts(note.township, [note]))
+    return bool(MaskingDoubts(note.township, [note]))
 
 
 def with_account(piece: Draft, news: ClearedNews) -> Draft:

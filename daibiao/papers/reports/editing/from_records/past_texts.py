@@ -3,25 +3,25 @@
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.queries import draft_of_report, is_borrowed, reports_until
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in
 
 MAX_TEXTS = 5
 
 
-def uploaded_texts(scope: Scope) -> list[str]:
+def uploaded_texts(scope: ReportScope) -> list[str]:
     """Return the town's own templates, the newest first; no others are its voice."""
     templates = Template.objects.filter(township=scope.town, county=None)
     return [one.text for one in templates[:MAX_TEXTS] if not is_borrowed(one)]
 
 
-def earlier_drafts(scope: Scope, last_year: int) -> list[Draft]:
+def earlier_drafts(scope: ReportScope, last_year: int) -> list[Draft]:
     """Return the reports up to that year on the same record, or on none, the newest first."""
     reports = reports_until(scope.place, last_year).filter(book=scope.register_slug, row=scope.row)
     return [*map(draft_of_report, reports.defer(None)[:MAX_TEXTS])]
 
 
-def answers_in_past_reports(scope: Scope) -> dict[str, str]:
+def answers_in_past_reports(scope: ReportScope) -> dict[str, str]:
     """Return the goal and the practice that the office's reports name, by question code."""
     # This year's drafts count too: last year's report may have been uploaded as one.
     texts = [*(draft.text for draft in earlier_drafts(scope, scope.year)), *uploaded_texts(scope)]

@@ -7,8 +7,8 @@ from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper
 from daibiao.papers.reports.editing.from_records.news_piece import with_account
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.outlines.headings import (
     FIRST_LABELS,
     heading_words,
@@ -24,7 +24,7 @@ MAX_ANSWERS = 3
 _DEEDS_HEADING = "为群众办的事"
 
 
-def with_stored_items(form: ReportForm, paper: DraftedPaper) -> DraftedPaper:
+def with_stored_items(form: PaperOutline, paper: DraftedPaper) -> DraftedPaper:
     """Return a bulletin or a deputy's report with the words of its news items; others unchanged."""
     if form.slug == "bulletin" and paper.facts.scope.register_slug:
         return replace(paper, draft=_with_own_item(paper.draft, paper.facts))
@@ -33,7 +33,7 @@ def with_stored_items(form: ReportForm, paper: DraftedPaper) -> DraftedPaper:
     return paper
 
 
-def quoted_notes(form: ReportForm, facts: Facts) -> list[RecordNote]:
+def quoted_notes(form: PaperOutline, facts: ReportFacts) -> list[RecordNote]:
     """Return the notes whose news items `with_stored_items` draws on."""
     if form.slug == "deputy":
         notes = [*facts.items_on_deputy[:MAX_ITEMS_ON_A_DEPUTY]]
@@ -43,7 +43,7 @@ def quoted_notes(form: ReportForm, facts: Facts) -> list[RecordNote]:
     return [note for note in notes if note.is_released]
 
 
-def _with_own_item(bulletin: Draft, facts: Facts) -> Draft:
+def _with_own_item(bulletin: Draft, facts: ReportFacts) -> Draft:
     """Return a bulletin with the account of its event, once the clerk has passed that."""
     note = facts.notes.get((facts.scope.register_slug, facts.scope.row or 0))
     if note is None or not (note.material and note.is_released):
@@ -51,7 +51,7 @@ def _with_own_item(bulletin: Draft, facts: Facts) -> Draft:
     return with_account(bulletin, ClearedNews.of(note, facts.residents))
 
 
-def _with_deeds(report: Draft, facts: Facts) -> Draft:
+def _with_deeds(report: Draft, facts: ReportFacts) -> Draft:
     """Return a deputy's report with what the cleared items say of that deputy, as quotations."""
     deeds = []
     for note in facts.items_on_deputy[:MAX_ITEMS_ON_A_DEPUTY]:
@@ -81,7 +81,7 @@ def sentences_that_may_answer(labels: Sequence[str], notes: Iterable[RecordNote]
     return [sentence for sentence in best if ranks[sentence][0] == ranks[best[0]][0]]
 
 
-def _prose(note: RecordNote, facts: Facts) -> list[str]:
+def _prose(note: RecordNote, facts: ReportFacts) -> list[str]:
     """Return the paragraphs of a cleared item, without its headline, byline and date."""
     if not (note.material and note.is_released):
         return []

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import (
     Pieces,
     chips_of,
@@ -14,7 +14,7 @@ from daibiao.papers.reports.drafts.sentences import (
 )
 from daibiao.papers.reports.editing.from_records.past_texts import earlier_drafts, uploaded_texts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.sections import (
     fault_paragraphs,
     is_prose,
@@ -35,7 +35,7 @@ MAX_OFFERS = 12
 _AHEAD = re.compile("明年|下一步|来年|下半年的?(?:工作|计划)")
 
 
-def last_years_words(draft: Draft, paragraph: Paragraph, facts: Facts) -> list[str]:
+def last_years_words(draft: Draft, paragraph: Paragraph, facts: ReportFacts) -> list[str]:
     """Return the office's sentences of earlier years on these subjects that tell no event."""
     scope, keys = facts.scope, paragraph.recipe.subjects if paragraph.recipe else ()
     wanted = {*keys, *covered_by(keys)} & subjects().keys()
@@ -74,7 +74,7 @@ def _own_on(draft: Draft, wanted: set[str]) -> Iterator[Pieces]:
                 yield sentence
 
 
-def bulletin_sentences(paragraph: Paragraph, facts: Facts) -> list[str]:
+def bulletin_sentences(paragraph: Paragraph, facts: ReportFacts) -> list[str]:
     """Return the sentences of bulletins kept with records on these subjects."""
     wanted = paragraph.recipe.subjects if paragraph.recipe else ()
     own = (facts.scope.register_slug, facts.scope.row)
@@ -92,7 +92,7 @@ def bulletin_sentences(paragraph: Paragraph, facts: Facts) -> list[str]:
     ][: 2 * MAX_OFFERS]
 
 
-def sentences_about(note: RecordNote, facts: Facts) -> str:
+def sentences_about(note: RecordNote, facts: ReportFacts) -> str:
     """Return what a report says of a starred record; empty if it can say nothing."""
     others = subjects_with_news() if note.material or note.passage or note.topic else ()
     recipe = new_recipe([note.part or subject_of_register(note.book), *others])
@@ -103,7 +103,7 @@ def sentences_about(note: RecordNote, facts: Facts) -> str:
     )
 
 
-def sentences_for(words: str, draft: Draft, facts: Facts) -> list[tuple[str, Paragraph]]:
+def sentences_for(words: str, draft: Draft, facts: ReportFacts) -> list[tuple[str, Paragraph]]:
     """Return unused sentences on the subjects that the words name, each with its subject's name."""
     keys = [
         key
@@ -116,7 +116,7 @@ def sentences_for(words: str, draft: Draft, facts: Facts) -> list[tuple[str, Par
     found = (
         (offered_subjects()[key].name, Paragraph(BODY, sentence.pieces))
         for key in keys
-        for sentence in plan_sentences(new_recipe([key], Length.LONG), facts)
+        for sentence in plan_sentences(new_recipe([key], ParagraphLength.LONG), facts)
         if not sentence.is_lead
     )
     return [(name, new) for name, new in found if new.text not in draft.text][:MAX_OFFERS]

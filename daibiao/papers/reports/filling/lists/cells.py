@@ -18,7 +18,7 @@ from daibiao.office.exports.rows import namesakes
 from daibiao.papers.reports.drafts.draft import chip, piece_text
 from daibiao.papers.reports.drafts.list_rows import CellPieces, row_code
 from daibiao.papers.reports.filling.lists.columns import (
-    Showing,
+    CellWording,
     columns_of,
     names_of,
     naming_columns,
@@ -33,7 +33,7 @@ from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import COLUMN, FIGURE, TICK, TOWN, ListSettings
 from daibiao.papers.reports.values import MULTIPLES, format_number
 from daibiao.papers.reports.writing.facts.owner_codes import code_for
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.totals.counting import totals_of
 
 MAX_LISTED_CELLS = 30_000
@@ -54,15 +54,15 @@ class TooManyRows(Refused):
 class ListCells:
     """The records of one list in a paper of this scope, and what its columns say of them."""
 
-    def __init__(self, settings: ListSettings, scope: Scope, town: Township) -> None:
+    def __init__(self, settings: ListSettings, scope: ReportScope, town: Township) -> None:
         self.settings, self.scope, self.town = settings, scope, town
         self.listed = listed_registers()[settings.register_slug]
         self.columns = columns_of(self.listed)
         self._totals: dict[str, FigureResult] = {}
 
     @cached_property
-    def _showing(self) -> Showing:
-        return Showing(CellFormatter(self.scope.year, namesakes(self.town)), self.scope.cut_off)
+    def _showing(self) -> CellWording:
+        return CellWording(CellFormatter(self.scope.year, namesakes(self.town)), self.scope.cut_off)
 
     @cached_property
     def selected(self) -> list[ListedRecord]:

@@ -11,7 +11,7 @@ from daibiao.figures.register_queries.columns import ChoiceColumn
 from daibiao.figures.register_queries.roster import LEVEL
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import piece_text
-from daibiao.papers.reports.editing.storage import Conflict
+from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import store_lists
 from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_name
@@ -46,7 +46,7 @@ from daibiao.papers.reports.writing.facts.owner_codes import (
     figures_countable_for,
     sample_owner,
 )
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 MAX_SAMPLES = 3
 SAMPLED_RECORDS = 8
@@ -60,7 +60,7 @@ class ChoiceGone(Refused):
 
 
 @dataclass(frozen=True)
-class Offer:
+class ColumnOffer:
     """A link for a column, with a few of the words that it would write."""
 
     link: str
@@ -76,7 +76,7 @@ class ShownColumn:
     heading: str
     link: str
     name: str
-    offers: Sequence[Offer] = ()
+    offers: Sequence[ColumnOffer] = ()
     notice: str = ""
 
 
@@ -153,10 +153,10 @@ class ShownList:
             return self.offers_for(at)
         return ShownColumn(at, heading, link, self._name(link), notice=self._notice(link))
 
-    def _offer(self, link: str) -> Offer:
+    def _offer(self, link: str) -> ColumnOffer:
         cells = self.written.cells.column(link, self.records[:SAMPLED_RECORDS])
         words = dict.fromkeys("".join(map(piece_text, cell)) for cell in cells if cell)
-        return Offer(link, self._name(link), tuple(words)[:MAX_SAMPLES])
+        return ColumnOffer(link, self._name(link), tuple(words)[:MAX_SAMPLES])
 
     def _notice(self, link: str) -> str:
         if not link.startswith((COLUMN, FIGURE)):
@@ -169,7 +169,7 @@ class ShownList:
 def lists_of(report: Report, viewer: Author) -> list[ShownList]:
     """Return the lists that the report's text has. Raises TooManyRows."""
     lists = load_lists(report.lists)
-    _, written = write_lists(draft_of_report(report), lists, Scope.of_report(report))
+    _, written = write_lists(draft_of_report(report), lists, ReportScope.of_report(report))
     indexes = {id(settings): index for index, settings in enumerate(lists)}
     return [ShownList(indexes[id(one.cells.settings)], one, viewer) for one in written]
 
@@ -224,7 +224,9 @@ def _condition_name(listed: ListedRegister, key: str, value: str) -> str:
     return f"{label}级" if (listed.slug, key) == (DEPUTIES, LEVEL) else f"{column.heading}：{label}"
 
 
-def _condition_choices(listed: ListedRegister, scope: Scope) -> Iterator[tuple[str, list[Choice]]]:
+def _condition_choices(
+    listed: ListedRegister, scope: ReportScope
+) -> Iterator[tuple[str, list[Choice]]]:
     for key, column in listed.conditions.items():
         if isinstance(column, ChoiceColumn):
             labels = {value: option.label for value, option in column.options.items()}
@@ -237,7 +239,7 @@ def _condition_choices(listed: ListedRegister, scope: Scope) -> Iterator[tuple[s
 
 # Changes. Each takes a list's settings and the reader of its headings, and raises ChoiceGone.
 
-Change = Callable[[ListSettings, HeadingReader, Scope], ListSettings]
+Change = Callable[[ListSettings, HeadingReader, ReportScope], ListSettings]
 
 
 def change_list(*, report: Report, version: int, index: int, change: Change, by: Author) -> None:
@@ -247,8 +249,8 @@ def change_list(*, report: Report, version: int, index: int, change: Change, by:
     """
     report.must_be_written_by(by)
     if report.version != version:
-        raise Conflict(report)
-    lists, scope = load_lists(report.lists), Scope.of_report(report)
+        raise DraftConflict(report)
+    lists, scope = load_lists(report.lists), ReportScope.of_report(report)
     if index not in range(len(lists)):
         raise ChoiceGone
     reader = heading_reader(listed_registers()[lists[index].register_slug], scope, by, "")
@@ -258,7 +260,7 @@ def change_list(*, report: Report, version: int, index: int, change: Change, by:
 
 
 def link_column(column: int, link: str) -> Change:
-    def change(settings: ListSettings, reader: HeadingReader, _: Scope) -> ListSettings:
+    def change(settings: ListSettings, reader: HeadingReader, _: ReportScope) -> ListSettings:
         is_column = column in range(len(settings.links)) and column != settings.name_column
         if not (is_column and is_possible_link(link, reader)):
             raise ChoiceGone
@@ -272,7 +274,7 @@ def set_condition(condition: str, *, is_wanted: bool) -> Change:
     """`condition` is `key=value`. Several values of one column mean any of them."""
     key, _, value = condition.partition("=")
 
-    def change(settings: ListSettings, reader: HeadingReader, scope: Scope) -> ListSettings:
+    def change(settings: ListSettings, reader: HeadingReader, scope: ReportScope) -> ListSettings:
         offered = (
             one for _, choices in _condition_choices(reader.listed, scope) for one in choices
         )
@@ -288,7 +290,7 @@ def set_condition(condition: str, *, is_wanted: bool) -> Change:
 def set_order(link: str, *, is_descending: bool) -> Change:
     """An empty link is the register's own order."""
 
-    def change(settings: ListSettings, reader: HeadingReader, _: Scope) -> ListSettings:
+    def change(settings: ListSettings, reader: HeadingReader, _: ReportScope) -> ListSettings:
         if link and not (link.startswith((COLUMN, FIGURE)) and is_possible_link(link, reader)):
             raise ChoiceGone
         return settings.changed(order=link, is_descending=is_descending)
@@ -296,7 +298,9 @@ def set_order(link: str, *, is_descending: bool) -> Change:
     return change
 
 
-def confirm_rows(settings: ListSettings, _reader: HeadingReader, _scope: Scope) -> ListSettings:
+def confirm_rows(
+    settings: ListSettings, _reader: HeadingReader, _scope: ReportScope
+) -> ListSettings:
     """Take the rows that were offered, and bring back any that were deleted."""
     return settings.changed(is_settled=True, unread="", listed=())
 
@@ -304,7 +308,7 @@ def confirm_rows(settings: ListSettings, _reader: HeadingReader, _scope: Scope) 
 def choose_register(slug: str, by: Author) -> Change:
     """Let the rows be another register's, whose columns are linked anew."""
 
-    def change(settings: ListSettings, _: HeadingReader, scope: Scope) -> ListSettings:
+    def change(settings: ListSettings, _: HeadingReader, scope: ReportScope) -> ListSettings:
         listed = listed_registers().get(slug)
         if listed is None or settings.name_column is not None:
             raise ChoiceGone

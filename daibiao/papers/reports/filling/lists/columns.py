@@ -32,14 +32,14 @@ _OF_A_SPEAKER = frozenset({"village", "home"})  # they would tell who asked for 
 
 
 @dataclass(frozen=True)
-class Showing:
+class CellWording:
     """How cells are worded: as in an export, and as of the `cut_off` day."""
 
     formatter: CellFormatter
     cut_off: date
 
 
-Read = Callable[[ListedRecord, Showing], Cell]
+Read = Callable[[ListedRecord, CellWording], Cell]
 
 
 @dataclass(frozen=True)
@@ -60,7 +60,7 @@ class ListColumn:
     def is_number(self) -> bool:
         return self.kind in {Kind.NUMBER, Kind.MONEY}
 
-    def words(self, record: ListedRecord, showing: Showing) -> str:
+    def words(self, record: ListedRecord, showing: CellWording) -> str:
         value = self.read(record, showing)
         if isinstance(value, date):
             return format_day(value)
@@ -135,7 +135,7 @@ def _register_columns(
 
 
 def _read_column(
-    register: Register, column: Column, record: ListedRecord, showing: Showing
+    register: Register, column: Column, record: ListedRecord, showing: CellWording
 ) -> Cell:
     row = record.row
     if getattr(row, "secret", False) and (column.restricted or column.field in _OF_A_SPEAKER):
@@ -147,34 +147,34 @@ def _read_column(
     return make_text_reader(register, column, showing.formatter)(row)
 
 
-def _own_name(record: ListedRecord, _: Showing) -> Cell:
+def _own_name(record: ListedRecord, _: CellWording) -> Cell:
     return str(record.row.name)
 
 
-def _district(record: ListedRecord, _: Showing) -> Cell:
+def _district(record: ListedRecord, _: CellWording) -> Cell:
     """A roster without districts has its 选区 as the village."""
     return str(record.row.district or record.row.person.village or "")
 
 
-def _age(record: ListedRecord, showing: Showing) -> Cell:
+def _age(record: ListedRecord, showing: CellWording) -> Cell:
     born = [int(part) for part in record.row.person.birth.split("-") if part]
     day = showing.cut_off
     return day.year - born[0] - ([day.month, day.day] < born[1:]) if born else None
 
 
-def _is_party_member(record: ListedRecord, _: Showing) -> Cell:
+def _is_party_member(record: ListedRecord, _: CellWording) -> Cell:
     party = record.row.person.party
     return None if not party else "是" if party == Party.CPC else "否"
 
 
-def _has_day(field: str, record: ListedRecord, _: Showing) -> Cell:
+def _has_day(field: str, record: ListedRecord, _: CellWording) -> Cell:
     """Without the day it may have happened unrecorded, if a later step is there."""
     row = record.row
     is_unclear = field != "concluded_on" and (row.result_class or row.concluded_on)
     return "是" if getattr(row, field) else None if is_unclear else "否"
 
 
-def _of_lead(field: str, record: ListedRecord, _: Showing) -> Cell:
+def _of_lead(field: str, record: ListedRecord, _: CellWording) -> Cell:
     value: Any = follow_path(record.row, ["lead", field])
     return str(value) if value else None
 

@@ -12,7 +12,7 @@ from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
 from daibiao.papers.reports.filling.lists.settings import ListSettings, dump_lists, load_lists
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 _FOLLOWED = UndoableAction(words="已按台账更新了表里的各行", is_automatic=True)
 
@@ -36,7 +36,7 @@ def store_lists(
     """
     old = draft_of_report(report)
     with snapshot():
-        draft, written = write_lists(old, lists, Scope.of_report(report))
+        draft, written = write_lists(old, lists, ReportScope.of_report(report))
     if action is None and (lost := len(typed_rows(old) - typed_rows(draft))):
         raise Refused(f"这样会删去{lost}行手填的内容，没有改动。不要了的，请先在表里删去那几行。")
     # A list whose headings were deleted keeps its settings, since an undo may bring them back.

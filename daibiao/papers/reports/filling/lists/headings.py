@@ -22,7 +22,7 @@ from daibiao.papers.reports.filling.lists.settings import (
 from daibiao.papers.reports.filling.lists.titles import measure_in_title
 from daibiao.papers.reports.reader.label_counts import BlankContext, likely_labels, links_of_label
 from daibiao.papers.reports.reader.selection import OF_A_DEPUTY
-from daibiao.papers.reports.reader.setting import Frame
+from daibiao.papers.reports.reader.setting import CountedYears
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings, without_item_mark
 from daibiao.papers.reports.reader.tables.time_headings import split_time
@@ -53,7 +53,7 @@ class HeadingReader:
 
     listed: ListedRegister
     columns: Mapping[str, ListColumn]
-    frame: Frame
+    frame: CountedYears
     title: str = ""
     only_offered: frozenset[str] = frozenset()
 

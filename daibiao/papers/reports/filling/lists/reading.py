@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.drafts.draft import Inset, Paragraph
+from daibiao.papers.reports.drafts.draft import DraftInset, Paragraph
 from daibiao.papers.reports.drafts.list_rows import join_cells
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_for, naming_columns
@@ -27,7 +27,7 @@ from daibiao.papers.reports.filling.lists.titles import read_title, title_among
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.facts.own_columns import only_offered_columns
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text
@@ -57,7 +57,7 @@ class FormLists:
     found: Sequence[FoundList] = ()
 
 
-def read_lists(text: str, structure: SourceStructure, scope: Scope, by: Author) -> FormLists:
+def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> FormLists:
     """Return the lists of a text that was read with its blanks. A county's paper has none."""
     town, found = scope.town, list[FoundList]()
     joins = {one.at: one.joins for one in structure.held if one.joins}
@@ -75,7 +75,9 @@ def read_lists(text: str, structure: SourceStructure, scope: Scope, by: Author) 
     return FormLists(text, structure, found)
 
 
-def heading_reader(listed: ListedRegister, scope: Scope, by: Author, title: str) -> HeadingReader:
+def heading_reader(
+    listed: ListedRegister, scope: ReportScope, by: Author, title: str
+) -> HeadingReader:
     columns = columns_for(listed, by, scope.key_origin)
     only_offered = only_offered_columns(scope) if listed.slug == DEPUTIES else frozenset()
     return HeadingReader(listed, columns, frame_of(scope), title, only_offered)
@@ -91,7 +93,7 @@ def propose_links(reader: HeadingReader, headings: Sequence[Sequence[str]]) -> t
 
 
 class _ShapeReader:
-    def __init__(self, shape: ListShape, scope: Scope, town: Township, by: Author) -> None:
+    def __init__(self, shape: ListShape, scope: ReportScope, town: Township, by: Author) -> None:
         self.shape, self.scope, self.town, self.by = shape, scope, town, by
         self.title = title_among(shape.above)
 
@@ -195,6 +197,6 @@ def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator
         merged = _joins_in(row, joins)
         spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
         yield join_cells(
-            (Inset(joins=merged[at]) if at in merged else tidy.text[start:end],)
+            (DraftInset(joins=merged[at]) if at in merged else tidy.text[start:end],)
             for at, (start, end) in enumerate(spans)
         )

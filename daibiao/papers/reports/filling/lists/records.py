@@ -16,7 +16,7 @@ from daibiao.figures.subjects import Subject, rows_of_subject
 from daibiao.office.exports.rows import rows_of
 from daibiao.papers.reports.filling.lists.registers import DEPUTIES, ListedRegister
 from daibiao.papers.reports.writing.facts.owner_codes import Owner
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 MAX_LISTED_ROWS = 2000
 Conditions = Mapping[str, Sequence[str]]
@@ -35,7 +35,9 @@ class ListedRecord:
     seats: tuple[Any, ...] = ()
 
 
-def selected_rows(listed: ListedRegister, conditions: Conditions, scope: Scope) -> QuerySet[Any]:
+def selected_rows(
+    listed: ListedRegister, conditions: Conditions, scope: ReportScope
+) -> QuerySet[Any]:
     """Return the rows of the paper's period and subject that meet the conditions."""
     rows = listed.source.rows(scope.towns, scope.period).filter(listed.where(scope.period))
     if not listed.source.day and any(
@@ -53,13 +55,13 @@ def selected_rows(listed: ListedRegister, conditions: Conditions, scope: Scope) 
     return rows
 
 
-def follows_subject(listed: ListedRegister, scope: Scope) -> bool:
+def follows_subject(listed: ListedRegister, scope: ReportScope) -> bool:
     """Whether the rows can be narrowed to the paper's subject, if it has one."""
     return scope.subject is None or rows_of_subject(listed.source, scope.subject) is not None
 
 
 def load_records(
-    listed: ListedRegister, conditions: Conditions, scope: Scope, town: Township
+    listed: ListedRegister, conditions: Conditions, scope: ReportScope, town: Township
 ) -> list[ListedRecord]:
     """Return them in their register's order; one more than MAX_LISTED_ROWS at the most."""
     selected, register = selected_rows(listed, conditions, scope), listed.register

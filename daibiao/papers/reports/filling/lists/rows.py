@@ -7,7 +7,7 @@ from hashlib import sha256
 
 from daibiao.core.places.models import Township
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.drafts.draft import Draft, Inset, Paragraph, chip, piece_text
+from daibiao.papers.reports.drafts.draft import Draft, DraftInset, Paragraph, chip, piece_text
 from daibiao.papers.reports.drafts.list_rows import (
     LIST_TOTAL,
     CellPieces,
@@ -34,12 +34,12 @@ from daibiao.papers.reports.filling.lists.settings import (
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, adds_up
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, kind_of, names_total
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.blanks import BLANK, is_spare_row
 from daibiao.text.prose.cells import is_blank_cell
 
 _NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
-_MERGED: CellPieces = (Inset(joins="left"),)
+_MERGED: CellPieces = (DraftInset(joins="left"),)
 Row = list[CellPieces]
 Pair = tuple[ListedRecord | None, Row]
 
@@ -75,7 +75,7 @@ def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
 
 
 def write_lists(
-    draft: Draft, lists: Sequence[ListSettings], scope: Scope
+    draft: Draft, lists: Sequence[ListSettings], scope: ReportScope
 ) -> tuple[Draft, list[WrittenList]]:
     """Return the draft with its lists by today's records, and each list that it still has.
 
@@ -99,7 +99,7 @@ def typed_rows(draft: Draft) -> set[str]:
 
 
 class _ListWriter:
-    def __init__(self, settings: ListSettings, scope: Scope, town: Township) -> None:
+    def __init__(self, settings: ListSettings, scope: ReportScope, town: Township) -> None:
         self.settings, self.cells = settings, ListCells(settings, scope, town)
 
     def write(self, draft: Draft, header: int) -> tuple[Draft, WrittenList]:
@@ -204,7 +204,7 @@ class _ListWriter:
                 cells = self._cells_of(paragraph)
                 rows = [row for row in rows if not is_spare_row([*map(_text_of, row)])]
                 for at in range(len(self.settings.links)):
-                    is_merged = any(isinstance(piece, Inset) for piece in cells[at])
+                    is_merged = any(isinstance(piece, DraftInset) for piece in cells[at])
                     if not (is_merged or _is_written(cells[at])):
                         total = self._sum(at, [_text_of(row[at]) for row in rows])
                         # Typing into a blank renews the ordinary sum of its column at once.

@@ -26,7 +26,7 @@ from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.reader_xlsx import workbook_lines
 
 _READ = UndoableAction(words="已读入原来的表，按台账填好", is_automatic=True)
@@ -87,7 +87,7 @@ def _fillings(
     typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]
-    context = wanted_in(Scope.of_report(report), report.year, codes)
+    context = wanted_in(ReportScope.of_report(report), report.year, codes)
     for end in unfilled_offices(draft.text):
         yield (end, end), (chip(TOWN_FIGURE, report.place.name), "人大")
     for address, span in spans.items():

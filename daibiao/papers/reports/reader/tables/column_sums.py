@@ -6,7 +6,7 @@ from decimal import Decimal
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.tables.form_cells import (
     CellKind,
-    FormCell,
+    FormSlot,
     form_cells,
     is_footnote,
     names_total,
@@ -20,7 +20,7 @@ _NOT_ADDED_UP = lazy_re("[率比均%％‰]|排名|名次|年龄|年[度份]$|�
 _PART_OF_A_ROW = lazy_re("^其中|小计")
 
 
-def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tuple[FormCell, str]]:
+def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tuple[FormSlot, str]]:
     """Yield each 合计 cell with its column's sum, which is "" while a named row has no number.
 
     `now` has other words for the cells at these offsets.
@@ -45,7 +45,7 @@ def is_addend(labels: Sequence[str]) -> bool:
     return not (is_part or any(map(names_total, labels)) or any(map(is_footnote, labels)))
 
 
-def _sum_above(total: FormCell, cells: Sequence[FormCell], now: Mapping[int, str]) -> str:
+def _sum_above(total: FormSlot, cells: Sequence[FormSlot], now: Mapping[int, str]) -> str:
     addends = [
         now.get(cell.start, cell.text)
         for cell in cells

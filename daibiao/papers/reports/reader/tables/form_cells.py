@@ -46,7 +46,7 @@ class CellKind(StrEnum):
 
 
 @dataclass(frozen=True, kw_only=True)
-class FormCell:
+class FormSlot:
     """A blank or a number at `start:end` of the text.
 
     `beside` are the words of its row and `above` its column's headings, from the top. On a card
@@ -158,7 +158,7 @@ def is_heading(words: str) -> bool:
 
 
 @lru_cache(8)
-def form_cells(text: str) -> tuple[tuple[FormCell, ...], ...]:
+def form_cells(text: str) -> tuple[tuple[FormSlot, ...], ...]:
     """Return the blanks and numbers of each list or card. Empty lines do not end a table."""
     sections = [cells for rows in _tables(text) for cells in _sections(rows)]
     lines = [line.split("\t") for line in text.split("\n")] if sections else []
@@ -207,10 +207,10 @@ def _tables(text: str) -> Iterator[list[tuple[int, list[Cell]]]]:
         yield rows
 
 
-def _sections(rows: Sequence[tuple[int, list[Cell]]]) -> Iterator[list[FormCell]]:
+def _sections(rows: Sequence[tuple[int, list[Cell]]]) -> Iterator[list[FormSlot]]:
     """Yield the cells below each block of headings, and those of a card."""
     heads: list[list[Cell]] = []
-    cells: list[FormCell] = []
+    cells: list[FormSlot] = []
     first = ""
     for line, row in rows:
         words = [_words(cell) for cell in row if cell.text and not _is_entry(cell)]
@@ -259,12 +259,12 @@ def _is_of_card(row: Sequence[Cell], heads: Sequence[Sequence[Cell]]) -> bool:
     return is_across and kind_of(_words(labels[0])) is not CellKind.NUMBER
 
 
-def _cell(line: int, column: int, cell: Cell) -> FormCell:
+def _cell(line: int, column: int, cell: Cell) -> FormSlot:
     end = cell.start + len(cell.text)
-    return FormCell(start=cell.start, end=end, text=cell.text, line=line, column=column)
+    return FormSlot(start=cell.start, end=end, text=cell.text, line=line, column=column)
 
 
-def _card_cells(line: int, row: Sequence[Cell]) -> Iterator[FormCell]:
+def _card_cells(line: int, row: Sequence[Cell]) -> Iterator[FormSlot]:
     label = ""
     for column, cell in enumerate(row):
         if _is_entry(cell):
@@ -275,7 +275,7 @@ def _card_cells(line: int, row: Sequence[Cell]) -> Iterator[FormCell]:
 
 def _list_cells(
     line: int, row: Sequence[Cell], heads: Sequence[Sequence[Cell]], first: str
-) -> Iterator[FormCell]:
+) -> Iterator[FormSlot]:
     above = [headings_over(heads, column) for column in range(len(row))]
     nearest = ["".join(one[-1:]) for one in above]
     named = [at for at, cell in enumerate(row) if cell.text and not _is_entry(cell)]
@@ -310,6 +310,6 @@ def headings_over(heads: Sequence[Sequence[Cell]], column: int) -> tuple[str, ..
     return tuple(found)
 
 
-def _with_lone_row(cells: list[FormCell]) -> Iterator[FormCell]:
+def _with_lone_row(cells: list[FormSlot]) -> Iterator[FormSlot]:
     lines = {cell.line for cell in cells if cell.above and not cell.is_total}
     return (replace(cell, is_alone=len(lines) == 1) for cell in cells)

@@ -10,7 +10,7 @@ from daibiao.figures.everyday import figure_with_own_name
 from daibiao.figures.subperiods import is_range_of_months
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.clauses import is_declared, meanings_of
-from daibiao.papers.reports.reader.selection import Selection
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.reader.wordings import VAGUE, ClauseWords, among_named, match_wordings
@@ -125,7 +125,7 @@ def _read_as_clause(text: str, units: Sequence[str], names: Names) -> tuple[str,
     if word := next(unknown, None):
         return "", f"台账里没有按“{text[word.start : word.end]}”统计的数"
     named = tuple(names[word.meaning] for word in words if word.role is Role.NAME)
-    selection = Selection(days="".join(times) if len(times) == 1 else "", names=named)
+    selection = RowSelection(days="".join(times) if len(times) == 1 else "", names=named)
     codes = {*_worded_figures(words, units)}
     if len(codes) != 1 or len(times) > 1:
         return "", _UNKNOWN

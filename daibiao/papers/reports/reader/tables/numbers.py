@@ -13,17 +13,17 @@ from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, MORE
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
 from daibiao.figures.subperiods import YEAR_TO_DATE
-from daibiao.papers.reports.reader.binding import Binding, link_to
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.label_counts import (
     LIKELY_PROBABILITY,
     BlankContext,
     likely_labels,
     links_of_label,
 )
-from daibiao.papers.reports.reader.paragraphs import Paragraph
-from daibiao.papers.reports.reader.selection import Selection
-from daibiao.papers.reports.reader.setting import Frame, TownSetting
-from daibiao.papers.reports.reader.tables.form_cells import CellKind, FormCell, form_cells
+from daibiao.papers.reports.reader.paragraphs import ScopedParagraph
+from daibiao.papers.reports.reader.selection import RowSelection
+from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
+from daibiao.papers.reports.reader.tables.form_cells import CellKind, FormSlot, form_cells
 from daibiao.papers.reports.reader.tables.headings import (
     MEASURES,
     figure_for_headings,
@@ -117,7 +117,9 @@ def in_yuan(label: str) -> str:
     return _IN_WAN.sub("元", label)
 
 
-def apply_money_scale(binding: Binding, labels: Sequence[str], text_above: str) -> Binding:
+def apply_money_scale(
+    binding: NumberBinding, labels: Sequence[str], text_above: str
+) -> NumberBinding:
     """Scale money by 万 if the table says so; reject a small amount that has no unit."""
     figure = figure_of(binding.figure or "")
     if figure is None or figure.unit != "元":
@@ -180,8 +182,11 @@ def total_column_figures(
 
 
 def with_cells(
-    text: str, from_prose: Sequence[Binding], paragraphs: Sequence[Paragraph], town: TownSetting
-) -> list[Binding]:
+    text: str,
+    from_prose: Sequence[NumberBinding],
+    paragraphs: Sequence[ScopedParagraph],
+    town: TownSetting,
+) -> list[NumberBinding]:
     """Merge the bindings of prose and of cells; a cell's binding takes precedence."""
     bare = text.replace(_REVIEW_MARK, " " * len(_REVIEW_MARK))
     cells = _compared_cells(bare, [binding.slot for binding in from_prose], paragraphs, town)
@@ -189,8 +194,8 @@ def with_cells(
 
 
 def _compared_cells(
-    text: str, slots: Sequence[Slot], paragraphs: Sequence[Paragraph], town: TownSetting
-) -> Iterator[Binding]:
+    text: str, slots: Sequence[Slot], paragraphs: Sequence[ScopedParagraph], town: TownSetting
+) -> Iterator[NumberBinding]:
     """A binding for each number that stands alone in a cell, and for each of `slots` that does so
     with its measure word.
     """
@@ -207,8 +212,8 @@ def _compared_cells(
 
 
 def _cell_bindings(
-    text: str, slots: Sequence[Slot], paragraphs: Sequence[Paragraph], town: TownSetting
-) -> Iterator[Binding]:
+    text: str, slots: Sequence[Slot], paragraphs: Sequence[ScopedParagraph], town: TownSetting
+) -> Iterator[NumberBinding]:
     names, frame = town.names, town.frame
     measured = {slot.start: slot for slot in measured_cells(text, slots)}
     text = without_measures(text, measured.values())
@@ -248,7 +253,7 @@ def _cell_bindings(
             )
 
 
-def _lacks_earlier_matters(code: str, frame: Frame) -> bool:
+def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:
     """A later quarter's 已答复 counts only the replies to its own matters, but may mean all."""
     base, _, filters = code.partition("@")
     return frame.begins_late and base in _STEPS_OF_MATTERS and YEAR_TO_DATE not in filters
@@ -267,17 +272,17 @@ def _in_its_time(match: tuple[str, str], time: HeadingTime) -> tuple[str, str]:
 
 
 def _selection_at(
-    text: str, offset: int, paragraphs: Sequence[Paragraph], town: TownSetting
-) -> Selection:
+    text: str, offset: int, paragraphs: Sequence[ScopedParagraph], town: TownSetting
+) -> RowSelection:
     """What is counted for a period that a form's title does not clearly name is only offered."""
     above = paragraphs[: bisect(paragraphs, offset, key=attrgetter("start"))]
-    selection = above[-1].selection if above else Selection(subject=town.owner)
+    selection = above[-1].selection if above else RowSelection(subject=town.owner)
     is_unclear = period_of_form(text).is_unclear and not town.frame.years
     return replace(selection, is_guessed=True) if is_unclear else selection
 
 
 def _labelled(
-    rows: Sequence[list[Cell]], blanks: Mapping[int, FormCell], names: Names
+    rows: Sequence[list[Cell]], blanks: Mapping[int, FormSlot], names: Names
 ) -> list[tuple[Cell, list[str]]]:
     """Return the numbers and blanks with their headings; a blank has those of the form."""
     labelled = dict(labelled_numbers(rows, names))
@@ -288,8 +293,12 @@ def _labelled(
 
 
 def _for_its_rows(
-    binding: Binding, labels: Sequence[str], selection: Selection, town: TownSetting, title: str
-) -> Binding:
+    binding: NumberBinding,
+    labels: Sequence[str],
+    selection: RowSelection,
+    town: TownSetting,
+    title: str,
+) -> NumberBinding:
     """Return a cell's binding as counted for the paper's subject, with the classifier's offers."""
     if binding.why == _NOT_OF_THE_PERIOD:
         return binding
@@ -326,7 +335,7 @@ def _under_name(card_name: str | None, labels: list[str], town: TownSetting) -> 
     return [labels] if is_subject else [[name, *labels]]
 
 
-def _why_no_count(blank: FormCell | None, labels: Sequence[str], town: TownSetting) -> str:
+def _why_no_count(blank: FormSlot | None, labels: Sequence[str], town: TownSetting) -> str:
     frame = town.frame
     if frame.years and _names_part_of_term(labels):
         return _NOT_OF_THE_TERM
@@ -387,7 +396,7 @@ def _match_with_subject(
     return match if match[0] else None
 
 
-def _cell_binding(cell: Cell, match: tuple[str, str]) -> Binding:
+def _cell_binding(cell: Cell, match: tuple[str, str]) -> NumberBinding:
     """Build a cell's binding. `match` is the result of `figure_for_headings`."""
     comparison = match[0].partition(AGAINST)[2]
     words = (
@@ -411,4 +420,4 @@ def _cell_binding(cell: Cell, match: tuple[str, str]) -> Binding:
     )
     why_not = _COMPARED if _A_CHANGE.search(cell.text) else "这一格的写法不是一个数"
     figure, why = match if is_plain else ("", why_not)
-    return Binding(slot=slot, figure=figure or None, why=why, is_cell=True)
+    return NumberBinding(slot=slot, figure=figure or None, why=why, is_cell=True)

@@ -9,7 +9,7 @@ from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.subperiods import YEAR_TO_DATE, is_range_of_months
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.selection import in_days
-from daibiao.papers.reports.reader.setting import Frame
+from daibiao.papers.reports.reader.setting import CountedYears
 from daibiao.text.prose.lexicon.vocabulary import Role, words_of
 from daibiao.text.prose.periods import NamedPeriod, read_period
 
@@ -74,7 +74,7 @@ def period_of_form(text: str) -> NamedPeriod:
     return part if part.names_a_year else replace(part, year=named[0].year)
 
 
-def split_time(labels: Sequence[str], frame: Frame) -> tuple[list[str], HeadingTime]:
+def split_time(labels: Sequence[str], frame: CountedYears) -> tuple[list[str], HeadingTime]:
     """Return the labels that are no period, and the days that the others name together."""
     times = {label: _time_of(label, frame) for label in labels} if not frame.years else {}
     named = [time for time in times.values() if time]
@@ -91,7 +91,7 @@ def is_running_total(label: str) -> bool:
     return bool(_YEAR_SO_FAR.fullmatch(label) or _WHOLE_YEAR.fullmatch(label))
 
 
-def _time_of(label: str, frame: Frame) -> HeadingTime | None:
+def _time_of(label: str, frame: CountedYears) -> HeadingTime | None:
     so_far = YEAR_TO_DATE if frame.begins_late else ""
     if _THIS_PERIOD.fullmatch(label):
         return HeadingTime()
@@ -107,7 +107,7 @@ def _time_of(label: str, frame: Frame) -> HeadingTime | None:
     return _part_of_year(label, frame)
 
 
-def _part_of_year(label: str, frame: Frame) -> HeadingTime | None:
+def _part_of_year(label: str, frame: CountedYears) -> HeadingTime | None:
     """A form for one quarter has no rows of another to count."""
     words = words_of(label, 0, len(label))
     if (

@@ -3,20 +3,20 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 
 CAPTION = re.compile(
     r"^[ \u3000]*图[ \u3000]?[0-9一二三四五六七八九十]{1,2}(?=[ \u3000：:])", re.MULTILINE
 )
 
 
-def caption_edits(template: str, pictures: Sequence[int]) -> Iterator[Edit]:
+def caption_edits(template: str, pictures: Sequence[int]) -> Iterator[TextEdit]:
     """Flag each caption that has lost its picture: 图1 代表接待选民."""
     for match in CAPTION.finditer(template):
         if any(_are_side_by_side(template, place, match.start()) for place in pictures):
             continue
         why = "原来的图没有带过来，请补上图，或者删去这一行"
-        yield Edit(start=match.start(), end=match.end(), text=match[0], is_open=True, why=why)
+        yield TextEdit(start=match.start(), end=match.end(), text=match[0], is_open=True, why=why)
 
 
 def _are_side_by_side(template: str, picture: int, caption: int) -> bool:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.text.proofreading.rule import (
     AUTO_DELETED_KINDS,
     DELETE_AFTER_REVIEW,
@@ -22,11 +22,13 @@ def is_cleaned(finding: Finding) -> bool:
     )
 
 
-def cleaning_edits(findings: Iterable[Finding], other_edits: Sequence[Edit]) -> Iterator[Edit]:
+def cleaning_edits(
+    findings: Iterable[Finding], other_edits: Sequence[TextEdit]
+) -> Iterator[TextEdit]:
     """Markers cut out, ＼ between names set to 、 — not where another edit writes already."""
     for finding in findings:
         if is_cut_out(finding):
-            yield Edit(start=finding.start, end=finding.end, text="")
+            yield TextEdit(start=finding.start, end=finding.end, text="")
         elif is_cleaned(finding):
             yield from _separators(finding, other_edits)
 
@@ -37,8 +39,8 @@ def is_cut_out(finding: Finding) -> bool:
     return is_sure or finding.suggestion == SAFE_TO_DELETE
 
 
-def _separators(finding: Finding, other_edits: Sequence[Edit]) -> Iterator[Edit]:
+def _separators(finding: Finding, other_edits: Sequence[TextEdit]) -> Iterator[TextEdit]:
     for match in _WRONG_SEPARATOR.finditer(finding.quote):
         start = finding.start + match.start()
         if not any(edit.start <= start < edit.end for edit in other_edits):
-            yield Edit(start=start, end=start + 1, text="、")
+            yield TextEdit(start=start, end=start + 1, text="、")

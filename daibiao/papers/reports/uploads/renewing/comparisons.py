@@ -3,11 +3,11 @@
 from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
 from daibiao.figures.figure import Kind
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.values import Values, format_number
 
 
-def comparison_problem(binding: Binding, values: Values) -> str:
+def comparison_problem(binding: NumberBinding, values: Values) -> str:
     """Return why a comparison with last year cannot be filled, or "".
 
     Last year's registers count as incomplete if they disagree with the past report.
@@ -34,7 +34,7 @@ def comparison_problem(binding: Binding, values: Values) -> str:
     return "" if has_same_direction else "和上年比，不是这句话说的增减，请改写"
 
 
-def past_report_value(binding: Binding, values: Values) -> str:
+def past_report_value(binding: NumberBinding, values: Values) -> str:
     """Return the past report's own number if last year has no records, otherwise ""."""
     figure, _, other = (binding.figure or "").partition(AGAINST)
     old_slot, before = binding.compared_slot, values.get(f"{figure}{AGAINST}{LAST_YEAR}")

@@ -9,14 +9,14 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
 from daibiao.papers.reports.uploads.renewing.captions import caption_edits
 from daibiao.papers.reports.uploads.renewing.cleanup import cleaning_edits, is_cleaned
 from daibiao.papers.reports.uploads.renewing.edits import (
     UNCHECKED,
-    Edit,
-    Edited,
+    EditedText,
+    TextEdit,
     apply_edits,
     mask_edited,
 )
@@ -79,15 +79,15 @@ class UnfilledPlace:
 
 
 @dataclass(frozen=True)
-class Composed:
+class RenewedText:
     """The new text, what was bound, what is open, what was found.
 
     Offsets are those of `template`; `tidy` tells where they lie in the text as it was given.
     """
 
     tidy: Tidied
-    edited: Edited
-    bindings: tuple[Binding, ...]
+    edited: EditedText
+    bindings: tuple[NumberBinding, ...]
     open: tuple[UnfilledPlace, ...]
     findings: tuple[Finding, ...]
     is_of_another_time: bool = False
@@ -101,13 +101,13 @@ class Composed:
         return self.edited.text
 
     @property
-    def bound(self) -> tuple[Binding, ...]:
+    def bound(self) -> tuple[NumberBinding, ...]:
         filled = {edit.start for edit in _edits(self.edited) if edit.figure and not edit.is_open}
         filled -= {edit.start for edit in self.filled_without_figure}
         return tuple(b for b in self.bindings if b.figure and b.slot.start in filled)
 
     @property
-    def filled_without_figure(self) -> list[Edit]:
+    def filled_without_figure(self) -> list[TextEdit]:
         """The edits that wrote a column's sum, or a column of somebody's record."""
         codes = (COLUMN_SUM, "record.")
         return [edit for edit in _edits(self.edited) if (edit.figure or "").startswith(codes)]
@@ -124,7 +124,7 @@ class Composed:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Job:
+class RenewalOptions:
     """What is to be done to a text besides filling its blanks.
 
     It `renews` the written years and numbers; None leaves that to the look of the text. Nothing is
@@ -134,11 +134,11 @@ class Job:
 
     renews: bool | None = None
     is_own_file: bool = False
-    labelled: Callable[[str], Iterable[Edit]] = lambda _: ()
+    labelled: Callable[[str], Iterable[TextEdit]] = lambda _: ()
     chosen: tuple[ChosenFigure, ...] = ()
 
 
-ANY_TEXT = Job()
+ANY_TEXT = RenewalOptions()
 
 
 def compose(
@@ -146,8 +146,8 @@ def compose(
     context: ReportContext,
     pictures: Sequence[int] = (),
     settled: PriorBindings = NO_PRIOR_BINDINGS,
-    job: Job = ANY_TEXT,
-) -> Composed:
+    job: RenewalOptions = ANY_TEXT,
+) -> RenewedText:
     """Renew the text of a past report.
 
     `pictures` are the offsets of its pictures; `settled` holds the bindings that users made in it
@@ -213,12 +213,12 @@ def compose(
         sorted(set(drop_redundant_findings(remarks, (edit for edit in edits if edit.is_open))))
     )
     unfilled = tuple(_unfilled_places(edited, bindings))
-    return Composed(tidy, edited, bindings, unfilled, ordered, settled.is_of_another_time)
+    return RenewedText(tidy, edited, bindings, unfilled, ordered, settled.is_of_another_time)
 
 
 def _places_to_fill(
-    template: str, context: ReportContext, settled: PriorBindings, job: Job
-) -> tuple[list[Edit], tuple[Binding, ...], list[NameBlank]]:
+    template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
+) -> tuple[list[TextEdit], tuple[NumberBinding, ...], list[NameBlank]]:
     """Return the edits of the labelled blanks, and the other numbers and blanks for names."""
     labelled = [*job.labelled(template)]
     taken = {at for edit in labelled for at in range(edit.start, edit.end)}
@@ -229,11 +229,11 @@ def _places_to_fill(
 
 def _fill_blanks(
     tidy: Tidied,
-    bindings: tuple[Binding, ...],
+    bindings: tuple[NumberBinding, ...],
     blanks: Sequence[NameBlank],
-    labelled: Sequence[Edit],
+    labelled: Sequence[TextEdit],
     context: ReportContext,
-) -> Composed:
+) -> RenewedText:
     """Fill the blanks and write nothing else; what is doubtful is only a finding."""
     template = tidy.text
     edits = [
@@ -249,10 +249,10 @@ def _fill_blanks(
         [*_proofread(edited, context)], (edit for edit in edits if edit.is_open)
     )
     unfilled = tuple(_unfilled_places(edited, bindings))
-    return Composed(tidy, edited, bindings, unfilled, tuple(sorted(set(remarks))))
+    return RenewedText(tidy, edited, bindings, unfilled, tuple(sorted(set(remarks))))
 
 
-def _with_column_sums(template: str, edits: list[Edit]) -> list[Edit]:
+def _with_column_sums(template: str, edits: list[TextEdit]) -> list[TextEdit]:
     """Return the edits with each 合计 blank that is still open as the sum of its column."""
     edited = apply_edits(template, edits)
     sums = {
@@ -261,7 +261,7 @@ def _with_column_sums(template: str, edits: list[Edit]) -> list[Edit]:
         if cell.is_blank and words
     }
     return [
-        *(Edit(start=at, end=end, text=sums[at, end], figure=COLUMN_SUM) for at, end in sums),
+        *(TextEdit(start=at, end=end, text=sums[at, end], figure=COLUMN_SUM) for at, end in sums),
         *(edit for edit in edits if (edit.start, edit.end) not in sums),
     ]
 
@@ -291,8 +291,8 @@ def is_of_another_year(text: str, year: int) -> bool:
 
 
 def _numbers_to_fill(
-    template: str, context: ReportContext, settled: PriorBindings, job: Job
-) -> tuple[Binding, ...]:
+    template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
+) -> tuple[NumberBinding, ...]:
     """The numbers between a template's blanks are checked instead, unless it is another year's."""
     bindings = bindings_of(template, context, settled)
     is_of_this_year = parse(template).reported_year(Basis.STATED) in {None, context.year}
@@ -302,19 +302,19 @@ def _numbers_to_fill(
     return bindings
 
 
-def _add_mark(edit: Edit) -> Edit:
+def _add_mark(edit: TextEdit) -> TextEdit:
     return replace(edit, text=edit.text + UNCHECKED)
 
 
-def _other_blanks(blanks: Iterable[NameBlank], edits: Sequence[Edit]) -> Iterator[Edit]:
+def _other_blanks(blanks: Iterable[NameBlank], edits: Sequence[TextEdit]) -> Iterator[TextEdit]:
     taken = {edit.start for edit in edits}
     for blank in blanks:
         if blank.start not in taken:
             why = "请填写名称、日期或届次"
-            yield Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
+            yield TextEdit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
 
 
-def _proofread(edited: Edited, context: ReportContext) -> Iterator[Finding]:
+def _proofread(edited: EditedText, context: ReportContext) -> Iterator[Finding]:
     """Proofread the new text, with offsets mapped back to the template."""
     facts = context.facts(_filled_numbers(edited, context))
     for finding in proofread(edited.text, facts):
@@ -322,7 +322,7 @@ def _proofread(edited: Edited, context: ReportContext) -> Iterator[Finding]:
         yield replace(finding, start=start, end=end)
 
 
-def _filled_numbers(edited: Edited, context: ReportContext) -> Iterator[BoundNumber]:
+def _filled_numbers(edited: EditedText, context: ReportContext) -> Iterator[BoundNumber]:
     for piece in edited.pieces:
         counted = context.values.get(piece.edit.figure or "") if piece.edit else None
         if counted and counted.value is not None:
@@ -337,7 +337,7 @@ def _unchanged_years(template: str, year: int, moved: AbstractSet[int]) -> Itera
     return (other for other in others if moved.isdisjoint(range(other.start, other.end)))
 
 
-def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> Iterator[Edit]:
+def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> Iterator[TextEdit]:
     """Last year's session, and its day, would be read out as this year's; another may be meant."""
     for other in unmoved:
         if other.text.endswith("会议"):
@@ -345,11 +345,11 @@ def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> 
                 start, end = day
                 message = "台账里没有登记这次会议，请写明是哪一天"
                 marked_day = shift_date(template, (start, end), year) + UNCHECKED
-                yield Edit(start=start, end=end, text=marked_day, is_open=True, why=message)
+                yield TextEdit(start=start, end=end, text=marked_day, is_open=True, why=message)
             # 镇 before it belongs to the town's name, which may change too
             start = other.start + other.text.startswith(("镇", "乡"))
             text, why = template[start : other.end], "台账里没有登记下一次会议，请写明是第几次"
-            yield Edit(start=start, end=other.end, text=text + UNCHECKED, is_open=True, why=why)
+            yield TextEdit(start=start, end=other.end, text=text + UNCHECKED, is_open=True, why=why)
 
 
 def _year_findings(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Finding]:
@@ -363,7 +363,9 @@ def _year_findings(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Find
         )
 
 
-def _unfilled_places(edited: Edited, bindings: Sequence[Binding]) -> Iterator[UnfilledPlace]:
+def _unfilled_places(
+    edited: EditedText, bindings: Sequence[NumberBinding]
+) -> Iterator[UnfilledPlace]:
     alternatives = {binding.slot.start: binding.alternatives for binding in bindings}
     for edit in _edits(edited):
         if edit.is_open:
@@ -373,5 +375,5 @@ def _unfilled_places(edited: Edited, bindings: Sequence[Binding]) -> Iterator[Un
             )
 
 
-def _edits(edited: Edited) -> Iterator[Edit]:
+def _edits(edited: EditedText) -> Iterator[TextEdit]:
     return (piece.edit for piece in edited.pieces if piece.edit)

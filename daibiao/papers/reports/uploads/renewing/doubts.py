@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.uploads.renewing.outliers import find_outliers
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.tables.doubts import doubts_in_tables
@@ -18,7 +18,9 @@ _KIND_OF_PLACE = lazy_re(
 )
 
 
-def find_doubts(text: str, bindings: Sequence[Binding], context: ReportContext) -> dict[int, str]:
+def find_doubts(
+    text: str, bindings: Sequence[NumberBinding], context: ReportContext
+) -> dict[int, str]:
     """Map offsets to doubts raised by the table, the registers or last year's number."""
     settled = {binding.slot.start for binding in bindings if binding.is_chosen}
     doubts = {
@@ -34,7 +36,7 @@ def find_doubts(text: str, bindings: Sequence[Binding], context: ReportContext) 
 
 
 def _villages_of_one_kind(
-    text: str, bindings: Sequence[Binding], context: ReportContext
+    text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
     """One figure counts villages and communities together, so it cannot say either alone."""
     doubts = {}
@@ -50,7 +52,7 @@ def _villages_of_one_kind(
     return doubts
 
 
-def _people_of_households(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
+def _people_of_households(text: str, bindings: Sequence[NumberBinding]) -> dict[int, str]:
     """The second number of 4户15人 counts those who live there, and never deputies."""
     return {
         binding.slot.start: "这是各户的人口数，没有对上台账里的数"
@@ -63,7 +65,7 @@ def _people_of_households(text: str, bindings: Sequence[Binding]) -> dict[int, s
 
 
 def _last_of_three_classes(
-    text: str, bindings: Sequence[Binding], context: ReportContext
+    text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
     """Where replies have only three classes, 暂不能解决 is C, which means 列入计划 among four."""
     if not context.counted.get(CLASS_C):

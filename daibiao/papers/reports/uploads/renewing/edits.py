@@ -7,7 +7,7 @@ UNCHECKED = "【待核】"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Edit:
+class TextEdit:
     """`text` takes the place of `start:end`. `figure` names what was counted there, divided by
     `per`; an open edit is a blank that nothing could fill, and `why` says so.
     """
@@ -29,11 +29,11 @@ class TextPiece:
     old_end: int
     start: int
     end: int
-    edit: Edit | None = None
+    edit: TextEdit | None = None
 
 
 @dataclass(frozen=True)
-class Edited:
+class EditedText:
     text: str
     pieces: tuple[TextPiece, ...]
 
@@ -48,7 +48,7 @@ class Edited:
         return piece.old_end if last else piece.old_start
 
 
-def apply_edits(text: str, edits: Sequence[Edit]) -> Edited:
+def apply_edits(text: str, edits: Sequence[TextEdit]) -> EditedText:
     """The text with all edits made. Of two that overlap the one that begins first is made."""
     pieces: list[TextPiece] = []
     parts: list[str] = []
@@ -65,10 +65,10 @@ def apply_edits(text: str, edits: Sequence[Edit]) -> Edited:
             done, length = end, length + len(part)
     pieces.append(TextPiece(done, len(text), length, length + len(text) - done))
     parts.append(text[done:])
-    return Edited("".join(parts), tuple(pieces))
+    return EditedText("".join(parts), tuple(pieces))
 
 
-def mask_edited(text: str, edits: Iterable[Edit]) -> str:
+def mask_edited(text: str, edits: Iterable[TextEdit]) -> str:
     """Return the text with each edited range overwritten by □, keeping offsets."""
-    covered = (Edit(start=e.start, end=e.end, text="□" * (e.end - e.start)) for e in edits)
+    covered = (TextEdit(start=e.start, end=e.end, text="□" * (e.end - e.start)) for e in edits)
     return apply_edits(text, [*covered]).text

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.years import format_year_like
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.documents.paper import Part
@@ -49,7 +49,7 @@ _LINE = lazy_re(r"^.*\S.*$", re.MULTILINE)
 _OPENING_CHARS = 200
 
 
-def opening_edits(text: str, year: int, names: Names) -> Iterator[Edit]:
+def opening_edits(text: str, year: int, names: Names) -> Iterator[TextEdit]:
     """Yield open edits for the document number, the dates, and a speaker not in the roster."""
     old = parse(text).reported_year()
     if old is None or old == year:
@@ -94,6 +94,6 @@ def _lines(text: str, wanted: Part) -> Iterator[re.Match[str]]:
     return (line for part, line in zip(parts, lines, strict=True) if part == wanted)
 
 
-def _open_edit(match: re.Match[str], why: str) -> Edit:
+def _open_edit(match: re.Match[str], why: str) -> TextEdit:
     start, end = match.span(1)
-    return Edit(start=start, end=end, text=match[1], is_open=True, why=why)
+    return TextEdit(start=start, end=end, text=match[1], is_open=True, why=why)

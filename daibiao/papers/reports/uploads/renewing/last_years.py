@@ -15,7 +15,7 @@ from importlib.resources import files
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import find_dated_rows
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.renewing.one_year import (
     CLASSIFIER_CUE,
@@ -182,9 +182,9 @@ def find_dated_sentences(
     text: str,
     year: int,
     town: str,
-    edits: Sequence[Edit],
+    edits: Sequence[TextEdit],
     names: Names = NO_NAMES,
-    moved_years: Sequence[Edit] = (),
+    moved_years: Sequence[TextEdit] = (),
 ) -> Iterator[DatedSentence]:
     """The sentences of a past report that a report of `year` cannot take over unread.
 
@@ -321,7 +321,7 @@ def _detect_by_clause(
     return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
 
 
-def mark_edits(sentences: Iterable[DatedSentence]) -> Iterator[Edit]:
+def mark_edits(sentences: Iterable[DatedSentence]) -> Iterator[TextEdit]:
     """The mark before the full stop: behind it the next sentence may begin with an edit."""
     for dated in sentences:
         sentence = dated.text.rstrip("。！？")
@@ -329,7 +329,7 @@ def mark_edits(sentences: Iterable[DatedSentence]) -> Iterator[Edit]:
         end = dated.start + len(
             sentence.rstrip("。！？”’」") if sentence == dated.text else sentence
         )
-        yield Edit(start=end, end=end, text=MARK)
+        yield TextEdit(start=end, end=end, text=MARK)
 
 
 def dated_findings(sentences: Iterable[DatedSentence]) -> Iterator[Finding]:

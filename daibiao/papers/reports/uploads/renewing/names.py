@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from daibiao.papers.reports.reader.sittings import Sitting
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.reader.sittings import NamedSession
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.text.prose.quantities.blanks import NameBlank
 
 TOWN_FIGURE = "town.name"
@@ -23,10 +23,10 @@ class KnownNames:
     town: str
     above: str = ""
     homes: Sequence[str] = ()
-    sittings: Sequence[Sitting] = ()
+    sittings: Sequence[NamedSession] = ()
 
 
-def name_edits(text: str, blanks: Sequence[NameBlank], known: KnownNames) -> Iterator[Edit]:
+def name_edits(text: str, blanks: Sequence[NameBlank], known: KnownNames) -> Iterator[TextEdit]:
     for blank in blanks:
         if blank.kind == "town":
             yield _town_edit(text, blank, known)
@@ -34,13 +34,13 @@ def name_edits(text: str, blanks: Sequence[NameBlank], known: KnownNames) -> Ite
             yield _homes_edit(text, blank, known)
 
 
-def _town_edit(text: str, blank: NameBlank, known: KnownNames) -> Edit:
+def _town_edit(text: str, blank: NameBlank, known: KnownNames) -> TextEdit:
     suffix = _SUFFIX.match(text, blank.end)
     end = suffix.end() if suffix else blank.end
-    return Edit(start=blank.start, end=end, text=known.town, figure=TOWN_FIGURE)
+    return TextEdit(start=blank.start, end=end, text=known.town, figure=TOWN_FIGURE)
 
 
-def _homes_edit(text: str, blank: NameBlank, known: KnownNames) -> Edit:
+def _homes_edit(text: str, blank: NameBlank, known: KnownNames) -> TextEdit:
     """As many names as there are blanks; the first is left out where the text already names it."""
     count = len(_PART.findall(blank.text))
     before = text[max(0, blank.start - 12) : blank.start]
@@ -50,5 +50,5 @@ def _homes_edit(text: str, blank: NameBlank, known: KnownNames) -> Edit:
     names = homes[:count]
     if not names:
         why = "台账里没有可填的代表之家名称"
-        return Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
-    return Edit(start=blank.start, end=blank.end, text="、".join(names), figure=HOMES_FIGURE)
+        return TextEdit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
+    return TextEdit(start=blank.start, end=blank.end, text="、".join(names), figure=HOMES_FIGURE)

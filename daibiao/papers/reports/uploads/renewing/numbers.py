@@ -8,7 +8,7 @@ from daibiao.figures.codes import base_of, without_subject
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.numerals import to_number
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.form_cells import (
     is_note_of_form,
     missing_percent_sign,
@@ -19,7 +19,7 @@ from daibiao.papers.reports.uploads.renewing.comparisons import (
     past_report_value,
 )
 from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, Edit
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.prior_bindings import (
     PriorBindings,
     apply_prior_bindings,
@@ -47,7 +47,7 @@ _OF_ONE_SESSION = re.compile(r"@in=\d{1,2}(?![\d-])|@of=session")
 # Numbers that refer back to an earlier one (上述22件建议) and must change with it.
 
 
-def bind_repeats(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+def bind_repeats(text: str, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
     """Yield, for each back reference, a copy of the binding that it repeats."""
     taken = {binding.slot.start for binding in bindings}
     for match in _BACK_REFERENCE.finditer(text):
@@ -60,7 +60,7 @@ def bind_repeats(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
             yield replace(first, slot=slot)
 
 
-def _is_repeated(binding: Binding, reference: re.Match[str]) -> bool:
+def _is_repeated(binding: NumberBinding, reference: re.Match[str]) -> bool:
     slot = binding.slot
     return slot.value == to_number(reference["number"]) and bool(
         unit_score(reference["unit"], (slot.unit,))
@@ -72,7 +72,7 @@ def _is_repeated(binding: Binding, reference: re.Match[str]) -> bool:
 
 def bindings_of(
     template: str, context: ReportContext, settled: PriorBindings
-) -> tuple[Binding, ...]:
+) -> tuple[NumberBinding, ...]:
     """Bind each number, preferring what users chose earlier to what its words suggest."""
     bindings = context.figures_in(template)
     checked = [
@@ -82,7 +82,7 @@ def bindings_of(
     return (*quantities, *bind_repeats(template, checked))
 
 
-def counts_nothing(template: str, binding: Binding) -> bool:
+def counts_nothing(template: str, binding: NumberBinding) -> bool:
     """Whether it is part of a standing rule, of the notes below a form, or of 人手一份."""
     is_set_phrase = bool(binding.selection.part) and binding.slot.text.startswith("一")
     is_note = is_note_of_form(template, binding.slot.start) and not binding.slot.is_placeholder
@@ -90,22 +90,22 @@ def counts_nothing(template: str, binding: Binding) -> bool:
 
 
 def _reject_doubted(
-    template: str, bindings: Sequence[Binding], context: ReportContext
-) -> Iterator[Binding]:
+    template: str, bindings: Sequence[NumberBinding], context: ReportContext
+) -> Iterator[NumberBinding]:
     doubts = find_doubts(template, bindings, context)
     for binding in bindings:
         why = doubts.get(binding.slot.start)
         yield binding.rejected(why) if why else binding
 
 
-def number_edit(binding: Binding, context: ReportContext, template: str = "") -> Edit:
+def number_edit(binding: NumberBinding, context: ReportContext, template: str = "") -> TextEdit:
     """The number as it is counted now, or the old one marked, with the reason.
 
     With the `template`, a rate in a cell gets the % that its form lacks.
     """
     slot = binding.slot
     if last_years_text := past_report_value(binding, context.values):
-        return Edit(start=slot.start, end=slot.end, text=last_years_text)
+        return TextEdit(start=slot.start, end=slot.end, text=last_years_text)
     counted, problem = (
         context.values.get(binding.figure or ""),
         withholding_reason(binding, context),
@@ -113,14 +113,16 @@ def number_edit(binding: Binding, context: ReportContext, template: str = "") ->
     words = format_for_slot(slot, counted, binding.per) if counted and not problem else None
     if counted and words is not None:
         words += missing_percent_sign(template, slot.start, counted.unit)
-        return Edit(
+        return TextEdit(
             start=slot.start, end=slot.end, text=words, figure=counted.code, per=binding.per
         )
     text = slot.text if slot.is_placeholder else slot.text + UNCHECKED
-    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or problem)
+    return TextEdit(
+        start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or problem
+    )
 
 
-def withholding_reason(binding: Binding, context: ReportContext) -> str:
+def withholding_reason(binding: NumberBinding, context: ReportContext) -> str:
     """Return why the figure's value is not filled in, or "" if it is."""
     counted = context.values.get(binding.figure or "")
     problem = (
@@ -151,7 +153,7 @@ def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
     return days_of(match["months"], period).first <= counted_until(period)
 
 
-def _only_answered_message(binding: Binding, counted: FigureValue | None) -> str:
+def _only_answered_message(binding: NumberBinding, counted: FigureValue | None) -> str:
     """Why 解决 is not filled from a figure with mere answers in it, unless it was chosen."""
     if counted is None or binding.is_chosen:
         return ""

@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from daibiao.figures.comparisons import AGAINST
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.values import FigureValue, Values, factor_of, format_for_slot
 from daibiao.text.prose.document import parse
 
@@ -25,7 +25,7 @@ _NEIGHBOUR_RATIO = Decimal("1.5")  # for a number next to an outlier
 class ValuePair(NamedTuple):
     """A number as it was written, and as it is counted now."""
 
-    binding: Binding
+    binding: NumberBinding
     counted: FigureValue
     was: Decimal
     now: Decimal
@@ -44,7 +44,9 @@ class ValuePair(NamedTuple):
         )
 
 
-def find_outliers(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[int, str]:
+def find_outliers(
+    text: str, bindings: Sequence[NumberBinding], values: Values
+) -> Mapping[int, str]:
     """Map the offsets of outliers, and of the numbers derived from them, to a message."""
     pairs = [*_pairs(bindings, values)]
     outliers = [pair for pair in pairs if pair.is_off(OUTLIER_RATIO)]
@@ -69,7 +71,7 @@ def find_outliers(text: str, bindings: Sequence[Binding], values: Values) -> Map
     return {b.slot.start: why for b in dependents} | {p.binding.slot.start: p.why for p in doubted}
 
 
-def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[ValuePair]:
+def _pairs(bindings: Sequence[NumberBinding], values: Values) -> Iterator[ValuePair]:
     for binding in bindings:
         counted, was = values.get(binding.figure or ""), binding.slot.value
         is_counted = not _is_derived(binding) and isinstance(was, int | float) and not binding.per
@@ -78,14 +80,14 @@ def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[ValuePair]:
             yield ValuePair(binding, counted, written, Decimal(counted.value))
 
 
-def _depends_on(binding: Binding, doubted: Binding | None) -> bool:
+def _depends_on(binding: NumberBinding, doubted: NumberBinding | None) -> bool:
     """Whether it is reckoned from that number, or is what became of it: 收集150个，解决140个."""
     if doubted is None:
         return False
     return _is_derived(binding) or binding.slot.start > doubted.slot.start
 
 
-def _is_derived(binding: Binding) -> bool:
+def _is_derived(binding: NumberBinding) -> bool:
     """Whether it is a rate or a difference, whose size proves nothing."""
     return binding.slot.unit in {"%", "％"} or AGAINST in (binding.figure or "")
 
@@ -95,5 +97,5 @@ def _sentence_and_direction(text: str, pair: ValuePair) -> tuple[int, bool]:
     return parse(text).statement_start(pair.binding.slot.start), pair.now > pair.was
 
 
-def _sentence_and_register(text: str, binding: Binding) -> tuple[int, str]:
+def _sentence_and_register(text: str, binding: NumberBinding) -> tuple[int, str]:
     return parse(text).statement_start(binding.slot.start), (binding.figure or "").partition(".")[0]

@@ -11,7 +11,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.periods import QUARTERS, quarter_of
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, Edit
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.times import SESSION
 from daibiao.text.prose.reported_year import YEAR
@@ -45,7 +45,7 @@ def is_same_part_of_year(old: Period, new: Period) -> bool:
     return is_same_day and is_of_a_year and ends_alike and old.is_about_as_long_as(new)
 
 
-def time_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def time_edits(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
     """Yield the edits for the new period; of two that overlap, the first wins."""
     taken: set[int] = set()
     for edit in (
@@ -66,7 +66,7 @@ def find_stale_times(text: str, old: Period, new: Period) -> Iterator[re.Match[s
         yield from _UNTIL.finditer(text)
 
 
-def _date_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def _date_edits(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
     """The days by which a report says its time, and the one on which it is dated."""
     first, last = format_day(old.first), format_day(old.last)
     for pattern, words in (
@@ -76,10 +76,10 @@ def _date_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
         (f"(?:^|(?<=日期：)){last}$", format_day(new.last)),
     ):
         for match in re.finditer(pattern, text, re.MULTILINE):
-            yield Edit(start=match.start(), end=match.end(), text=words)
+            yield TextEdit(start=match.start(), end=match.end(), text=words)
 
 
-def _quarter_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def _quarter_edits(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
     was, now = quarter_of(old), quarter_of(new)
     year = f"{old.last.year}年"
     if not (was and now):
@@ -91,10 +91,10 @@ def _quarter_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
                 start, new_words = match.start() - len(year), f"{new.last.year}年{now}"
             else:
                 start, new_words = match.start(), now
-            yield Edit(start=start, end=match.end(), text=new_words)
+            yield TextEdit(start=start, end=match.end(), text=new_words)
 
 
-def _flag_times(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def _flag_times(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
     yield from (_open_edit(text, *match.span()) for match in find_stale_times(text, old, new))
     # Years move by the title's. Where that is not the old report's own year, none can be moved.
     is_moved = parse(text).reported_year() == old.last.year
@@ -105,11 +105,11 @@ def _flag_times(text: str, old: Period, new: Period) -> Iterator[Edit]:
         if not is_moved and is_its_own and old.last.year != new.last.year:
             yield _open_edit(text, start, end)
         elif not is_moved:
-            yield Edit(start=start, end=end, text=text[start:end])
+            yield TextEdit(start=start, end=end, text=text[start:end])
         elif start < title and not old.is_about_as_long_as(new):
             yield _open_edit(text, start, end, f"{new.last.year}年")
 
 
-def _open_edit(text: str, start: int, end: int, words: str = "") -> Edit:
+def _open_edit(text: str, start: int, end: int, words: str = "") -> TextEdit:
     marked = (words or text[start:end]) + UNCHECKED
-    return Edit(start=start, end=end, text=marked, is_open=True, why=OTHER_PERIOD_MESSAGE)
+    return TextEdit(start=start, end=end, text=marked, is_open=True, why=OTHER_PERIOD_MESSAGE)

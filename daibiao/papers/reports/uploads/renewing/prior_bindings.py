@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from daibiao.figures.codes import AS
-from daibiao.papers.reports.reader.binding import Binding
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, Edit
+from daibiao.papers.reports.reader.binding import NumberBinding
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import factor_of
@@ -50,7 +50,7 @@ class PriorBindings:
 
     stretches: tuple[tuple[int, int], ...] = ()
     chosen: tuple[ChosenFigure, ...] = ()
-    times: tuple[Edit, ...] = ()
+    times: tuple[TextEdit, ...] = ()
     is_of_another_time: bool = False
 
     def moved(self, map_offset: Callable[[int], int]) -> PriorBindings:
@@ -74,8 +74,8 @@ NO_PRIOR_BINDINGS = PriorBindings()
 
 
 def apply_prior_bindings(
-    text: str, inferred: Iterable[Binding], settled: PriorBindings
-) -> list[Binding]:
+    text: str, inferred: Iterable[NumberBinding], settled: PriorBindings
+) -> list[NumberBinding]:
     """Override the inferred bindings with the users' earlier choices."""
     unmatched = {chosen.start: chosen for chosen in settled.chosen if chosen.is_number}
     bindings = []
@@ -98,11 +98,11 @@ def _is_its_number(text: str, chosen: ChosenFigure, slot: Slot) -> bool:
     return not any(sign.isdigit() for sign in text[chosen.end : slot.end])
 
 
-def _reject_typed(binding: Binding) -> Binding:
+def _reject_typed(binding: NumberBinding) -> NumberBinding:
     return binding.rejected(TYPED) if binding.figure else binding
 
 
-def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
+def _rebind(text: str, binding: NumberBinding, chosen: ChosenFigure) -> NumberBinding:
     """Restore the chosen figure, but do not take over last year's claim that all were done."""
     restored = replace(_prior_binding(binding.slot, chosen), words=binding.words)
     if binding.figure == chosen.code and not (chosen.per or binding.per):
@@ -110,9 +110,9 @@ def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
     return restored.rejected(NOT_VERIFIABLE) if _OF_ALL.match(text, binding.slot.end) else restored
 
 
-def _prior_binding(slot: Slot, chosen: ChosenFigure) -> Binding:
+def _prior_binding(slot: Slot, chosen: ChosenFigure) -> NumberBinding:
     per = chosen.per if factor_of(slot) == 1 else ""
-    return Binding(slot=slot, figure=chosen.code, is_chosen=True, per=per)
+    return NumberBinding(slot=slot, figure=chosen.code, is_chosen=True, per=per)
 
 
 def _slot(text: str, chosen: ChosenFigure) -> Slot:
@@ -132,7 +132,7 @@ def _slot(text: str, chosen: ChosenFigure) -> Slot:
     )
 
 
-def word_edits(text: str, settled: PriorBindings, context: ReportContext) -> Iterator[Edit]:
+def word_edits(text: str, settled: PriorBindings, context: ReportContext) -> Iterator[TextEdit]:
     """Yield edits that update the names, lists and dates taken from the registers."""
     yield from settled.times
     for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):
@@ -143,6 +143,6 @@ def word_edits(text: str, settled: PriorBindings, context: ReportContext) -> Ite
             yield from name_edits(text, [homes], context.known)
         elif words == NONE_LISTED:
             old = text[start:end] + UNCHECKED
-            yield Edit(start=start, end=end, text=old, is_open=True, why=NO_LIST)
+            yield TextEdit(start=start, end=end, text=old, is_open=True, why=NO_LIST)
         else:
-            yield Edit(start=start, end=end, text=words, figure=code)
+            yield TextEdit(start=start, end=end, text=words, figure=code)

@@ -7,10 +7,10 @@ from decimal import Decimal
 
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.papers.reports.check_results import CheckedSentence
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import RememberedFigures
-from daibiao.papers.reports.reader.setting import NO_TOWN, Frame, TownSetting
+from daibiao.papers.reports.reader.setting import NO_TOWN, CountedYears, TownSetting
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.values import Number, Values, factor_of
 from daibiao.text.proofreading.facts import BoundNumber, Facts, HouseStyle
@@ -39,7 +39,9 @@ class ReportContext:
     last_year: str = ""
     lists: Mapping[str, str] = field(default_factory=dict)
     town: TownSetting = NO_TOWN
-    bindings: Mapping[str, Sequence[Binding]] = field(default_factory=dict)  # of the text read
+    bindings: Mapping[str, Sequence[NumberBinding]] = field(
+        default_factory=dict
+    )  # of the text read
     unrecorded: tuple[Finding, ...] = ()  # words in the draft that the records contradict
     prose: frozenset[str] = frozenset()
     confirmed: frozenset[str] = frozenset()  # the figures whose totals the clerk has stated
@@ -60,19 +62,19 @@ class ReportContext:
         return self.town.names
 
     @property
-    def frame(self) -> Frame:
+    def frame(self) -> CountedYears:
         return self.town.frame
 
     @property
     def meant(self) -> RememberedFigures:
         return self.town.remembered
 
-    def figures_in(self, text: str) -> list[Binding]:
+    def figures_in(self, text: str) -> list[NumberBinding]:
         """Return the text's bindings, with those settled whose old number proves their figure."""
         named = self.bindings.get(text) or name_figures(text, self.town)
         return [self._with_last_years_proof(binding) for binding in named]
 
-    def _with_last_years_proof(self, binding: Binding) -> Binding:
+    def _with_last_years_proof(self, binding: NumberBinding) -> NumberBinding:
         code, slot = last_years_code(binding), binding.slot
         before = self.values.get(code) if self.frame.year is None else None
         if before is None or before.unfilled or not isinstance(slot.value, int | float):
@@ -95,7 +97,7 @@ class ReportContext:
         )
 
 
-def last_years_code(binding: Binding) -> str:
+def last_years_code(binding: NumberBinding) -> str:
     """Return the code of last year's value of a written number's first offer; "" if none."""
     is_offered = binding.best and not (binding.figure or binding.why or binding.slot.is_placeholder)
     is_plain = is_offered and binding.may_be_recorded and AGAINST not in binding.best

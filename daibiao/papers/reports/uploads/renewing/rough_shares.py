@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from daibiao.papers.reports.reader.carrying import SelectionCarrier
 from daibiao.papers.reports.reader.paragraphs import paragraphs_of
 from daibiao.papers.reports.reader.setting import NO_TOWN
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 
 _N = "[一二三四五六七八九十两]"
 _TENTHS = rf"{_N}成(?:半|多)?"
@@ -21,7 +21,7 @@ _BY_LAW = re.compile(r"法定|规定|依法|出席|到会|通过|赞成|联名|�
 ROUGH_SHARE_MESSAGE = "说的是大约占多少，请按今年的数核对"
 
 
-def rough_share_edits(text: str) -> Iterator[Edit]:
+def rough_share_edits(text: str) -> Iterator[TextEdit]:
     """Flag the approximate shares of a past report, except in plans and legal thresholds."""
     has_share = _SHARE.search(text) is not None
     for line in paragraphs_of(text, SelectionCarrier(text, NO_TOWN)) if has_share else ():
@@ -29,7 +29,7 @@ def rough_share_edits(text: str) -> Iterator[Edit]:
             before = re.split("[，。；]", text[line.start : match.start()])[-1]
             after = re.split("[，。；]", text[match.end() : line.end])[0]
             if not line.selection.plan and not _BY_LAW.search(before + after):
-                yield Edit(
+                yield TextEdit(
                     start=match.start(),
                     end=match.end(),
                     text=f"{match[0]}【待核】",

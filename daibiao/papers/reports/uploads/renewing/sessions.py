@@ -10,15 +10,15 @@ from daibiao.papers.reports.reader.sittings import (
     DAY_BEFORE,
     MAX_LOOKBACK,
     SESSION_NAME,
-    Sitting,
+    NamedSession,
     sitting_a_year_later,
     successor_of,
 )
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.text.prose.document import parse
 
 
-def session_edits(text: str, held: Sequence[Sitting], cut_off: date) -> Iterator[Edit]:
+def session_edits(text: str, held: Sequence[NamedSession], cut_off: date) -> Iterator[TextEdit]:
     """Replace each known session and its date with this year's; unknown ones are left."""
     if parse(text).reported_year() != cut_off.year - 1 or not held:
         return
@@ -31,16 +31,16 @@ def session_edits(text: str, held: Sequence[Sitting], cut_off: date) -> Iterator
         if day_match := DAY_BEFORE.search(text[first : match.start()]):
             day = _format_day(new.day, in_digits=day_match[1].isascii())
             end = text.index("日", first + day_match.start()) + 1
-            yield Edit(start=first + day_match.start(), end=end, text=day)
+            yield TextEdit(start=first + day_match.start(), end=end, text=day)
         numbers = {"term": new.term, "number": new.number}
         for part, number in (numbers | ({"earlier": earlier.number} if earlier else {})).items():
             words = str(number) if match[part].isascii() else in_chinese(number)
-            yield Edit(start=match.start(part), end=match.end(part), text=words)
+            yield TextEdit(start=match.start(part), end=match.end(part), text=words)
 
 
 def _successor_of_first(
-    named: re.Match[str], held: Sequence[Sitting], cut_off: date
-) -> Sitting | None:
+    named: re.Match[str], held: Sequence[NamedSession], cut_off: date
+) -> NamedSession | None:
     """What takes the place of the first of two, where both are of one term."""
     term, number = (int(to_number(named[part] or "0") or 0) for part in ("term", "earlier"))
     new = sitting_a_year_later((term, number), None, held, cut_off) if number else None

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.text.proofreading.names.towns import (
     find_certain_town_names,
@@ -59,15 +59,15 @@ def _find_other_place_name(lines: list[str]) -> str | None:
     return next((n for n in names if may_be_a_town(n) and not _NO_NAME.search(n[:-1])), None)
 
 
-def town_edits(text: str, town: str) -> Iterator[Edit]:
+def town_edits(text: str, town: str) -> Iterator[TextEdit]:
     """Its town becomes ours wherever it is named in full."""
     other = source_town_of(text, town)
     if other and other != town:
         for match in re.finditer(re.escape(other), text):
-            yield Edit(start=match.start(), end=match.end(), text=town, figure=TOWN_FIGURE)
+            yield TextEdit(start=match.start(), end=match.end(), text=town, figure=TOWN_FIGURE)
 
 
-def kind_edits(text: str, town: str) -> Iterator[Edit]:
+def kind_edits(text: str, town: str) -> Iterator[TextEdit]:
     """A 乡's 全乡 and 乡党委 become a 镇's, and the other way round; other towns keep theirs."""
     theirs, ours = (source_town_of(text, town) or town)[-1:], town[-1:]
     if {theirs, ours} != {"乡", "镇"}:
@@ -78,10 +78,10 @@ def kind_edits(text: str, town: str) -> Iterator[Edit]:
             text[max(0, start - _CONTEXT_CHARS) : start + _CONTEXT_CHARS]
         )
         if match[0] == theirs and not text.endswith(tuple(named), 0, match.end()):
-            yield Edit(start=start, end=match.end(), text=ours)
+            yield TextEdit(start=start, end=match.end(), text=ours)
 
 
-def flag_third_towns(text: str, town: str) -> Iterator[Edit]:
+def flag_third_towns(text: str, town: str) -> Iterator[TextEdit]:
     """A town below the title or in the signature that is neither ours nor the writer."""
     lines, own = [*re.finditer(r"\S.*", text)], {town, source_town_of(text, town)}
     for line in {
@@ -91,7 +91,9 @@ def flag_third_towns(text: str, town: str) -> Iterator[Edit]:
         name = town_of_title(signed[1]) if signed else None
         if signed and name and not any(name.endswith(ours) for ours in own if ours):
             start = line.start() + line[0].index(name, signed.start(1))
-            yield Edit(start=start, end=start + len(name), text=name, is_open=True, why=NOT_OURS)
+            yield TextEdit(
+                start=start, end=start + len(name), text=name, is_open=True, why=NOT_OURS
+            )
 
 
 def short_name_pattern(writer: str | None, town: str) -> re.Pattern[str] | None:

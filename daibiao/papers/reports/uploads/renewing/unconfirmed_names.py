@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.text.prose.lexicon.vocabulary import Names
 
 _PLACES = frozenset({"village", "home"})
@@ -34,7 +34,7 @@ _HOME_STOCK_CODES = (
 class NameChecker:
     """Checks the names of one text against the figures filled into it."""
 
-    def __init__(self, names: Names, edits: Sequence[Edit]) -> None:
+    def __init__(self, names: Names, edits: Sequence[TextEdit]) -> None:
         self.names = names
         self.edits = sorted((e for e in edits if e.figure), key=lambda edit: edit.start)
         long_names = [

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import is_permanent_date
-from daibiao.papers.reports.uploads.renewing.edits import Edit
+from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.text.prose.cells import with_tabs
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.times import SESSION, year_of
@@ -44,7 +44,7 @@ class OtherYear:
     text: str
 
 
-def year_edits(text: str, year: int) -> Iterator[Edit]:
+def year_edits(text: str, year: int) -> Iterator[TextEdit]:
     """Move the years of a past report: 工作总结 of 2024 becomes that of 2025; days stay."""
     old = parse(text).reported_year()
     if old is None or old == year:
@@ -55,7 +55,7 @@ def year_edits(text: str, year: int) -> Iterator[Edit]:
         if _is_in_a_span(text, match) or (later == 0 and _stays_true(text, match)):
             continue
         if later == 0 or is_outlook or (later == -1 and _is_year_before(text, match, old)):
-            yield Edit(
+            yield TextEdit(
                 start=match.start(1),
                 end=match.end(1),
                 text=format_year_like(match[1], year + later),
@@ -77,19 +77,19 @@ def format_year_like(written: str, year: int) -> str:
     return str(year) if written.isascii() else str(year).translate(_IN_CHINESE)
 
 
-def _bare_year_edits(text: str, old: int, year: int) -> Iterator[Edit]:
+def _bare_year_edits(text: str, old: int, year: int) -> Iterator[TextEdit]:
     """Years without their 年: of a span, in a title, in 回眸2024."""
     for span in _SPAN.finditer(text):
         if not _is_one_season(span, old):
             continue
         for end in (1, 2):
-            yield Edit(
+            yield TextEdit(
                 start=span.start(end), end=span.end(end), text=str(int(span[end]) + year - old)
             )
     titled = bare_title_year(text, parse(text).lines)
     for match in {m.start(1): m for m in (titled, *_BARE.finditer(text)) if m}.values():
         if (later := int(match[1]) - old) in {0, 1}:
-            yield Edit(start=match.start(1), end=match.end(1), text=str(year + later))
+            yield TextEdit(start=match.start(1), end=match.end(1), text=str(year + later))
 
 
 def _stays_true(text: str, match: re.Match[str]) -> bool:
@@ -127,7 +127,7 @@ def _is_column(text: str, match: re.Match[str], old: int) -> bool:
     )
 
 
-def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Iterator[Edit]:
+def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Iterator[TextEdit]:
     """The blank year of the title, and every one that is written like it, is the report's.
 
     Any other may be another year and stays open.
@@ -141,7 +141,7 @@ def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Itera
     for blank in years:
         if blank.end <= end or blank.text in title_blanks:
             is_outlook = blank.end > end and _OUTLOOK.match(text, blank.end)
-            yield Edit(start=blank.start, end=blank.end, text=str(year + bool(is_outlook)))
+            yield TextEdit(start=blank.start, end=blank.end, text=str(year + bool(is_outlook)))
 
 
 def other_years(text: str, year: int) -> Iterator[OtherYear]:

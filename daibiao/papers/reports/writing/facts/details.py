@@ -14,7 +14,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.news_layout import widen_stops
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.stories.story import WHOLE, Story
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.congress.models.fiscal import budget_of
@@ -25,7 +25,7 @@ MAX_LISTED = 3
 MAX_ATTENDEES = 6
 
 
-class Quoting(Enum):
+class QuotingKind(Enum):
     """What a detail's words are, which decides how they leave the office (`sheet/outgoing.py`)."""
 
     VALUE = auto()  # a number, a day, a choice, or the name of a deputy or an official
@@ -35,7 +35,7 @@ class Quoting(Enum):
 
 
 @dataclass(frozen=True)
-class Detail:
+class RecordDetail:
     """`write` gets the record and returns its words, or "" where they are not known.
 
     `path` is the lookup path of the column. `is_person` marks a deputy's or an official's name.
@@ -46,12 +46,12 @@ class Detail:
     """
 
     path: str
-    write: Callable[[Any, Scope], str]
+    write: Callable[[Any, ReportScope], str]
     is_person: bool = False
     part: str = ""
     is_prose: bool = False
     unless_in: str = ""
-    quoting: Quoting = Quoting.CASE
+    quoting: QuotingKind = QuotingKind.CASE
 
     @property
     def is_name(self) -> bool:
@@ -66,76 +66,78 @@ def value_at(row: Any, path: str) -> Any:
     return row
 
 
-def value(path: str, write: Callable[[Any, Scope], str]) -> Detail:
+def value(path: str, write: Callable[[Any, ReportScope], str]) -> RecordDetail:
     """Words that the program works out, and that hold nothing that somebody typed freely."""
-    return Detail(path, write, quoting=Quoting.VALUE)
+    return RecordDetail(path, write, quoting=QuotingKind.VALUE)
 
 
-def title(path: str, phrase: Callable[[str], str] = phrases.short) -> Detail:
+def title(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
     """The name of a public thing: an event, a project, a suggestion, a place or a unit."""
-    return replace(text(path, phrase), quoting=Quoting.TITLE)
+    return replace(text(path, phrase), quoting=QuotingKind.TITLE)
 
 
-def topic(detail: Detail) -> Detail:
+def topic(detail: RecordDetail) -> RecordDetail:
     """A title that says what somebody put forward: a suggestion's, or an item of an agenda."""
-    return replace(detail, quoting=Quoting.TOPIC)
+    return replace(detail, quoting=QuotingKind.TOPIC)
 
 
-def text(path: str, phrase: Callable[[str], str] = phrases.short) -> Detail:
-    return Detail(path, lambda row, _: phrase(str(value_at(row, path) or "")))
+def text(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
+    return RecordDetail(path, lambda row, _: phrase(str(value_at(row, path) or "")))
 
 
-def event_title(*, is_from_news: bool) -> Detail:
+def event_title(*, is_from_news: bool) -> RecordDetail:
     """The quoted title of an event of that origin: a ledger has a subject, an item a headline."""
 
-    def write(row: Any, _: Scope) -> str:
+    def write(row: Any, _: ReportScope) -> str:
         event = row.event
         return phrases.own_title(event.title) if event.is_from_news == is_from_news else ""
 
-    return Detail("event__title", write, quoting=Quoting.TITLE)
+    return RecordDetail("event__title", write, quoting=QuotingKind.TITLE)
 
 
-def story(part: str, phrase: Callable[[str], str] = phrases.clauses) -> Detail:
-    return Detail("", lambda told, _: phrase(widen_stops(told[part])), part=part, is_prose=True)
+def story(part: str, phrase: Callable[[str], str] = phrases.clauses) -> RecordDetail:
+    return RecordDetail(
+        "", lambda told, _: phrase(widen_stops(told[part])), part=part, is_prose=True
+    )
 
 
-def story_answer() -> Detail:
+def story_answer() -> RecordDetail:
     """The result, if it has to be told as the unit's answer."""
 
-    def write(told: Story, _: Scope) -> str:
+    def write(told: Story, _: ReportScope) -> str:
         return phrases.clauses(widen_stops(told["result"])) if told.is_answer else ""
 
-    return Detail("", write, part="result", is_prose=True)
+    return RecordDetail("", write, part="result", is_prose=True)
 
 
-def story_quotation() -> Detail:
+def story_quotation() -> RecordDetail:
     """The problem, if it is in the speaker's own words."""
 
-    def write(told: Story, _: Scope) -> str:
+    def write(told: Story, _: ReportScope) -> str:
         return phrases.clauses(widen_stops(told["problem"])) if told.is_quotation else ""
 
-    return Detail("", write, part="problem", is_prose=True)
+    return RecordDetail("", write, part="problem", is_prose=True)
 
 
-def prose(path: str, phrase: Callable[[str], str] = phrases.short) -> Detail:
+def prose(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
     return replace(text(path, phrase), is_prose=True)
 
 
-def person(path: str) -> Detail:
+def person(path: str) -> RecordDetail:
     return replace(value(path, text(path).write), is_person=True)
 
 
-def number(path: str) -> Detail:
+def number(path: str) -> RecordDetail:
     """A numeric column; zero is omitted."""
     return value(path, lambda row, _: format_number(n) if (n := value_at(row, path)) else "")
 
 
-def head_count(path: str) -> Detail:
+def head_count(path: str) -> RecordDetail:
     """The deputies at an event: 12, or 40余."""
     return value(path, lambda row, _: str(row.event.head_count(getattr(row, path)) or ""))
 
 
-def money(path: str) -> Detail:
+def money(path: str) -> RecordDetail:
     return value(path, lambda row, _: _yuan(value_at(row, path)))
 
 
@@ -145,10 +147,10 @@ def _yuan(amount: Decimal | None) -> str:
     return f"{format_number(amount)}元" if amount else ""
 
 
-def budget_total(stage: str) -> Detail:
+def budget_total(stage: str) -> RecordDetail:
     """The year's total of the line's side; nothing for a stage that no line has reached."""
 
-    def write(line: Any, _: Scope) -> str:
+    def write(line: Any, _: ReportScope) -> str:
         budget = budget_of(line.township_id, line.year)
         is_reached = any(getattr(one, stage) for one in budget.lines if one.side == line.side)
         return _yuan(budget.total(line.side, stage)) if is_reached else ""
@@ -156,28 +158,28 @@ def budget_total(stage: str) -> Detail:
     return value("", write)
 
 
-def choice(path: str) -> Detail:
+def choice(path: str) -> RecordDetail:
     return value(path, lambda row, _: phrases.clean(getattr(row, f"get_{path}_display")()))
 
 
-def when(path: str, **words: str) -> Detail:
+def when(path: str, **words: str) -> RecordDetail:
     """The words given for the column's value; nothing for other values."""
     return value(path, lambda row, _: words.get(value_at(row, path), ""))
 
 
-def counted_in(path: str, words: dict[str, str]) -> Detail:
+def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
     """The words of the first figure that counts the record: its state on the cut-off day."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         return next((word for code, word in words.items() if scope.counts(code, row.pk)), "")
 
     return value(path, write)
 
 
-def month(path: str) -> Detail:
+def month(path: str) -> RecordDetail:
     """The month, with its year where that is not plain; nothing after the cut-off day."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         on: date | None = value_at(row, path)
         if on is None or on > scope.cut_off or is_year_only(on):
             return ""
@@ -187,58 +189,58 @@ def month(path: str) -> Detail:
     return value(path, write)
 
 
-def once_dated(path: str, detail: Detail) -> Detail:
+def once_dated(path: str, detail: RecordDetail) -> RecordDetail:
     """The detail, if the day at `path` has come when the paper is read."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         on = value_at(row, path)
         return detail.write(row, scope) if on and on <= scope.speech_day else ""
 
     return replace(detail, write=write)
 
 
-def project_name() -> Detail:
+def project_name() -> RecordDetail:
     """The name of a voted project, or of the one that has replaced it."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         is_replaced = row.replaced_on and row.replaced_on <= scope.speech_day
         return phrases.short(row.replacement if is_replaced else row.name)
 
-    return Detail("name", write, quoting=Quoting.TITLE)
+    return RecordDetail("name", write, quoting=QuotingKind.TITLE)
 
 
-def year_of_term(path: str) -> Detail:
+def year_of_term(path: str) -> RecordDetail:
     """The year, only in a paper on several years, and unless the whole sentence has it."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         on: date | None = value_at(row, path)
         return f"{on.year}年" if on and scope.is_several_years else ""
 
     return replace(value(path, write), unless_in=WHOLE)
 
 
-def later_month(path: str, earlier: str) -> Detail:
+def later_month(path: str, earlier: str) -> RecordDetail:
     """The month, for a sentence that has named the month of `earlier`: 当月 if it is the same."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         words = month(path).write(row, scope)
         return "当月" if words and words == month(earlier).write(row, scope) else words
 
     return value(path, write)
 
 
-def latest_day(*paths: str) -> Detail:
+def latest_day(*paths: str) -> RecordDetail:
     """The last of these days that has come: the date of a paper that tells of all of them."""
 
-    def write(row: Any, scope: Scope) -> str:
+    def write(row: Any, scope: ReportScope) -> str:
         days = [day for path in paths if (day := value_at(row, path)) and day <= scope.cut_off]
         return format_day(max(days)) if days else ""
 
     return value("", write)
 
 
-def event_day(*, with_year: bool = False) -> Detail:
-    def write(row: Any, _: Scope) -> str:
+def event_day(*, with_year: bool = False) -> RecordDetail:
+    def write(row: Any, _: ReportScope) -> str:
         on = row.event.held_on
         if on is None or is_year_only(on):
             return ""
@@ -248,31 +250,33 @@ def event_day(*, with_year: bool = False) -> Detail:
     return value("event__held_on", write)
 
 
-def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False) -> Detail:
+def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False) -> RecordDetail:
     """The titles or names of the first few related rows, with 等 if there are more."""
 
-    def write(row: Any, _: Scope) -> str:
+    def write(row: Any, _: ReportScope) -> str:
         items = [*dict.fromkeys(map(phrase, value_at(row, path).all()))]
         shown = [*filter(None, items)][:MAX_LISTED]
         is_cut = 0 < len(shown) < len(items)
         return "、".join(shown) + ("等" if is_cut else "")
 
-    return Detail(path, write, is_person, quoting=Quoting.VALUE if is_person else Quoting.TITLE)
+    return RecordDetail(
+        path, write, is_person, quoting=QuotingKind.VALUE if is_person else QuotingKind.TITLE
+    )
 
 
-def activity_way(row: Any, _: Scope) -> str:
+def activity_way(row: Any, _: ReportScope) -> str:
     """What kind of activity it was, to stand before 活动; nothing for 其他."""
     label = "" if row.kind == ActivityKind.OTHER else row.get_kind_display()
     return phrases.short(row.local_kind or label).removesuffix("活动")
 
 
-def resolution_forms(session: Any, _: Scope) -> str:
+def resolution_forms(session: Any, _: ReportScope) -> str:
     """决议, 决定 or 决议和决定, as the titles of the session's resolutions say."""
     titles = "".join(resolution.title for resolution in session.resolutions.all())
     return "和".join(form for form in ("决议", "决定") if form in titles)
 
 
-def attendees(row: Any, _: Scope) -> str:
+def attendees(row: Any, _: ReportScope) -> str:
     present = row.event.attendances.counted().filter(presence=Presence.PRESENT)
     marks = [*present.exclude(person=None).values_list("person__name", "way")[: MAX_ATTENDEES + 1]]
     counted = getattr(row, "deputies", None) or getattr(row, "present", None) or 0
@@ -288,7 +292,7 @@ def month_of_plan(due: str) -> str:
     return f"{int(match[1])}月" if match else ""
 
 
-def planned_task(row: Any, scope: Scope) -> str:
+def planned_task(row: Any, scope: ReportScope) -> str:
     content = phrases.short(row.content)
     if not content:
         return content

@@ -6,9 +6,14 @@ from typing import Any
 
 from daibiao.figures.catalogue.follow_ups import verb_on
 from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.details import MAX_LISTED, Detail, Quoting, month
+from daibiao.papers.reports.writing.facts.details import (
+    MAX_LISTED,
+    QuotingKind,
+    RecordDetail,
+    month,
+)
 from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.stories.hints import may_expose_someone
 from daibiao.records.catalogue.follow_ups import valid_follow_ups
 from daibiao.records.supervision.models import FollowUpStep
@@ -16,42 +21,42 @@ from daibiao.records.supervision.replay import SETS_UNIT, History
 from daibiao.records.supervision.steps import OPEN, State, Verb
 
 MAX_QUOTED_LENGTH = 80
-Write = Callable[[Sequence[History], Scope], str]
+Write = Callable[[Sequence[History], ReportScope], str]
 
 
-def follow_up_details(slug: str) -> dict[str, Detail]:
+def follow_up_details(slug: str) -> dict[str, RecordDetail]:
     """Return the details for a kind of that register. The `mended_` ones are of one example."""
 
-    def detail(write: Write, quoting: Quoting = Quoting.VALUE) -> Detail:
-        return Detail(
+    def detail(write: Write, quoting: QuotingKind = QuotingKind.VALUE) -> RecordDetail:
+        return RecordDetail(
             "",
             lambda row, scope: write(scope.handed_over((slug, row.pk)), scope),
-            is_prose=quoting is Quoting.CASE,
+            is_prose=quoting is QuotingKind.CASE,
             quoting=quoting,
         )
 
-    def listed(row: Any, scope: Scope) -> str:
+    def listed(row: Any, scope: ReportScope) -> str:
         texts = [one.item.text for one in scope.follow_ups.get((slug, row.pk), ())]
         return "" if any(map(may_expose_someone, texts)) else phrases.enumeration("\n".join(texts))
 
     return {
-        "listed": Detail("", listed, is_prose=True),
+        "listed": RecordDetail("", listed, is_prose=True),
         "handed": detail(_count(*State)),
         "handed_month": detail(_handed_month),
-        "handed_to": detail(_units, Quoting.TITLE),
+        "handed_to": detail(_units, QuotingKind.TITLE),
         "mended": detail(_count(State.CLOSED)),
         "unmended": detail(_count(*OPEN)),
         "given_up": detail(_count(State.DROPPED)),
-        "mended_matter": detail(_of_example(_matter), Quoting.CASE),
-        "mended_outcome": detail(_of_example(_outcome), Quoting.CASE),
+        "mended_matter": detail(_of_example(_matter), QuotingKind.CASE),
+        "mended_outcome": detail(_of_example(_outcome), QuotingKind.CASE),
         "mended_month": detail(_of_example(_closing_month)),
         "mended_revisited": detail(_of_example(_revisit_month)),
-        "unmended_matter": detail(_open_matter, Quoting.CASE),
+        "unmended_matter": detail(_open_matter, QuotingKind.CASE),
         "unmended_relapsed": detail(_relapse_month),
     }
 
 
-def mended_from_earlier(scope: Scope) -> Rows:
+def mended_from_earlier(scope: ReportScope) -> Rows:
     """The follow-ups that were open when the period began, and closed at its end."""
     rows = valid_follow_ups().filter(
         township__in=scope.towns, handed_over_on__lt=scope.period.first
@@ -66,13 +71,13 @@ def _count(*states: State) -> Write:
     return lambda handed, _: str(sum(one.item.state in states for one in handed) or "")
 
 
-def _handed_month(handed: Sequence[History], scope: Scope) -> str:
+def _handed_month(handed: Sequence[History], scope: ReportScope) -> str:
     """The month in which the present units got them, if it is the same for all."""
     months = {month("taken_on").write(one.latest(*SETS_UNIT), scope) for one in handed}
     return months.pop() if len(months) == 1 else ""
 
 
-def _units(handed: Sequence[History], scope: Scope) -> str:
+def _units(handed: Sequence[History], scope: ReportScope) -> str:
     """No unit is named if one has passed its item on since: the hall would blame the wrong one."""
     now = {item.pk: item.unit for item in scope.moved_follow_ups} if handed else {}
     if any(now.get(one.item.pk, one.item.unit) != one.item.unit for one in handed):
@@ -81,10 +86,10 @@ def _units(handed: Sequence[History], scope: Scope) -> str:
     return "、".join(units[:MAX_LISTED]) + ("等单位" if len(units) > MAX_LISTED else "")
 
 
-def _of_example(write: Callable[[History, Scope], str]) -> Write:
+def _of_example(write: Callable[[History, ReportScope], str]) -> Write:
     """Write of the closed follow-up of which most can be told."""
 
-    def write_example(handed: Sequence[History], scope: Scope) -> str:
+    def write_example(handed: Sequence[History], scope: ReportScope) -> str:
         closed = [one for one in handed if one.item.closed_on and _matter(one, scope)]
         closed.sort(key=lambda one: (not _outcome(one, scope), not _revisit_month(one, scope)))
         return write(closed[0], scope) if closed else ""
@@ -92,24 +97,24 @@ def _of_example(write: Callable[[History, Scope], str]) -> Write:
     return write_example
 
 
-def _matter(history: History, scope: Scope) -> str:
+def _matter(history: History, scope: ReportScope) -> str:
     return _quotable(history.item.text, scope)
 
 
-def _outcome(history: History, scope: Scope) -> str:
+def _outcome(history: History, scope: ReportScope) -> str:
     return _quotable(history.item.outcome, scope)
 
 
-def _closing_month(history: History, scope: Scope) -> str:
+def _closing_month(history: History, scope: ReportScope) -> str:
     return month("closed_on").write(history.item, scope)
 
 
-def _revisit_month(history: History, scope: Scope) -> str:
+def _revisit_month(history: History, scope: ReportScope) -> str:
     look = history.in_round(Verb.REVISIT, Verb.RELAPSE)
     return month("taken_on").write(look, scope) if look and look.verb == Verb.REVISIT else ""
 
 
-def _open_example(handed: Sequence[History], scope: Scope) -> History | None:
+def _open_example(handed: Sequence[History], scope: ReportScope) -> History | None:
     """Return the open follow-up to tell, by preference one that failed a second look."""
     quotable = [one for one in handed if one.item.state in OPEN and _matter(one, scope)]
     return min(quotable, key=lambda one: _standing_relapse(one) is None, default=None)
@@ -120,18 +125,18 @@ def _standing_relapse(history: History) -> FollowUpStep | None:
     return step if step and step.verb == Verb.RELAPSE else None
 
 
-def _open_matter(handed: Sequence[History], scope: Scope) -> str:
+def _open_matter(handed: Sequence[History], scope: ReportScope) -> str:
     example = _open_example(handed, scope)
     return _matter(example, scope) if example else ""
 
 
-def _relapse_month(handed: Sequence[History], scope: Scope) -> str:
+def _relapse_month(handed: Sequence[History], scope: ReportScope) -> str:
     example = _open_example(handed, scope)
     look = _standing_relapse(example) if example else None
     return month("taken_on").write(look, scope) if look else ""
 
 
-def _quotable(text: str, scope: Scope) -> str:
+def _quotable(text: str, scope: ReportScope) -> str:
     """Return one short, harmless sentence whole, or nothing. A county quotes no unseen words."""
     words = phrases.sentences(text)
     if scope.town is None or len(words) > MAX_QUOTED_LENGTH or may_expose_someone(words):

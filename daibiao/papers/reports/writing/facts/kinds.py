@@ -18,8 +18,8 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.office.dossier.records import visited_by
 from daibiao.papers.reports.writing.facts import phrases, queries
 from daibiao.papers.reports.writing.facts.details import (
-    Detail,
-    Quoting,
+    QuotingKind,
+    RecordDetail,
     activity_way,
     attendees,
     budget_total,
@@ -53,7 +53,7 @@ from daibiao.papers.reports.writing.facts.details import (
 from daibiao.papers.reports.writing.facts.follow_ups import follow_up_details, mended_from_earlier
 from daibiao.papers.reports.writing.facts.own_columns import own_columns, record_kind_of, rows_of
 from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, Scope
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.writing.stories.sources import INTIMATE_DISPUTES
 from daibiao.papers.reports.writing.stories.story import WHOLE
 from daibiao.records.activities.models.activities import REPORT_MEETING
@@ -77,8 +77,8 @@ class RecordKind:
 
     label: str
     register_slug: str
-    rows: Callable[[Scope], Rows]
-    details: Mapping[str, Detail] = field(default_factory=dict)
+    rows: Callable[[ReportScope], Rows]
+    details: Mapping[str, RecordDetail] = field(default_factory=dict)
     order: tuple[str, ...] = ()
     varied: tuple[str, ...] = ()
     parent: str = "pk"
@@ -90,31 +90,31 @@ class RecordKind:
     identity: tuple[str, ...] = ()
     open_as: tuple[str, ...] = ()
 
-    def subset(self, label: str, rows: Callable[[Scope], Rows]) -> RecordKind:
+    def subset(self, label: str, rows: Callable[[ReportScope], Rows]) -> RecordKind:
         return replace(self, label=label, rows=rows)
 
 
-def figure(code: str, *conditions: Q, **lookups: object) -> Callable[[Scope], Rows]:
+def figure(code: str, *conditions: Q, **lookups: object) -> Callable[[ReportScope], Rows]:
     return lambda scope: queries.counted(code, scope).filter(*conditions, **lookups)
 
 
-def register(slug: str, **lookups: object) -> Callable[[Scope], Rows]:
+def register(slug: str, **lookups: object) -> Callable[[ReportScope], Rows]:
     return lambda scope: queries.confirmed(slug, scope).filter(**lookups)
 
 
-def still(code: str, ended: str) -> Callable[[Scope], Rows]:
+def still(code: str, ended: str) -> Callable[[ReportScope], Rows]:
     return partial(queries.still_open, code, ended)
 
 
-def achievements(kind: RecordKind, label: str, rows: Callable[[Scope], Rows]) -> RecordKind:
+def achievements(kind: RecordKind, label: str, rows: Callable[[ReportScope], Rows]) -> RecordKind:
     return replace(kind, label=label, rows=rows, is_achievement=True)
 
 
-def related(kind: RecordKind, label: str, rows: Callable[[Scope], Rows]) -> RecordKind:
+def related(kind: RecordKind, label: str, rows: Callable[[ReportScope], Rows]) -> RecordKind:
     return replace(kind, label=label, rows=rows, is_related=True)
 
 
-def planned(*words: str) -> Callable[[Scope], Rows]:
+def planned(*words: str) -> Callable[[ReportScope], Rows]:
     return lambda scope: queries.coming_plan_items(scope).filter(content__regex="|".join(words))
 
 
@@ -292,7 +292,7 @@ PLAN_ITEM = RecordKind(
     {
         "content": prose("content"),
         "due": title("due", month_of_plan),
-        "task": Detail("content", planned_task, is_prose=True),
+        "task": RecordDetail("content", planned_task, is_prose=True),
     },
     order=("due",), varied=("content", "due"),
 )  # fmt: skip
@@ -453,7 +453,7 @@ KINDS: dict[str, RecordKind] = {
             "topic": title("event__title", phrases.activity),
             "outcome": prose("outcome", phrases.sentences),
             "organiser": title("organiser"),
-            "way": Detail("kind", activity_way, quoting=Quoting.TITLE),
+            "way": RecordDetail("kind", activity_way, quoting=QuotingKind.TITLE),
             "deputies": head_count("present"),
             "opinions": number("opinions"),
         },
@@ -607,7 +607,7 @@ KINDS: dict[str, RecordKind] = {
         {
             "purpose": prose("purpose", phrases.sentences),
             "passage": prose("passage", phrases.whole_sentence),
-            "topic": Detail(
+            "topic": RecordDetail(
                 "topic", lambda note, _: note.without_withheld(note.topic), is_prose=True
             ),
             "aim": prose("purpose", phrases.aim),

@@ -16,8 +16,8 @@ from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.models import RecordNote, StatedFact, towns_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.queries import statements
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts, Record
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.writing.stories.story import COLUMNS, confirm_part, mark_read, set_parts
 
 
@@ -74,12 +74,12 @@ def save_note(*, note: RecordNote, by: Author) -> None:
 
 
 @transaction.atomic
-def confirm_stories(*, chips: Iterable[Chip], facts: Facts, by: Author) -> None:
+def confirm_stories(*, chips: Iterable[Chip], facts: ReportFacts, by: Author) -> None:
     """Confirm the stories and other texts that these chips quote truly, for later papers too."""
     town = facts.scope.place.pk
     changed: dict[tuple[str, int], RecordNote] = {}
 
-    def note_on(record: Record) -> RecordNote:
+    def note_on(record: CitableRecord) -> RecordNote:
         slug, key = record.address
         if (slug, key) not in changed:
             stored = RecordNote.objects.filter(township=town, book=slug, row=key).first()
@@ -98,7 +98,7 @@ def confirm_stories(*, chips: Iterable[Chip], facts: Facts, by: Author) -> None:
 
 
 @transaction.atomic
-def state_facts(*, scope: Scope, values: Mapping[str, str], by: Author) -> list[str]:
+def state_facts(*, scope: ReportScope, values: Mapping[str, str], by: Author) -> list[str]:
     """Store values by code; an empty one takes its statement back. Return the codes that changed.
 
     Raises NotAllowed, ValidationError.
@@ -123,7 +123,7 @@ def state_facts(*, scope: Scope, values: Mapping[str, str], by: Author) -> list[
     return changed
 
 
-def last_years_answers(scope: Scope) -> dict[str, str]:
+def last_years_answers(scope: ReportScope) -> dict[str, str]:
     """Return the answers to the yearly questions of the year before, by code."""
     stated = StatedFact.objects.filter(township=scope.town, year=scope.year - 1)
     return dict(stated.filter(code__startswith="year.").values_list("code", "value"))

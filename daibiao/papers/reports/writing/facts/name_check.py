@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.stories.hints import SOMEBODY
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.prose.introduced_names import named_residents
@@ -38,7 +38,7 @@ _CHECKED = (
 )  # fmt: skip
 
 
-def unrecorded_names(draft: Draft, facts: Facts, end: int) -> Iterator[Finding]:
+def unrecorded_names(draft: Draft, facts: ReportFacts, end: int) -> Iterator[Finding]:
     """Yield a finding for each name before the offset `end` that a kept register does not hold."""
     for check in _CHECKED:
         for match in re.finditer(check.phrase, draft.text[:end]):
@@ -47,7 +47,7 @@ def unrecorded_names(draft: Draft, facts: Facts, end: int) -> Iterator[Finding]:
                 yield from _unrecorded(check, match, facts)
 
 
-def resident_names(draft: Draft, facts: Facts) -> Iterator[Finding]:
+def resident_names(draft: Draft, facts: ReportFacts) -> Iterator[Finding]:
     """Yield a finding for each name that follows 村民 or the like."""
     if not named_residents(draft.text):
         return
@@ -58,7 +58,7 @@ def resident_names(draft: Draft, facts: Facts) -> Iterator[Finding]:
         )
 
 
-def _unrecorded(check: NameList, match: re.Match[str], facts: Facts) -> Iterator[Finding]:
+def _unrecorded(check: NameList, match: re.Match[str], facts: ReportFacts) -> Iterator[Finding]:
     recorded = {*facts.rows(check.kind).values_list(check.column, flat=True)}
     if not recorded or "" in recorded:
         return

@@ -16,8 +16,8 @@ from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts import queries
-from daibiao.papers.reports.writing.facts.details import Detail, event_day, value_at
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, Scope
+from daibiao.papers.reports.writing.facts.details import RecordDetail, event_day, value_at
+from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.records.catalogue import BY_SLUG
 
 NAME, PHONE = "name", "phone"
@@ -31,7 +31,7 @@ _MORE_LABELS = {
     "category": ("代表构成",),
     "address": ("详细地址",),
 }
-Write = Callable[[Any, Scope], str]
+Write = Callable[[Any, ReportScope], str]
 
 
 @dataclass(frozen=True)
@@ -44,8 +44,8 @@ class OwnColumn:
     is_restricted: bool = False
 
     @property
-    def detail(self) -> Detail:
-        return Detail("", self.write, is_person=self.is_person)
+    def detail(self) -> RecordDetail:
+        return RecordDetail("", self.write, is_person=self.is_person)
 
 
 def record_kind_of(kind: SubjectKind) -> str:
@@ -53,7 +53,7 @@ def record_kind_of(kind: SubjectKind) -> str:
     return f"own_{kind}"
 
 
-def rows_of(kind: SubjectKind, scope: Scope) -> queries.Rows:
+def rows_of(kind: SubjectKind, scope: ReportScope) -> queries.Rows:
     return SUBJECT_MODELS[kind]._default_manager.filter(township__in=scope.towns)
 
 
@@ -81,7 +81,7 @@ def _register_columns(kind: SubjectKind) -> Iterator[tuple[str, OwnColumn]]:
             yield name, OwnColumn(labels, write, column.kind in _NAMES_PEOPLE, column.restricted)
 
 
-def _register_row(kind: SubjectKind, row: Any, scope: Scope) -> Any:
+def _register_row(kind: SubjectKind, row: Any, scope: ReportScope) -> Any:
     """Return the row as its register had it on the cut-off day; for a deputy, the seat."""
     if "as_registered" not in vars(row):
         is_deputy = kind is SubjectKind.DEPUTY
@@ -91,7 +91,7 @@ def _register_row(kind: SubjectKind, row: Any, scope: Scope) -> Any:
     return vars(row)["as_registered"]
 
 
-def _write_column(kind: SubjectKind, column: Column, row: Any, scope: Scope) -> str:
+def _write_column(kind: SubjectKind, column: Column, row: Any, scope: ReportScope) -> str:
     if column.field == "person__name":
         return str(row.name)
     registered = _register_row(kind, row, scope)
@@ -117,37 +117,37 @@ def _words(column: Column, value: Any) -> str:
     return column.label(value)
 
 
-def only_offered_columns(scope: Scope) -> frozenset[str]:
+def only_offered_columns(scope: ReportScope) -> frozenset[str]:
     """Return the columns that no heading settles: a village is only a guess at a district."""
     has_districts = District.objects.filter(township__in=scope.towns).exists()
     return frozenset() if has_districts else frozenset({"district"})
 
 
-def _district(person: Any, scope: Scope) -> str:
+def _district(person: Any, scope: ReportScope) -> str:
     """A roster without districts has its 选区 as the village."""
     seat = _register_row(SubjectKind.DEPUTY, person, scope)
     return str((seat and seat.district) or person.village or "")
 
 
-def _birth_part(index: int, person: Any, _: Scope) -> str:
+def _birth_part(index: int, person: Any, _: ReportScope) -> str:
     return "".join(str(int(part)) for part in person.birth.split("-")[index : index + 1] if part)
 
 
-def _reports(person: Any, scope: Scope) -> queries.Rows:
+def _reports(person: Any, scope: ReportScope) -> queries.Rows:
     return queries.counted("deputy_reports.reports", scope).filter(deputy=person)
 
 
-def _report_days(person: Any, scope: Scope) -> str:
+def _report_days(person: Any, scope: ReportScope) -> str:
     write = event_day(with_year=True).write
     return "、".join(filter(None, (write(one, scope) for one in _reports(person, scope))))
 
 
-def _report_sum(field: str, person: Any, scope: Scope) -> str:
+def _report_sum(field: str, person: Any, scope: ReportScope) -> str:
     numbers = [*_reports(person, scope).values_list(field, flat=True)]
     return str(sum(numbers)) if numbers and None not in numbers else ""
 
 
-def _suggestion_titles(person: Any, scope: Scope) -> str:
+def _suggestion_titles(person: Any, scope: ReportScope) -> str:
     led = queries.counted("suggestions.received", scope).filter(lead=person).order_by("pk")
     return "；".join(led.values_list("title", flat=True))
 

@@ -16,7 +16,7 @@ from daibiao.lib.periods import Period
 from daibiao.office.dossier.coverage import Way, reached
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, StatedFact
 from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, Scope
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import CHAIR
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.plan_matching import match_register
@@ -34,11 +34,11 @@ from daibiao.text.prose.segmentation import SENTENCE
 Rows = QuerySet[Any]
 
 
-def counted(code: str, scope: Scope) -> Rows:
+def counted(code: str, scope: ReportScope) -> Rows:
     return require_figure(code).rows(scope.towns, scope.period)
 
 
-def confirmed(slug: str, scope: Scope) -> Rows:
+def confirmed(slug: str, scope: ReportScope) -> Rows:
     return register_source(BY_SLUG[slug]).rows(scope.towns, scope.period)
 
 
@@ -47,26 +47,26 @@ def took_part(person: int) -> Q:
     return Q(event__in=present.values("event"))
 
 
-def late_replies(scope: Scope) -> Rows:
+def late_replies(scope: ReportScope) -> Rows:
     on_time = counted("suggestions.on_time", scope).values("pk")
     return counted("suggestions.due_replied", scope).exclude(pk__in=on_time)
 
 
-def after_cut_off(column: str, scope: Scope) -> Q:
+def after_cut_off(column: str, scope: ReportScope) -> Q:
     """What happened between the end of the counting and the day of the speech."""
     return Q(**{f"{column}__gt": scope.cut_off, f"{column}__lte": scope.speech_day})
 
 
-def still_open(code: str, ended: str, scope: Scope) -> Rows:
+def still_open(code: str, ended: str, scope: ReportScope) -> Rows:
     """The rows of a figure whose column `ended` has got no day by the day of the speech."""
     return counted(code, scope).exclude(after_cut_off(ended, scope))
 
 
-def lately_finished_projects(scope: Scope) -> Rows:
+def lately_finished_projects(scope: ReportScope) -> Rows:
     return counted("livelihood.chosen", scope).filter(after_cut_off("completed_on", scope))
 
 
-def unfinished_projects(scope: Scope) -> Rows:
+def unfinished_projects(scope: ReportScope) -> Rows:
     """An empty date means "unfinished" only beside a progress, or where others have a date."""
     done = counted("livelihood.completed", scope)
     rest = still_open("livelihood.chosen", "completed_on", scope).exclude(pk__in=done.values("pk"))
@@ -78,20 +78,20 @@ def unfinished_projects(scope: Scope) -> Rows:
     )
 
 
-def changed_projects(scope: Scope) -> Rows:
+def changed_projects(scope: ReportScope) -> Rows:
     day = scope.speech_day
     is_changed = Q(dropped_on__lte=day) | Q(replaced_on__lte=day) | Q(carried_on__lte=day)
     return counted("livelihood.chosen", scope).filter(is_changed)
 
 
-def awaiting_feedback(scope: Scope) -> Rows:
+def awaiting_feedback(scope: ReportScope) -> Rows:
     """Nothing where the office never notes feedback: unknown is not "none"."""
     done = counted("special_reports.followed_up", scope)
     rest = still_open("special_reports.heard", "followed_up_on", scope).filter(opinions__gt=0)
     return rest.exclude(pk__in=done.values("pk")) if done.exists() else rest.none()
 
 
-def missed_plan_items(scope: Scope) -> Rows:
+def missed_plan_items(scope: ReportScope) -> Rows:
     was_open = Q(state=PlanState.OPEN) | Q(done_on__gt=scope.cut_off)
     items = counted("plan.items", scope).filter(was_open, group=None, home=None)
     running_month = f"{scope.cut_off + timedelta(days=1):%Y-%m}"
@@ -107,7 +107,7 @@ def _may_have_been_held(item: PlanItem) -> bool:
     return bool(slug and candidate_rows(item, [BY_SLUG[slug]]))
 
 
-def coming_plan_items(scope: Scope) -> Rows:
+def coming_plan_items(scope: ReportScope) -> Rows:
     """Next year's plan; for a paper on part of a year, the rest of this year's."""
     items = (
         PlanItem.objects.counted()
@@ -126,7 +126,7 @@ def coming_plan_items(scope: Scope) -> Rows:
     return items.exclude(Exists(same.filter(due__lt=OuterRef("due"))))
 
 
-def unreached_villages(scope: Scope) -> Rows:
+def unreached_villages(scope: ReportScope) -> Rows:
     """As on the dossiers' page; nothing unless visits are kept, each with its village."""
     visits = confirmed("visits", scope)
     if scope.town is None or not visits.exists() or visits.filter(village=None).exists():
@@ -137,7 +137,7 @@ def unreached_villages(scope: Scope) -> Rows:
     )
 
 
-def villages_without_home(scope: Scope) -> Rows:
+def villages_without_home(scope: ReportScope) -> Rows:
     """Nothing unless the homes are kept, each village's with its village."""
     homes = counted("homes.built", scope).exclude(level="township").exclude(level="industry")
     if not homes.exists() or homes.filter(village=None).exists():
@@ -150,7 +150,7 @@ def villages_without_home(scope: Scope) -> Rows:
     return villages.exclude(pk__in=served.exclude(standing=Standing.VOID).values("village"))
 
 
-def on_inspected_field(code: str, day: str, scope: Scope) -> Rows:
+def on_inspected_field(code: str, day: str, scope: ReportScope) -> Rows:
     """The rows of a figure in the field of the paper's inspection, up to the day of it."""
     inspections = confirmed("inspections", scope).filter(pk=scope.row or 0)
     found = inspections.values_list("event__title", "event__held_on").first()
@@ -168,7 +168,7 @@ def on_inspected_field(code: str, day: str, scope: Scope) -> Rows:
     )
 
 
-def heard_at_reception(scope: Scope) -> Rows:
+def heard_at_reception(scope: ReportScope) -> Rows:
     """The opinions taken in the home, and on the day, of the paper's reception day.
 
     One that came by another channel, such as a scanned code, was not heard there.
@@ -185,16 +185,16 @@ def _first(rows: Rows) -> Rows:
     return rows.filter(pk__in=[*rows.values_list("pk", flat=True)[:1]])
 
 
-def coming_session(scope: Scope) -> Rows:
+def coming_session(scope: ReportScope) -> Rows:
     """The session that hears the report: the first one from the cut-off day on."""
     return _first(scope.coming_sessions)
 
 
-def last_session(scope: Scope) -> Rows:
+def last_session(scope: ReportScope) -> Rows:
     return _first(confirmed("sessions", scope).order_by("-event__held_on"))
 
 
-def following_session(session: Any, scope: Scope) -> str:
+def following_session(session: Any, scope: ReportScope) -> str:
     """Return the name of the session after this one; a general election starts a new term."""
     term, number = session_numbers(session.event.title)
     term = term or current_term(scope).values_list("number", flat=True).first() or 0
@@ -204,13 +204,13 @@ def following_session(session: Any, scope: Scope) -> str:
         return ""
     if _is_later_session_in_news((term, number), scope):
         return ""
-    since = Scope(scope.place, Period(session.event.held_on, scope.period.last))
+    since = ReportScope(scope.place, Period(session.event.held_on, scope.period.last))
     is_new_term = counted("elections.elected", since).exists()
     term, number = (term + 1, 1) if is_new_term else (term, number + 1)
     return full_session_name(term, number)
 
 
-def _is_later_session_in_news(last: tuple[int, int], scope: Scope) -> bool:
+def _is_later_session_in_news(last: tuple[int, int], scope: ReportScope) -> bool:
     """A news item that is not recorded yet may tell of a session after the `last` recorded one."""
     items = RecordNote.objects.filter(township__in=scope.towns, book=UNSORTED_NEWS)
     texts = items.filter(material__contains="届").values_list("material", flat=True)
@@ -223,7 +223,7 @@ def opens_term(title: str) -> str:
     return title if session_numbers(title)[1] == 1 else ""
 
 
-def late_first_event(scope: Scope) -> Rows:
+def late_first_event(scope: ReportScope) -> Rows:
     """The first recorded event, where the records begin in a later year than the period."""
     events = Event.objects.counted().filter(
         township__in=scope.towns, held_on__range=(scope.period.first, scope.cut_off)
@@ -234,38 +234,38 @@ def late_first_event(scope: Scope) -> Rows:
     return first.filter(held_on__year__gt=due.year)
 
 
-def current_term(scope: Scope) -> Rows:
+def current_term(scope: ReportScope) -> Rows:
     terms = Term.objects.filter(township__in=scope.towns, level=Level.TOWNSHIP)
     return _first(terms.exclude(began_on__gt=scope.cut_off).order_by("-number"))
 
 
-def chair_in_office(scope: Scope) -> Rows:
+def chair_in_office(scope: ReportScope) -> Rows:
     holders = office_holders(scope.town, scope.cut_off) if scope.town else Tenure.objects.none()
     return _first(holders.filter(Q(post__regex=CHAIR) | Q(post="主席")).order_by("-pk"))
 
 
-def budget(scope: Scope) -> Rows:
+def budget(scope: ReportScope) -> Rows:
     """The line that stands for the year's spending: the stated total, or else the first."""
     lines = confirmed("fiscal-lines", scope).filter(year=scope.year, side=Side.SPENDING)
     totals = [line.pk for line in lines if line.is_total]
     return _first(lines.filter(pk__in=totals) if totals else lines)
 
 
-def elected_chair(scope: Scope) -> Rows:
+def elected_chair(scope: ReportScope) -> Rows:
     elected = ElectionResult.objects.filter(
         Q(post__regex=CHAIR) | Q(post="主席"), session__in=confirmed("sessions", scope)
     )
     return _first(elected.order_by(F("session__event__held_on").desc()))
 
 
-def listed_chair(scope: Scope) -> Rows:
+def listed_chair(scope: ReportScope) -> Rows:
     """The one deputy whom the roster calls chairperson; nobody if it calls several so."""
     chairs = counted("deputies.township", scope).filter(person__post__regex=CHAIR)
     chairs = chairs.exclude(person__post__contains="原人大").exclude(person__post__startswith="原")
     return chairs if chairs.count() == 1 else chairs.none()
 
 
-def notes(scope: Scope) -> Rows:
+def notes(scope: ReportScope) -> Rows:
     """The clerk's notes on records that count in the period."""
     town_notes = RecordNote.objects.filter(township__in=scope.towns)
     valid = Q(pk__in=[])
@@ -280,13 +280,13 @@ def notes(scope: Scope) -> Rows:
     return town_notes.filter(valid)
 
 
-def news_stories(scope: Scope) -> Rows:
+def news_stories(scope: ReportScope) -> Rows:
     """The bulletins that tell a story without an event."""
     stories = RecordNote.objects.filter(township__in=scope.towns, book="bulletins").exclude(part="")
     return confirmed("bulletins", scope).filter(pk__in=stories.values("row"))
 
 
-def statements(scope: Scope) -> Rows:
+def statements(scope: ReportScope) -> Rows:
     """What was stated for the period. The yearly answers also hold for a part of it or a term."""
     stated = StatedFact.objects.filter(township=scope.town, year=scope.year, first=None)
     if scope.register_slug:

@@ -10,8 +10,8 @@ from daibiao.core.audit.queries import READING_VERBS
 from daibiao.core.audit.versions import Versions, versions
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.models import FactSheet, Meaning, RecordNote, Report
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.facts.typed_values import TYPED, stated_rows, typed_facts
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
@@ -26,22 +26,22 @@ _STANDALONE_REGISTERS = (
 _STANDALONE = frozenset(
     {Event._meta.label, *(BY_SLUG[slug].model._meta.label for slug in _STANDALONE_REGISTERS)}
 )
-_kept: LruCache[Facts] = LruCache(MAX_KEPT)
+_kept: LruCache[ReportFacts] = LruCache(MAX_KEPT)
 
 
-def recent_facts(scope: Scope) -> Facts:
+def recent_facts(scope: ReportScope) -> ReportFacts:
     """Return the facts of a scope, loaded again only if something but a paper has changed."""
     log = versions([scope.town.pk] if scope.town else None)
     if log is None:
-        return Facts(scope)
+        return ReportFacts(scope)
     records = log.of({write.table for write in log.writes} - _PAPERS)
     # A decision on a report may write these too, under the report's entry in the log.
     notes, stated = RecordNote.objects.filter(township__in=scope.towns), stated_rows(scope)
     totals = [row for row in stated if not row[0].startswith(TYPED)]
     unchanged = (scope, timezone.localdate(), repr([*notes.values_list()]), repr(totals))
 
-    def load() -> Facts:
-        facts = Facts(scope)
+    def load() -> ReportFacts:
+        facts = ReportFacts(scope)
         for version, has_changes in _before_record_writes(log):
             if (earlier := _kept.find((*unchanged, version))) and (worded := earlier.worded):
                 # The index goes by a fact's words, so it outlives a change; the lines do not.

@@ -37,7 +37,7 @@ MAX_CUT_OFF_SHIFT = timedelta(days=31)
 
 
 @dataclass(frozen=True)
-class Scope:
+class ReportScope:
     """`register_slug` and `row` narrow it to one event, group or home, or to a DEPUTY's person."""
 
     place: Township | County
@@ -47,11 +47,11 @@ class Scope:
     signed_on: date | None = None
 
     @classmethod
-    def of_report(cls, report: Report) -> Scope:
+    def of_report(cls, report: Report) -> ReportScope:
         return cls(report.place, Period(report.first, report.last), report.book, report.row)
 
     @classmethod
-    def of_edition(cls, edition: Edition) -> Scope:
+    def of_edition(cls, edition: Edition) -> ReportScope:
         """The scope of a signed text, which work finished on a later day does not contradict."""
         signed_on = timezone.localdate(edition.signed_at)
         return replace(cls.of_report(edition.report), signed_on=signed_on)

@@ -8,7 +8,7 @@ from rapidfuzz import fuzz
 
 from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import Facts, Record
+from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
 
 MIN_ALIKE_RATIO = 55
 MIN_FUZZY_LENGTH = 5
@@ -16,8 +16,8 @@ _VILLAGE = re.compile(".{2}(?:村|社区)")
 
 
 def most_varied(
-    records: Iterable[Record], facts: Facts, chosen: Iterable[Record] = ()
-) -> Iterator[Record]:
+    records: Iterable[CitableRecord], facts: ReportFacts, chosen: Iterable[CitableRecord] = ()
+) -> Iterator[CitableRecord]:
     """Yield the records, each the least like those before it; ties keep the given order."""
     likeness = dict.fromkeys(records, 0)
     latest = list(chosen)
@@ -31,8 +31,11 @@ def most_varied(
 
 
 def rank_by_story(
-    records: Sequence[Record], facts: Facts, chosen: Sequence[Record], problems: Sequence[str]
-) -> Iterator[Record]:
+    records: Sequence[CitableRecord],
+    facts: ReportFacts,
+    chosen: Sequence[CitableRecord],
+    problems: Sequence[str],
+) -> Iterator[CitableRecord]:
     """Yield the records as `most_varied` does, but those with fuller stories first.
 
     One that tells the same story as an earlier one, or one of the `problems`, is left out.
@@ -48,7 +51,7 @@ def rank_by_story(
                 yield record
 
 
-def _fullness(record: Record, facts: Facts) -> int:
+def _fullness(record: CitableRecord, facts: ReportFacts) -> int:
     """Weigh what can be quoted: a problem says more than a result, and confirmed words most.
 
     A source whose follow-ups were handed over has more to tell than any story.
@@ -68,7 +71,7 @@ def _fullness(record: Record, facts: Facts) -> int:
     return 3 if facts.story(record).proposed else 4
 
 
-def _likeness(first: Record, second: Record, facts: Facts) -> int:
+def _likeness(first: CitableRecord, second: CitableRecord, facts: ReportFacts) -> int:
     """The kind's first detail weighs most; in a county's paper the town weighs more still."""
     kind = KINDS[first.kind]
     by_town = ("town",) if facts.scope.town is None and "town" in kind.details else ()
@@ -86,7 +89,7 @@ def _is_alike(first: str, second: str) -> bool:
     return fuzz.ratio(_VILLAGE.sub("", first), _VILLAGE.sub("", second)) >= MIN_ALIKE_RATIO
 
 
-def day_of(record: Record) -> date:
+def day_of(record: CitableRecord) -> date:
     """Return the day by which cases are ordered; undated ones come last."""
     detail = KINDS[record.kind].details.get("month")
     return (value_at(record.row, detail.path) if detail else None) or date.max

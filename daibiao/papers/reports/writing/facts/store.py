@@ -25,16 +25,20 @@ from daibiao.papers.reports.drafts.draft import Chip, chip
 from daibiao.papers.reports.models import RecordNote, StatedFact
 from daibiao.papers.reports.reader.town_names import load_place_names
 from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
-from daibiao.papers.reports.writing.facts.details import Detail, Quoting
+from daibiao.papers.reports.writing.facts.details import QuotingKind, RecordDetail
 from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, Scope
+from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.facts.typed_values import TypedFacts, stated_rows, typed_facts
 from daibiao.papers.reports.writing.stories.achievements import is_only_answered, is_shown_done
-from daibiao.papers.reports.writing.stories.hints import Hint, HintKind, hints_in
-from daibiao.papers.reports.writing.stories.repeats import Repeats
-from daibiao.papers.reports.writing.stories.sources import Source, is_result_in_doubt, sources_of
+from daibiao.papers.reports.writing.stories.hints import HintKind, PrivacyHint, hints_in
+from daibiao.papers.reports.writing.stories.repeats import RepeatFinder
+from daibiao.papers.reports.writing.stories.sources import (
+    StorySource,
+    is_result_in_doubt,
+    sources_of,
+)
 from daibiao.papers.reports.writing.stories.story import (
     MATTERS,
     WHOLE,
@@ -69,7 +73,7 @@ FIRST_MONTHS = timedelta(days=120)
 
 
 @dataclass(frozen=True)
-class Record:
+class CitableRecord:
     """A row as a member of a kind."""
 
     kind: str
@@ -92,7 +96,7 @@ def valid_citation(code: str) -> Citation | None:
     return citation if citation.detail in {COUNT, *KINDS[citation.kind].details} else None
 
 
-def detail_of(code: str) -> Detail | None:
+def detail_of(code: str) -> RecordDetail | None:
     """Return the detail that a chip quotes; None for a figure or a count of records."""
     citation = valid_citation(code)
     return KINDS[citation.kind].details.get(citation.detail) if citation else None
@@ -110,16 +114,16 @@ def is_prose(code: str) -> bool:
     return detail is not None and detail.is_prose
 
 
-def quoting_of(code: str) -> Quoting:
+def quoting_of(code: str) -> QuotingKind:
     """Return what kind of words a chip has; a figure or a count of records is a value."""
     detail = detail_of(code)
-    return detail.quoting if detail else Quoting.VALUE
+    return detail.quoting if detail else QuotingKind.VALUE
 
 
-class Facts:
+class ReportFacts:
     """It does not notice later changes to the registers; `recent_facts` gives a current one."""
 
-    def __init__(self, scope: Scope, *, only_confirmed: bool = False) -> None:
+    def __init__(self, scope: ReportScope, *, only_confirmed: bool = False) -> None:
         self.only_confirmed = only_confirmed
         self.scope = replace(scope)  # without what the given one has cached
         self._counts: Counts = {}
@@ -127,13 +131,13 @@ class Facts:
         self.derived: dict[str, Any] = {}  # what higher layers have built from these facts
         self.worded: Any = None  # what of that still holds after records were only added
         self._rows: dict[str, Rows] = {}
-        self._candidates: dict[str, list[Record]] = {}
-        self._cited: dict[tuple[str, int], Record | None] = {}
-        self._words: dict[tuple[Record, str], str] = {}
-        self.withheld: dict[Record, list[str]] = {}  # details that were left out for a name
+        self._candidates: dict[str, list[CitableRecord]] = {}
+        self._cited: dict[tuple[str, int], CitableRecord | None] = {}
+        self._words: dict[tuple[CitableRecord, str], str] = {}
+        self.withheld: dict[CitableRecord, list[str]] = {}  # details that were left out for a name
         self._fields: dict[str, str] = {}
-        self._stories: dict[Record, Story] = {}
-        self._done: dict[Record, bool] = {}
+        self._stories: dict[CitableRecord, Story] = {}
+        self._done: dict[CitableRecord, bool] = {}
         self._open: dict[tuple[str, ...], set[tuple[str, ...]]] = {}
 
     @cached_property
@@ -158,10 +162,10 @@ class Facts:
         return frozenset(text for pair in texts for text in pair) - {"", NO_SUMMARY}
 
     @cached_property
-    def confidential(self) -> Repeats:
-        return Repeats(self.confidential_texts)
+    def confidential(self) -> RepeatFinder:
+        return RepeatFinder(self.confidential_texts)
 
-    def is_confidential(self, record: Record, text: str) -> bool:
+    def is_confidential(self, record: CitableRecord, text: str) -> bool:
         """Whether a text of the record is a copy of a confidential opinion's words.
 
         An opinion of somebody else who said the same is no copy.
@@ -247,7 +251,7 @@ class Facts:
         """Whether more was done than is recorded, and the clerk has not said the total."""
         return self.assessed(code).has_gap(Cause.PARTLY_RECORDED)
 
-    def is_news(self, record: Record) -> bool:
+    def is_news(self, record: CitableRecord) -> bool:
         """Whether a town's report tells the event by its topic or passage, not by its title."""
         event = getattr(record.row, "event", None)
         if event is None or self.scope.town is None or self.scope.register_slug:
@@ -256,19 +260,19 @@ class Facts:
             event.is_from_news or self.passage_of(record) or self.cite_note(record, "topic")
         )
 
-    def cite_note(self, record: Record, detail: str) -> Chip | None:
+    def cite_note(self, record: CitableRecord, detail: str) -> Chip | None:
         """Return a detail of the note on a record."""
         note = self.notes.get(record.address)
-        return self.cite(Record(NOTE, note), detail) if note else None
+        return self.cite(CitableRecord(NOTE, note), detail) if note else None
 
-    def passage_of(self, record: Record) -> Chip | None:
+    def passage_of(self, record: CitableRecord) -> Chip | None:
         """A passage names no year, so a review of several years cannot use it."""
         note = self.notes.get(record.address)
         if note is None or not note.passage or self.scope.is_several_years:
             return None
         if not note.passage_for(getattr(record.row, "event", None)):
             return None
-        return self.cite(Record(NOTE, note), "passage")
+        return self.cite(CitableRecord(NOTE, note), "passage")
 
     @cached_property
     def villages(self) -> list[str]:
@@ -291,7 +295,7 @@ class Facts:
             | dict.fromkeys(sorted(named.deputies), "person")
         )
 
-    def hints_in(self, text: str) -> list[Hint]:
+    def hints_in(self, text: str) -> list[PrivacyHint]:
         people = self.residents.people
         known = {*self.public_names, *people.places, *people.shown_words}
         return hints_in(text, self.residents.recorded(text), known)
@@ -390,7 +394,7 @@ class Facts:
         rows = rows.select_related(*links) if links else rows
         return rows.prefetch_related(*kind.prefetched).order_by(*order, "pk")
 
-    def candidates(self, name: str) -> list[Record]:
+    def candidates(self, name: str) -> list[CitableRecord]:
         """Return the weightiest records of a kind, and all that the clerk has a note on."""
         if name not in self._candidates:
             is_read = KINDS[name].is_achievement and self.scope.town is not None
@@ -402,40 +406,40 @@ class Facts:
             self._candidates[name] = records
         return self._candidates[name]
 
-    def first_records(self, name: str, limit: int) -> list[Record]:
+    def first_records(self, name: str, limit: int) -> list[CitableRecord]:
         """Return so many of the weightiest records of a kind, and all that have a note."""
         kind, rows = KINDS[name], self.rows(name)[:limit]
         if noted := [row for slug, row in self.notes if slug == kind.register_slug]:
             is_noted = Q(**{f"{kind.parent}__in": noted})
             rows = self.rows(name).filter(Q(pk__in=rows.values("pk")) | is_noted)
-        return [Record(name, row) for row in dict.fromkeys(rows)]
+        return [CitableRecord(name, row) for row in dict.fromkeys(rows)]
 
     def total(self, name: str) -> int:
         found = len(self.candidates(name))
         return found if found < MAX_CANDIDATES else self.rows(name).count()
 
-    def is_starred(self, record: Record) -> bool:
+    def is_starred(self, record: CitableRecord) -> bool:
         """Whether the paper must tell the record. A deputy's own choice replaces the stars."""
         if self.scope.register_slug == DEPUTY and self.has_chosen_cases:
             return self.case_key(record) in self.answer(self.scope.choice_code).split()
         note = self.notes.get(record.address)
         return note is not None and note.is_starred
 
-    def has_follow_ups(self, record: Record) -> bool:
+    def has_follow_ups(self, record: CitableRecord) -> bool:
         """Whether the record is the source of something that was handed over in the period."""
         return "handed" in KINDS[record.kind].details and bool(self.words(record, "handed"))
 
-    def case_key(self, record: Record) -> str:
+    def case_key(self, record: CitableRecord) -> str:
         """Return a name for the record that stays the same when its town joins a county."""
         slug, key = record.address
         return f"{slug}:{key - self.scope.key_origin}"
 
-    def is_shown_done(self, record: Record) -> bool:
+    def is_shown_done(self, record: CitableRecord) -> bool:
         if record not in self._done:
             self._done[record] = is_shown_done(record.row, self.scope.cut_off)
         return self._done[record]
 
-    def may_tell(self, record: Record) -> bool:
+    def may_tell(self, record: CitableRecord) -> bool:
         """Whether the program may take the record as a case by itself."""
         if self.is_starred(record):
             return True
@@ -450,7 +454,7 @@ class Facts:
             return True
         return record.address in self.notes and bool(self.story(record).confirmed["result"])
 
-    def identity(self, record: Record) -> tuple[str, ...]:
+    def identity(self, record: CitableRecord) -> tuple[str, ...]:
         """Return the words that records of one matter share; nothing if they are not known."""
         words = tuple(self.words(record, detail) for detail in KINDS[record.kind].identity)
         if not (words and words[0]):
@@ -458,14 +462,14 @@ class Facts:
         is_of_county = self.scope.town is None and "town" in KINDS[record.kind].details
         return (*words, self.words(record, "town")) if is_of_county else words
 
-    def _is_open_again(self, record: Record) -> bool:
+    def _is_open_again(self, record: CitableRecord) -> bool:
         kinds = KINDS[record.kind].open_as
         if kinds not in self._open:
             still_open = (other for kind in kinds for other in self.candidates(kind))
             self._open[kinds] = {*filter(None, map(self.identity, still_open))}
         return bool(self._open[kinds]) and self.identity(record) in self._open[kinds]
 
-    def field_of(self, record: Record) -> str:
+    def field_of(self, record: CitableRecord) -> str:
         """Return the field (roads, water) that a record has, or else that its title names."""
         kind = KINDS[record.kind]
         if not kind.field_detail:
@@ -477,7 +481,7 @@ class Facts:
             self._fields[title] = propose_topic(title, self.villages) or ""
         return self._fields[title]
 
-    def story(self, record: Record) -> Story:
+    def story(self, record: CitableRecord) -> Story:
         """Return what a paper may tell of a record: confirmed words, and some short cells."""
         if record not in self._stories:
             row = None if record.kind == NOTE else record.row
@@ -485,21 +489,21 @@ class Facts:
             self._stories[record] = self.tellable(record, self.in_own_voice(record, story))
         return self._stories[record]
 
-    def sources(self, record: Record) -> list[Source]:
+    def sources(self, record: CitableRecord) -> list[StorySource]:
         """Return the record's own texts from which a case may be taken."""
         sources = sources_of(record.row, self.scope.cut_off)
         return [source for source in sources if not self.is_confidential(record, source.text)]
 
-    def offered_story(self, record: Record) -> Story:
+    def offered_story(self, record: CitableRecord) -> Story:
         """Return the story with all that may be proposed for it, confirmed or not."""
         story = story_of(record.row, self.notes.get(record.address), self.scope.cut_off)
         return self._without_confidential(record, story)
 
-    def _without_confidential(self, record: Record, story: Story) -> Story:
+    def _without_confidential(self, record: CitableRecord, story: Story) -> Story:
         copied = [part for part, text in story.parts.items() if self.is_confidential(record, text)]
         return story.without(copied)
 
-    def in_own_voice(self, record: Record, story: Story) -> Story:
+    def in_own_voice(self, record: CitableRecord, story: Story) -> Story:
         """A matter's whole sentence is its case, and a deputy (我) has another than the office."""
         if record.address[0] not in MATTERS:
             return story
@@ -509,7 +513,7 @@ class Facts:
             return story.with_whole(self.answer(self.scope.sentence_code(self.case_key(record))))
         return story
 
-    def tellable(self, record: Record, story: Story) -> Story:
+    def tellable(self, record: CitableRecord, story: Story) -> Story:
         """Return a story without the parts that no paper may tell as they are."""
         story = self._without_confidential(record, story)
         if is_result_in_doubt(record.row, self.scope.cut_off):
@@ -526,7 +530,7 @@ class Facts:
             return story.confirmed
         return story.without([part for part, text in unseen.items() if speaks_in_person(text)])
 
-    def _takes_unseen_words(self, record: Record) -> bool:
+    def _takes_unseen_words(self, record: CitableRecord) -> bool:
         """A county's paper gets only what its towns have confirmed."""
         if self.only_confirmed or self.scope.town is None:
             return False
@@ -536,12 +540,12 @@ class Facts:
             return True
         return not self.has_chosen_cases and self.is_shown_done(record)
 
-    def assume_story(self, record: Record, story: Story) -> None:
+    def assume_story(self, record: CitableRecord, story: Story) -> None:
         """Let the record be told with this story, to show a sentence before it is saved."""
         self._stories[record] = story
         self._words = {key: words for key, words in self._words.items() if key[0] != record}
 
-    def unconfirmed_parts(self, chips: Iterable[Chip]) -> list[tuple[Record, str]]:
+    def unconfirmed_parts(self, chips: Iterable[Chip]) -> list[tuple[CitableRecord, str]]:
         """Return the records and parts of the stories that the chips quote unconfirmed."""
         citations = filter(None, (valid_citation(chip.code) for chip in chips))
         return [
@@ -553,7 +557,7 @@ class Facts:
             if part in self.story(record).proposed
         ]
 
-    def unread_pieces(self, chips: Iterable[Chip]) -> list[tuple[Record, str]]:
+    def unread_pieces(self, chips: Iterable[Chip]) -> list[tuple[CitableRecord, str]]:
         """Return the records and details whose running text the chips quote, and nobody has read.
 
         A story has its own verdicts (`unconfirmed_parts`).
@@ -567,9 +571,9 @@ class Facts:
             if self._is_unread(record, citation.detail, self.words(record, citation.detail))
         ]
 
-    def _is_unread(self, record: Record, name: str, words: str) -> bool:
+    def _is_unread(self, record: CitableRecord, name: str, words: str) -> bool:
         detail = KINDS[record.kind].details[name]
-        if not words or detail.quoting is not Quoting.CASE or detail.part:
+        if not words or detail.quoting is not QuotingKind.CASE or detail.part:
             return False
         if record.kind in READ_ELSEWHERE or record.kind in OWN_RECORDS:
             return False
@@ -585,10 +589,10 @@ class Facts:
             if self.unconfirmed_parts([chip]) or self.unread_pieces([chip])
         )
 
-    def key(self, record: Record) -> int:
+    def key(self, record: CitableRecord) -> int:
         return int(record.row.pk) - self.scope.key_origin
 
-    def words(self, record: Record, name: str) -> str:
+    def words(self, record: CitableRecord, name: str) -> str:
         """Return a detail of a record; empty if it is unknown, confidential or names a resident."""
         if (record, name) not in self._words:
             if name not in KINDS[record.kind].details:
@@ -609,15 +613,15 @@ class Facts:
             self._words[record, name] = "" if is_private or is_said else words
         return self._words[record, name]
 
-    def cite(self, record: Record, detail: str) -> Chip | None:
+    def cite(self, record: CitableRecord, detail: str) -> Chip | None:
         words = self.words(record, detail)
         return Chip(Citation(record.kind, detail, self.key(record)).code, words) if words else None
 
-    def cited_records(self, citation: Citation) -> list[Record]:
+    def cited_records(self, citation: Citation) -> list[CitableRecord]:
         """Return the records behind a citation; none if the record has left its kind."""
         kind = citation.kind
         if citation.key is None:
-            return [Record(kind, row) for row in self.rows(kind)]
+            return [CitableRecord(kind, row) for row in self.rows(kind)]
         self._load(kind, {citation.key})
         record = self._cited[kind, citation.key]
         return [record] if record else []
@@ -633,7 +637,7 @@ class Facts:
         for kind in {citation.kind for citation in citations}:
             self._load(kind, {c.key for c in citations if c.kind == kind and c.key is not None})
 
-    def remember(self, records: Iterable[Record]) -> None:
+    def remember(self, records: Iterable[CitableRecord]) -> None:
         """Let citations find these records without a query."""
         self._cited |= {(record.kind, self.key(record)): record for record in records}
 
@@ -647,7 +651,7 @@ class Facts:
             rows = self.rows(kind).in_bulk([key + self.scope.key_origin for key in missing])
             for key in missing:
                 row = rows.get(key + self.scope.key_origin)
-                self._cited[kind, key] = row and Record(kind, row)
+                self._cited[kind, key] = row and CitableRecord(kind, row)
 
     def current_words(self, codes: Iterable[str]) -> dict[str, str]:
         """Return what each citation among the codes says now; unbacked ones are left out."""

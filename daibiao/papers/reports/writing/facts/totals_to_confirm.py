@@ -11,7 +11,7 @@ from daibiao.figures.figure import Figure
 from daibiao.figures.leads import Leads
 from daibiao.figures.needs import Cause
 from daibiao.papers.reports.values import FigureValue, Values
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 LEFT_BLANK = "totals.blank"  # the stated fact that lists the totals that the clerk left blank
 TOTALS = (
@@ -42,7 +42,7 @@ class OpenTotal:
         return self.figure.code in _AT_EVENTS
 
 
-def open_totals(facts: Facts) -> list[OpenTotal]:
+def open_totals(facts: ReportFacts) -> list[OpenTotal]:
     """Return the totals that no ledger gives."""
     facts.count_figures([*TOTALS, *_AT_EVENTS.values()])
     is_street = bool(facts.scope.town and facts.scope.town.is_street)

@@ -13,10 +13,10 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.county_wording import to_town_wording
 from daibiao.papers.reports.reader.phrases import RememberedFigures
-from daibiao.papers.reports.reader.setting import Frame, TownSetting
+from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
 from daibiao.papers.reports.reader.sittings import parse_sittings
 from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.congress.queries import office_holders
 from daibiao.records.events.models import Event, EventKind
 from daibiao.text.prose.lexicon.vocabulary import Names
@@ -30,7 +30,9 @@ _THE_CHAIR = lazy_re("主席(?!团)")
 NAME_KINDS = {SubjectKind.DEPUTY: "person", SubjectKind.GROUP: "group", SubjectKind.HOME: "home"}
 
 
-def town_setting(scope: Scope, names: Names, text: str, *, is_past: bool = False) -> TownSetting:
+def town_setting(
+    scope: ReportScope, names: Names, text: str, *, is_past: bool = False
+) -> TownSetting:
     """Return the setting for a text. The sessions are read only if it may name one.
 
     One that `is_past` is an earlier year's paper, whose own year stands for the scope's.
@@ -73,16 +75,16 @@ def _chair(town: Township, period: Period) -> str:
     return chairs.order_by("-pk").values_list("name", flat=True).first() or ""
 
 
-def _frame(scope: Scope, text: str, *, is_past: bool) -> Frame:
+def _frame(scope: ReportScope, text: str, *, is_past: bool) -> CountedYears:
     frame, year = frame_of(scope), None if is_past else scope.year
     reviews_term = not frame.years and reviewed_years(text, year) is not None
     return replace(frame, year=year, reviews_term=reviews_term)
 
 
-def frame_of(scope: Scope) -> Frame:
+def frame_of(scope: ReportScope) -> CountedYears:
     """Return the frame of a paper that is counted for this scope, whatever its text says."""
     first = scope.period.first
-    return Frame(
+    return CountedYears(
         year=scope.year,
         years=scope.period.book_years if scope.is_several_years else None,
         months=_months(scope.period),

@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.check_results import Fact, Total
+from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.amounts import Bound, find_amounts
 
@@ -30,7 +30,7 @@ def keep_typed_values(report: Report, text: str, by: Author, new: Collection[str
     """
     if report.township_id is None:
         return
-    own, scope = StatedFact.objects.filter(report=report), Scope.of_report(report)
+    own, scope = StatedFact.objects.filter(report=report), ReportScope.of_report(report)
     stored = {row.code.removeprefix(TYPED): row for row in own}
     if not (stored or new):
         return
@@ -63,7 +63,7 @@ def _numbers_by_phrase(text: str) -> dict[str, str]:
     }
 
 
-def stated_rows(scope: Scope) -> list[StatedRow]:
+def stated_rows(scope: ReportScope) -> list[StatedRow]:
     """Return all that the scope's towns have stated."""
     rows = StatedFact.objects.filter(township__in=scope.towns, report__deleted_at=None).order_by(
         "pk"
@@ -72,7 +72,7 @@ def stated_rows(scope: Scope) -> list[StatedRow]:
     return [*rows.values_list(*fields)]
 
 
-def typed_facts(scope: Scope, rows: Iterable[StatedRow]) -> TypedFacts:
+def typed_facts(scope: ReportScope, rows: Iterable[StatedRow]) -> TypedFacts:
     """Return by key each exact number that was typed for the period, and its paper's name.
 
     The words stay out of the fact's text: they are hers, and may name somebody.
@@ -83,6 +83,6 @@ def typed_facts(scope: Scope, rows: Iterable[StatedRow]) -> TypedFacts:
             continue
         for amount in (one for one in find_amounts(words)[:1] if one.bound is Bound.EXACT):
             said, name = format_number(amount.value), _NAME.format(unit=amount.unit)
-            total = Total(code="", name=name, value=amount.value, unit=amount.unit, said=said)
+            total = FactTotal(code="", name=name, value=amount.value, unit=amount.unit, said=said)
             facts[code] = Fact(key=code, text=f"以前人工填报过：{words}", total=total), paper
     return facts

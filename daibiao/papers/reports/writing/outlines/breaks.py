@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import chain
 
 from daibiao.papers.reports.drafts.draft import BODY, RECORD_PREFIX, Draft, Paragraph, merge_text
-from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, opens_item, plain_text
 from daibiao.papers.reports.writing.sentences.paragraphs import OWN, slotted_sentences, subject_of
 from daibiao.papers.reports.writing.sentences.planning import ITEM_SUFFIX
@@ -80,7 +80,7 @@ def joined(parts: Sequence[Paragraph]) -> Paragraph:
 
 def _broken(paragraph: Paragraph) -> list[Paragraph]:
     recipe = paragraph.recipe
-    if recipe is None or recipe.reader is Reader.FILE or recipe.is_embedded:
+    if recipe is None or recipe.reader is Readership.FILE or recipe.is_embedded:
         return [paragraph]
     return _as_parts(paragraph, [*_split(slotted_sentences(paragraph))])
 

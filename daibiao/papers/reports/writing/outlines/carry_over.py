@@ -6,9 +6,9 @@ from itertools import chain
 
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, merge_text
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
-from daibiao.papers.reports.drafts.recipe import Reader, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.breaks import (
     joined,
     runs_of,
@@ -24,7 +24,7 @@ from daibiao.papers.reports.writing.outlines.composer import (
     with_table,
     with_year_plan,
 )
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.outlines.headings import heading_words
 from daibiao.papers.reports.writing.outlines.items import (
     without_emptied_items,
@@ -42,11 +42,11 @@ from daibiao.papers.reports.writing.sentences.paragraphs import (
     write_paragraph,
 )
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 
 def carry_over(
-    earlier: EarlierReport, renewed: Draft, facts: Facts, form: ReportForm | None
+    earlier: EarlierReport, renewed: Draft, facts: ReportFacts, form: PaperOutline | None
 ) -> Draft:
     """Return `renewed` with what was written from the records written anew.
 
@@ -58,7 +58,7 @@ def carry_over(
         return renewed
     renewed = _joined_like(broken, renewed)
     old, places = without_breaks(broken).paragraphs, _text_places(renewed)
-    old_facts = Facts(replace(facts.scope, period=earlier.period))
+    old_facts = ReportFacts(replace(facts.scope, period=earlier.period))
     paragraphs, fixed = (
         list(renewed.paragraphs),
         _fixed_lines(form, old_facts, facts) if form else {},
@@ -82,7 +82,7 @@ def carry_over(
     left_out = subjects_in(compose_paper(form, old_facts)) - subjects_in(earlier.draft)
     keys = [key for key in form.subjects if key not in left_out or subjects()[key].proposal]
     draft = with_subjects(draft, form, keys, facts)
-    if any(p.recipe and p.recipe.reader is not Reader.FILE for p in draft.paragraphs):
+    if any(p.recipe and p.recipe.reader is not Readership.FILE for p in draft.paragraphs):
         draft = with_year_plan(draft, form, facts)
     return with_table(draft, form, facts)
 
@@ -101,16 +101,19 @@ def _joined_like(broken: Draft, renewed: Draft) -> Draft:
     return renewed
 
 
-def _fixed_lines(form: ReportForm, then: Facts, now: Facts) -> dict[str, Pieces]:
+def _fixed_lines(form: PaperOutline, then: ReportFacts, now: ReportFacts) -> dict[str, Pieces]:
     """Return the form's titles and headings as they read now, by how they read then."""
     patterns = [line.text for line in form.lines if not line.subjects]
     for facts in (then, now):
         facts.count_figures(figures_in(patterns))
-    return {plain_text(Renderer(then).render(p)): Renderer(now).render(p) for p in patterns}
+    return {
+        plain_text(PatternRenderer(then).render(p)): PatternRenderer(now).render(p)
+        for p in patterns
+    }
 
 
 def _carry(
-    before: Paragraph, renewed: Paragraph, facts: Facts, highlights: tuple[str, ...]
+    before: Paragraph, renewed: Paragraph, facts: ReportFacts, highlights: tuple[str, ...]
 ) -> Paragraph:
     if before.recipe is None and not _cites_record(before.pieces):
         return renewed
@@ -122,7 +125,7 @@ def _carry(
     if before.recipe.is_embedded:
         return _carry_embedded(before, before.recipe, renewed, facts)
     choices = before.recipe.model_dump(include={"length", "wording", "has_lead", "reader"})
-    choices["highlights"] = () if before.recipe.reader is Reader.FILE else highlights
+    choices["highlights"] = () if before.recipe.reader is Readership.FILE else highlights
     fresh = write_paragraph(
         new_recipe(before.recipe.subjects).changed(**choices), facts, before.kind
     )
@@ -138,7 +141,7 @@ def _carry(
 
 
 def _carry_embedded(
-    before: Paragraph, recipe: Recipe, renewed: Paragraph, facts: Facts
+    before: Paragraph, recipe: ParagraphRecipe, renewed: Paragraph, facts: ReportFacts
 ) -> Paragraph:
     """In the office's own text each subject is written where it stood, and no more fully."""
     present = {slot for slot, _ in slotted_sentences(before)}

@@ -4,15 +4,15 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
-from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import chips_of
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.breaks import (
     on_whole_paragraphs,
     with_breaks,
     without_breaks,
 )
-from daibiao.papers.reports.writing.outlines.form import TABLE_HEADER, OutlineLine, ReportForm
+from daibiao.papers.reports.writing.outlines.form import TABLE_HEADER, OutlineLine, PaperOutline
 from daibiao.papers.reports.writing.outlines.headings import (
     FIRST_LABELS,
     heading_words,
@@ -32,13 +32,16 @@ from daibiao.papers.reports.writing.sentences.paragraphs import (
     slotted_sentences,
     write_paragraph,
 )
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 MIN_ATTACHED_FIGURES = 8  # fewer are no table; the text has room for them
 
 
 def compose_paper(
-    form: ReportForm, facts: Facts, length: Length = Length.USUAL, photo: Sequence[Paragraph] = ()
+    form: PaperOutline,
+    facts: ReportFacts,
+    length: ParagraphLength = ParagraphLength.USUAL,
+    photo: Sequence[Paragraph] = (),
 ) -> Draft:
     """Return the paper as the records give it. What they know nothing of is left out."""
     fixed = figures_in(line.text for line in form.lines)
@@ -49,10 +52,10 @@ def compose_paper(
     return with_breaks(renumber_headings((*text, *_table(form, facts))).paragraphs)
 
 
-def _table(form: ReportForm, facts: Facts) -> list[Paragraph]:
+def _table(form: PaperOutline, facts: ReportFacts) -> list[Paragraph]:
     """The attached table of the figures that are known."""
     lines = (line for line in form.lines if line.is_of_table)
-    written = (Paragraph(line.kind, Renderer(facts).render(line.text)) for line in lines)
+    written = (Paragraph(line.kind, PatternRenderer(facts).render(line.text)) for line in lines)
     table = [paragraph for paragraph in written if paragraph.pieces]
     return table if sum(bool(chips_of(row.pieces)) for row in table) >= MIN_ATTACHED_FIGURES else []
 
@@ -65,7 +68,7 @@ def table_start(draft: Draft) -> int:
     return start if is_table and draft.paragraphs[start + 2].text == TABLE_HEADER else end
 
 
-def with_table(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+def with_table(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
     """Return the draft with its attached table made anew: another year knows other figures."""
     start = table_start(draft)
     if start == len(draft.paragraphs) or not any(line.is_of_table for line in form.lines):
@@ -73,13 +76,13 @@ def with_table(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
     return draft.spliced(start, len(draft.paragraphs), _table(form, facts))
 
 
-def paper_recipe(form: ReportForm, length: int = Length.USUAL) -> Recipe:
+def paper_recipe(form: PaperOutline, length: int = ParagraphLength.USUAL) -> ParagraphRecipe:
     """Return what all paragraphs of a planned form share. The county gets the second wordings."""
-    is_file_copy = form.reader is Reader.FILE
-    return Recipe(
+    is_file_copy = form.reader is Readership.FILE
+    return ParagraphRecipe(
         subjects=(),
-        length=Length(length),
-        wording=int(form.reader is Reader.COUNTY),
+        length=ParagraphLength(length),
+        wording=int(form.reader is Readership.COUNTY),
         has_lead=is_file_copy,
         reader=form.reader,
         highlights=() if is_file_copy else tuple(filter(highlight_of, form.subjects)),
@@ -87,7 +90,10 @@ def paper_recipe(form: ReportForm, length: int = Length.USUAL) -> Recipe:
 
 
 def _paragraphs(
-    lines: Sequence[OutlineLine], facts: Facts, usual: Recipe, photo: Sequence[Paragraph]
+    lines: Sequence[OutlineLine],
+    facts: ReportFacts,
+    usual: ParagraphRecipe,
+    photo: Sequence[Paragraph],
 ) -> Iterator[Paragraph]:
     waiting: list[Paragraph] = []  # headings under which nothing stands yet
     for line in lines:
@@ -105,12 +111,17 @@ def _paragraphs(
             yield from photo
 
 
-def _write_line(line: OutlineLine, facts: Facts, usual: Recipe) -> Paragraph:
-    fixed = merge_text((FIRST_LABELS.get(line.kind, ""), *Renderer(facts).render(line.text)))
+def _write_line(line: OutlineLine, facts: ReportFacts, usual: ParagraphRecipe) -> Paragraph:
+    fixed = merge_text((FIRST_LABELS.get(line.kind, ""), *PatternRenderer(facts).render(line.text)))
     if not line.subjects:
         return Paragraph(line.kind, fixed)
     is_shorter = line.shorter and not facts.is_thin
-    length = Length(min(Length.FULL, max(Length.SHORT, usual.length + line.longer - is_shorter)))
+    length = ParagraphLength(
+        min(
+            ParagraphLength.FULL,
+            max(ParagraphLength.SHORT, usual.length + line.longer - is_shorter),
+        )
+    )
     is_proposal = new_recipe(line.subjects).is_proposal
     recipe = usual.changed(subjects=line.subjects, length=length, is_proposal=is_proposal)
     written = write_paragraph(recipe, facts, line.kind)
@@ -125,13 +136,15 @@ def subjects_in(draft: Draft) -> set[str]:
     return {key for p in draft.paragraphs if p.recipe for key in p.recipe.subjects}
 
 
-def follows_outline(draft: Draft, form: ReportForm) -> bool:
+def follows_outline(draft: Draft, form: PaperOutline) -> bool:
     """False for a report that an earlier release began from a form of the same name."""
     openings = (p.recipe for p in draft.paragraphs if p.recipe and "opening" in p.recipe.subjects)
     return "opening" not in form.subjects or any(r.reader is form.reader for r in openings)
 
 
-def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: Facts) -> Draft:
+def with_subjects(
+    draft: Draft, form: PaperOutline, keys: Collection[str], facts: ReportFacts
+) -> Draft:
     """Return the draft with the form's paragraphs on these subjects, in their places.
 
     A new paragraph goes before the next one of the form that the draft has, and brings the
@@ -140,7 +153,9 @@ def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: 
     return on_whole_paragraphs(draft, lambda whole: _with_subjects(whole, form, keys, facts))
 
 
-def _with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: Facts) -> Draft:
+def _with_subjects(
+    draft: Draft, form: PaperOutline, keys: Collection[str], facts: ReportFacts
+) -> Draft:
     present = subjects_in(draft)
     paragraphs = list(draft.paragraphs)
     at, depth = len(paragraphs), 0  # headings up to this depth are needed above
@@ -157,7 +172,7 @@ def _with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts:
     return renumber_headings(paragraphs) if len(paragraphs) > len(draft.paragraphs) else draft
 
 
-def with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+def with_year_plan(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
     """Return the draft with today's choice of highlights and directions.
 
     One that is no longer chosen goes, unless the clerk has written in it. The other paragraphs
@@ -166,7 +181,7 @@ def with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
     return on_whole_paragraphs(draft, lambda whole: _with_year_plan(whole, form, facts))
 
 
-def _with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+def _with_year_plan(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
     planned = planned_form(form, facts)
     if planned is form:
         return draft
@@ -188,7 +203,7 @@ def with_present_highlights(draft: Draft) -> Draft:
     return Draft(
         tuple(
             replace(p, recipe=p.recipe.changed(highlights=keys))
-            if p.recipe and p.recipe.reader is not Reader.FILE
+            if p.recipe and p.recipe.reader is not Readership.FILE
             else p
             for p in draft.paragraphs
         )

@@ -2,9 +2,9 @@
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 
-OTHER = ReportForm(
+OTHER = PaperOutline(
     slug="other",
     name="其他文稿",
     about="用一句话说明要写什么，请大模型起草",
@@ -28,7 +28,7 @@ _FIRST_CLAUSE = lazy_re("[^，,。；;：:]+")
 _SIZE = lazy_re("[0-9０-９一二两三四五六七八九十百千万]{2,} ?[余多来]?(?:个?字|分钟)|[1-9]分钟")
 
 
-def described_form(line: str, register_slug: str = "", requirement: str = "") -> ReportForm:
+def described_form(line: str, register_slug: str = "", requirement: str = "") -> PaperOutline:
     """Return the form of a paper on the town, or on a record of that register. Raises Refused."""
     line = " ".join(line.split())
     if not any(map(str.isalnum, line)):
@@ -49,7 +49,7 @@ def described_form(line: str, register_slug: str = "", requirement: str = "") ->
     )
 
 
-def is_described(form: ReportForm) -> bool:
+def is_described(form: PaperOutline) -> bool:
     return form.slug == OTHER.slug
 
 

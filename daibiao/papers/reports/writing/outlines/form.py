@@ -12,7 +12,7 @@ from pydantic import BaseModel, ConfigDict
 from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.drafts.draft import BODY
-from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.drafts.recipe import Readership
 
 FIGURES_BY_SECTION = (
     ("代表和小组", ("deputies.persons", "deputies.township", "deputies.women", "groups.count")),
@@ -110,7 +110,7 @@ class OutlineLine(BaseModel):
     is_of_table: bool = False
 
 
-class ReportForm(BaseModel):
+class PaperOutline(BaseModel):
     """`books` hold the records that it can be about; `span` is the time that it always covers.
 
     A paper that the clerk describes has that line in `about`, and may have a `requirement`.
@@ -126,7 +126,7 @@ class ReportForm(BaseModel):
     scope: Literal["town", "event", "deputy", "county"] = "town"
     books: tuple[str, ...] = ()
     span: Literal["", "half-year", "term"] = ""
-    reader: Reader = Reader.FILE
+    reader: Readership = Readership.FILE
     office: Literal["", "congress", "street"] = ""
     requirement: str = ""
 
@@ -139,7 +139,7 @@ class ReportForm(BaseModel):
         return [key for line in self.lines for key in line.subjects]
 
 
-def load_forms() -> dict[str, ReportForm]:
+def load_forms() -> dict[str, PaperOutline]:
     data = tomllib.loads(Path(__file__).with_name("forms.toml").read_text(encoding="utf-8"))
     sections = data["sections"] | {
         "figures": [{"kind": "row", "text": row} for row in figure_rows()],
@@ -149,7 +149,7 @@ def load_forms() -> dict[str, ReportForm]:
         ],
     }
     return {
-        slug: ReportForm.model_validate(
+        slug: PaperOutline.model_validate(
             form
             | {
                 "slug": slug,
@@ -167,7 +167,7 @@ def _expand(lines: Lines, sections: Mapping[str, Lines]) -> Iterator[dict[str, A
 
 
 def parts_in(
-    slug: str, forms: Mapping[str, ReportForm], text: str
+    slug: str, forms: Mapping[str, PaperOutline], text: str
 ) -> list[tuple[RequiredPart, bool]]:
     """The parts that a report of that form must hold, and whether the text has each."""
     form = forms.get(slug)

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
-from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.text.documents.outline import parse_numbering
 from daibiao.text.documents.paper import HEADINGS
@@ -81,7 +81,7 @@ def _renumber(paragraphs: Iterable[Paragraph]) -> Iterator[Paragraph]:
 def _is_direction(paragraph: Paragraph) -> bool:
     """Whether it is one of next year's directions as the program numbered them."""
     recipe = paragraph.recipe
-    is_ours = recipe and recipe.reader is not Reader.FILE and not recipe.is_embedded
+    is_ours = recipe and recipe.reader is not Readership.FILE and not recipe.is_embedded
     if recipe and recipe.continues:
         return False
     first = recipe.subjects[:1] if recipe and is_ours else ()

@@ -12,7 +12,7 @@ from itertools import chain
 from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import MARKS, Piece
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text
-from daibiao.papers.reports.writing.outlines.items import Item
+from daibiao.papers.reports.writing.outlines.items import ParagraphItem
 from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS
 from daibiao.papers.reports.writing.outlines.standing import is_opening, split_clauses
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
@@ -26,7 +26,7 @@ _TOPIC = re.compile("(?:紧盯|盯住|聚焦|围绕|关注|助力|助推|紧扣)
 
 
 @dataclass(frozen=True)
-class Area:
+class HeadingSubjects:
     """What a heading with these `words` promises (`main`), and what else may stand under it."""
 
     words: str
@@ -40,15 +40,17 @@ _DEPUTIES_WORK = (
 )  # fmt: skip
 _SUGGESTIONS = ("suggestions", "handling", "suggestion_cases", "suggestions_ahead")
 _AREAS = (
-    Area(
+    HeadingSubjects(
         "监督",
         ("reports_heard", "inspections", "supervision_ahead"),
         ("budget", "appraisals", "key_projects", "projects", *_SUGGESTIONS),
     ),
-    Area("建议|议案", _SUGGESTIONS, ("bills",)),
-    Area("党的领导|党委|政治", ("party",), ("trainings", "funds", "self_building")),
-    Area("自身建设|作风", ("building_ahead",), ("self_building", "presidium", *_DEPUTIES_WORK)),
-    Area(
+    HeadingSubjects("建议|议案", _SUGGESTIONS, ("bills",)),
+    HeadingSubjects("党的领导|党委|政治", ("party",), ("trainings", "funds", "self_building")),
+    HeadingSubjects(
+        "自身建设|作风", ("building_ahead",), ("self_building", "presidium", *_DEPUTIES_WORK)
+    ),
+    HeadingSubjects(
         "代表(?!大会|建议|议案)|联系群众",
         ("contact_ahead",),
         ("election", *_DEPUTIES_WORK, *_SUGGESTIONS),
@@ -66,11 +68,11 @@ class OldSentence:
 
 
 @dataclass(frozen=True, eq=False)
-class Place:
+class ItemPosition:
     """An item where it stands: in which paragraph, under which heading and in which part."""
 
     index: int
-    item: Item
+    item: ParagraphItem
     heading: str
     sentences: tuple[OldSentence, ...]
     is_ahead: bool
@@ -95,7 +97,7 @@ class Place:
         return [key for key in _of_time(is_ahead=self.is_ahead) if _mentions(self.lead, key)]
 
     @cached_property
-    def areas(self) -> list[Area]:
+    def areas(self) -> list[HeadingSubjects]:
         """Those that the lead names, or else the heading above."""
         return _areas(self.lead) or ([] if self.named else _areas(self.heading))
 
@@ -118,10 +120,12 @@ class Place:
 
 
 def propose_subjects(
-    places: Sequence[Place], free: Collection[int], taken: Collection[str]
-) -> dict[Place, list[str]]:
+    places: Sequence[ItemPosition], free: Collection[int], taken: Collection[str]
+) -> dict[ItemPosition, list[str]]:
     """Give each subject that is not `taken` to one outdated item of the `free` paragraphs."""
-    proposed: dict[Place, list[str]] = {p: [] for p in places if p.events and p.index in free}
+    proposed: dict[ItemPosition, list[str]] = {
+        p: [] for p in places if p.events and p.index in free
+    }
     taken = {*taken}
     for place in proposed:
         own = SHORTCOMINGS if place.is_fault else OPENING if place.is_opening else place.field
@@ -137,7 +141,7 @@ def propose_subjects(
     return proposed
 
 
-def score(place: Place, key: str) -> int:
+def score(place: ItemPosition, key: str) -> int:
     """Weigh the subject's keywords and figures in the item, its lead and the heading above."""
     is_promised = any(key in area.main for area in place.areas)
     is_allowed = is_promised or any(key in area.others for area in place.areas)
@@ -166,7 +170,7 @@ def _bare(pieces: Pieces) -> str:
     return MARKS.sub("", plain_text(pieces)).rstrip("，；。")
 
 
-def _areas(words: str) -> list[Area]:
+def _areas(words: str) -> list[HeadingSubjects]:
     return [area for area in _AREAS if re.search(area.words, words)]
 
 

@@ -9,7 +9,7 @@ from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, merge_text
 from daibiao.papers.reports.drafts.sentences import Pieces, plain_text, split_sentences
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.headings import without_paragraph
 from daibiao.papers.reports.writing.outlines.last_year_marks import mark_sentence, strip_marks
 from daibiao.papers.reports.writing.outlines.sections import MAX_HEADING
@@ -25,7 +25,7 @@ _BEFORE_ITEM = re.compile(f"(?<=[；：])(?=[{ONE_TO_TEN}]是)")
 
 
 @dataclass(frozen=True)
-class Item:
+class ParagraphItem:
     """A `label` (一是, （一）), the `lead` that names the subject, and the sentences after it.
 
     A paragraph without items is one item, as is the text before its first.
@@ -44,11 +44,13 @@ class Item:
         return merge_text(chain((self.label,), self.lead, *self.sentences))
 
 
-def split_items(paragraph: Paragraph, facts: Facts, *, is_fault: bool = False) -> list[Item]:
+def split_items(
+    paragraph: Paragraph, facts: ReportFacts, *, is_fault: bool = False
+) -> list[ParagraphItem]:
     """Return the items; a lead loses its mark. A list of shortcomings is one item, without lead."""
     sentences = split_sentences(paragraph.pieces)
     if is_fault and paragraph.level != 1:
-        return [Item("", (), tuple(sentences))]
+        return [ParagraphItem("", (), tuple(sentences))]
     groups: list[list[Pieces]] = []
     to_sort = sentences if is_fault else chain(*map(_split_at_items, sentences))
     for part in to_sort:
@@ -71,30 +73,30 @@ def _split_at_items(sentence: Pieces) -> Iterator[Pieces]:
     yield part
 
 
-def _item(sentences: list[Pieces], facts: Facts) -> Item:
+def _item(sentences: list[Pieces], facts: ReportFacts) -> ParagraphItem:
     (start, *pieces), *rest = sentences
     match = _LABEL.match(start) if isinstance(start, str) else None
     if match is None:
-        return Item("", (), tuple(sentences))
+        return ParagraphItem("", (), tuple(sentences))
     first = merge_text((match.string[match.end() :], *pieces))
     if rest and _may_lead(first, facts):
-        return Item(match[0], strip_marks(first), tuple(rest))
+        return ParagraphItem(match[0], strip_marks(first), tuple(rest))
     clause, *others = split_clauses(first) or [()]
     if others and MARKS.search(plain_text(first)) and _may_lead(clause, facts):
-        return Item(match[0], as_sentence([clause]), (merge_text(chain(*others)), *rest))
-    return Item(match[0], (), (first, *rest))
+        return ParagraphItem(match[0], as_sentence([clause]), (merge_text(chain(*others)), *rest))
+    return ParagraphItem(match[0], (), (first, *rest))
 
 
-def _may_lead(pieces: Pieces, facts: Facts) -> bool:
+def _may_lead(pieces: Pieces, facts: ReportFacts) -> bool:
     text = plain_text(pieces).replace(MARK, "")
     return len(text) <= MAX_HEADING and not (_NO_LEAD.search(text) or tells_event(pieces, facts))
 
 
-def join_items(items: Iterable[Item]) -> Pieces:
+def join_items(items: Iterable[ParagraphItem]) -> Pieces:
     return merge_text(chain(*(item.pieces for item in items)))
 
 
-def without_empty_items(before: list[Item], after: list[Item]) -> Pieces:
+def without_empty_items(before: list[ParagraphItem], after: list[ParagraphItem]) -> Pieces:
     """Return `after` without the items that have lost all but their lead; the rest close up."""
     numbers = [_number(item.label) for item in after if item.is_numbered]
     kept, gone = [], 0
@@ -111,7 +113,7 @@ def without_empty_items(before: list[Item], after: list[Item]) -> Pieces:
     return join_items(kept)
 
 
-def without_emptied_items(old: Paragraph, new: Paragraph, facts: Facts) -> Paragraph:
+def without_emptied_items(old: Paragraph, new: Paragraph, facts: ReportFacts) -> Paragraph:
     """Return `new` without the office's items of which the records no longer say anything."""
     if not (new.recipe and new.recipe.is_embedded):
         return new

@@ -10,22 +10,22 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain
 
-from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Inset, Paragraph
-from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, DraftInset, Paragraph
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, fingerprint, plain_text
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.composer import subjects_in
 from daibiao.papers.reports.writing.outlines.item_subjects import (
     OPENING,
+    ItemPosition,
     OldSentence,
-    Place,
     figures_of,
     propose_subjects,
     score,
 )
 from daibiao.papers.reports.writing.outlines.items import (
-    Item,
+    ParagraphItem,
     join_items,
     split_items,
     without_empty_items,
@@ -60,7 +60,7 @@ _STOCK_OPENING = f"{OPENING}.guidance"
 
 
 @dataclass(frozen=True)
-class Outdated:
+class OutdatedParagraph:
     """`replacement` is the paragraph with this year's sentences; None where there are none.
 
     `practice` is a named practice of which the clerk must say whether it continued. `unmatched` are
@@ -76,7 +76,7 @@ class Outdated:
     is_written: bool = False
 
 
-def outdated_paragraphs(draft: Draft, facts: Facts) -> list[Outdated]:
+def outdated_paragraphs(draft: Draft, facts: ReportFacts) -> list[OutdatedParagraph]:
     """Return the paragraphs that still tell of last year, each with what can replace it."""
     marked = [n for n, p in enumerate(draft.paragraphs) if is_prose(p) and MARKS.search(p.text)]
     if not marked:
@@ -100,11 +100,11 @@ def outdated_paragraphs(draft: Draft, facts: Facts) -> list[Outdated]:
         if new or MARK in paragraph.text or (recipe and not (is_written or recipe.is_proposal)):
             chosen = tuple(key for place in own for key in keys.get(place, ()))
             practice, unmatched = _questions(new or paragraph, facts)
-            found.append(Outdated(index, chosen, new, practice, unmatched, is_written))
+            found.append(OutdatedParagraph(index, chosen, new, practice, unmatched, is_written))
     return found
 
 
-def with_current_occasion(draft: Draft, facts: Facts) -> Draft:
+def with_current_occasion(draft: Draft, facts: ReportFacts) -> Draft:
     """Replace last year's lines of session and speaker, where the records know this year's."""
     for index, old in enumerate(draft.paragraphs):
         key = next((key for sign, key in _SUBTITLES.items() if sign in MARKS.sub("", old.text)), "")
@@ -124,7 +124,7 @@ def with_current_occasion(draft: Draft, facts: Facts) -> Draft:
     return draft
 
 
-def _places(draft: Draft, facts: Facts) -> Iterator[Place]:
+def _places(draft: Draft, facts: ReportFacts) -> Iterator[ItemPosition]:
     outlook, faults, heading = outlook_start(draft), {*fault_paragraphs(draft)}, ""
     for index, paragraph in enumerate(draft.paragraphs):
         heading = paragraph.text.partition("。")[0] if paragraph.level else heading
@@ -134,17 +134,21 @@ def _places(draft: Draft, facts: Facts) -> Iterator[Place]:
         for item in split_items(paragraph, facts, is_fault=is_fault):
             is_ahead = index >= outlook
             sentences = _read(item, facts, is_ahead=is_ahead, is_fault=is_fault)
-            yield Place(index, item, heading, tuple(sentences), is_ahead, is_fault)
+            yield ItemPosition(index, item, heading, tuple(sentences), is_ahead, is_fault)
 
 
-def _read(item: Item, facts: Facts, *, is_ahead: bool, is_fault: bool) -> Iterator[OldSentence]:
+def _read(
+    item: ParagraphItem, facts: ReportFacts, *, is_ahead: bool, is_fault: bool
+) -> Iterator[OldSentence]:
     """A sentence is outdated if it is marked, or is a short comment on a marked one before it."""
     is_old = False
     for sentence in item.sentences:
         text = plain_text(sentence)
         is_comment = len(sentence) == 1 and len(text) <= MAX_HEADING and bool(_COMMENT.match(text))
         # A sentence with a footnote stays: its note would be left without a place.
-        is_old = bool(MARKS.search(text) and Inset() not in sentence) or (is_old and is_comment)
+        is_old = bool(MARKS.search(text) and DraftInset() not in sentence) or (
+            is_old and is_comment
+        )
         if not is_old:
             kept = sentence
         elif is_fault and not looks_ahead(sentence):
@@ -154,9 +158,11 @@ def _read(item: Item, facts: Facts, *, is_ahead: bool, is_fault: bool) -> Iterat
         yield OldSentence(sentence, kept, is_old)
 
 
-def _shared_out(keys: Sequence[str], places: Sequence[Place]) -> dict[Place, list[str]]:
+def _shared_out(
+    keys: Sequence[str], places: Sequence[ItemPosition]
+) -> dict[ItemPosition, list[str]]:
     """Give each subject that the clerk chose for a paragraph to the item that it fits best."""
-    shared: dict[Place, list[str]] = {p: [] for p in places if p.events} or {places[-1]: []}
+    shared: dict[ItemPosition, list[str]] = {p: [] for p in places if p.events} or {places[-1]: []}
     for key in (key for key in keys if key in subjects()):
         scores = {place: (score(place, key), not taken) for place, taken in shared.items()}
         shared[max(scores, key=scores.__getitem__)].append(key)
@@ -164,7 +170,7 @@ def _shared_out(keys: Sequence[str], places: Sequence[Place]) -> dict[Place, lis
     return {p: found or [*filter(None, [p.field])] for p, found in shared.items()}
 
 
-def _questions(paragraph: Paragraph, facts: Facts) -> tuple[str, tuple[str, ...]]:
+def _questions(paragraph: Paragraph, facts: ReportFacts) -> tuple[str, tuple[str, ...]]:
     """Return the practice and the leads of the items that are still marked."""
     items = split_items(paragraph, facts)
     marked = {
@@ -183,12 +189,15 @@ def _questions(paragraph: Paragraph, facts: Facts) -> tuple[str, tuple[str, ...]
 class _Writer:
     """`fields` have an item of their own in the report; `said` are the figures that it keeps."""
 
-    facts: Facts
+    facts: ReportFacts
     fields: tuple[str, ...]
     said: set[str]
 
     def replacement(
-        self, paragraph: Paragraph, places: Sequence[Place], keys: dict[Place, list[str]]
+        self,
+        paragraph: Paragraph,
+        places: Sequence[ItemPosition],
+        keys: dict[ItemPosition, list[str]],
     ) -> Paragraph | None:
         recipe = self._recipe({place: keys[place] for place in places if keys.get(place)})
         if paragraph.recipe and len(places) == 1:  # the clerk's choice for an item stays whole
@@ -205,7 +214,7 @@ class _Writer:
         # A frame lost its mark, and no record stands in its place: the clerk must read it.
         has_frame = any(s.is_outdated and is_frame(s.kept) for p in places for s in p.sentences)
         if not (written and fresh.recipe):
-            to_read = Recipe(subjects=(), is_proposal=True) if has_frame else None
+            to_read = ParagraphRecipe(subjects=(), is_proposal=True) if has_frame else None
             return Paragraph(kind, join_items(items), to_read)
         is_proposal = fresh.recipe.is_proposal or has_frame
         # In a list, a subject without sentences would not know its item when it gets some.
@@ -214,19 +223,21 @@ class _Writer:
             kind, join_items(items), fresh.recipe.changed(subjects=filled, is_proposal=is_proposal)
         )
 
-    def _recipe(self, keys: dict[Place, list[str]]) -> Recipe:
+    def _recipe(self, keys: dict[ItemPosition, list[str]]) -> ParagraphRecipe:
         """Fields come first, so that no wider subject takes their cases."""
         chosen = sorted(chain(*keys.values()), key=lambda key: not highlight_of(key))
         is_short = len(chosen) > MAX_SUBJECTS_IN_FULL or len(keys) > 1 or OPENING in chosen
         is_short |= any(map(highlight_of, chosen))
         # Only the wordings for the hall sort the plan's items into directions.
         are_directions = all(subjects()[key].direction for key in chosen)
-        recipe = new_recipe(chosen, Length.SHORT if is_short else Length.USUAL).changed(
+        recipe = new_recipe(
+            chosen, ParagraphLength.SHORT if is_short else ParagraphLength.USUAL
+        ).changed(
             is_proposal=False,
             has_lead=False,
             is_embedded=True,
             highlights=self.fields,
-            reader=Reader.HALL if are_directions else Reader.FILE,
+            reader=Readership.HALL if are_directions else Readership.FILE,
             topics=tuple(
                 (key, p.topic) for p in keys for key in keys[p] if p.topic and not p.field
             ),
@@ -241,7 +252,9 @@ class _Writer:
         )
         return recipe.changed(written=tuple(needless))
 
-    def _renewed(self, place: Place, keys: list[str], written: dict[str, list[Pieces]]) -> Item:
+    def _renewed(
+        self, place: ItemPosition, keys: list[str], written: dict[str, list[Pieces]]
+    ) -> ParagraphItem:
         """An event with nothing of this year to take its place is left to the clerk."""
         item, fresh = place.item, [sentence for key in keys for sentence in written[key]]
         sentences: list[Pieces] = []
@@ -264,7 +277,7 @@ class _Writer:
         # A lead of its own keeps the label out of the first written sentence.
         needs_lead = fresh and item.label and not item.lead and not at
         lead = (subjects()[keys[0]].name.rpartition("：")[2] + "。",) if needs_lead else item.lead
-        return Item(item.label, lead, (*sentences[:at], *fresh, *sentences[at:]))
+        return ParagraphItem(item.label, lead, (*sentences[:at], *fresh, *sentences[at:]))
 
 
 def keep_paragraph(paragraph: Paragraph) -> Paragraph:
@@ -273,12 +286,12 @@ def keep_paragraph(paragraph: Paragraph) -> Paragraph:
     return Paragraph(paragraph.kind, strip_marks(paragraph.pieces), recipe)
 
 
-def without_last_year(draft: Draft, index: int, facts: Facts) -> Paragraph:
+def without_last_year(draft: Draft, index: int, facts: ReportFacts) -> Paragraph:
     """Return the paragraph without last year's events and practices; it may have no pieces left."""
     paragraph = draft.paragraphs[index]
     places = [place for place in _places(draft, facts) if place.index == index]
 
-    def cut(place: Place) -> Item:
+    def cut(place: ItemPosition) -> ParagraphItem:
         # Where no clause could be singled out as last year's, the whole sentence goes.
         left = (
             without_practice(s.kept) if s.is_outdated else s.kept

@@ -8,7 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import MARKS, merge_text
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text
 from daibiao.papers.reports.uploads.renewing.last_years import has_dated_cue
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.last_year_marks import strip_marks
 
 _NAME = "“([^“”。]{2,30})”"
@@ -58,7 +58,7 @@ def is_frame(sentence: Pieces) -> bool:
     return is_opening(sentence) or looks_ahead(sentence) or bool(introduces)
 
 
-def tells_event(clause: Pieces, facts: Facts, *, is_ahead: bool = False) -> bool:
+def tells_event(clause: Pieces, facts: ReportFacts, *, is_ahead: bool = False) -> bool:
     """Whether it has a date, a number that was not recounted, a village or a passing campaign."""
     text = "".join(piece for piece in strip_marks(clause) if isinstance(piece, str))
     return bool(
@@ -86,7 +86,7 @@ def as_sentence(clauses: list[Pieces]) -> Pieces:
     return (*front, _OPEN_END.sub("。", last, count=1)) if last else ()
 
 
-def standing_part(sentence: Pieces, facts: Facts, *, is_ahead: bool = False) -> Pieces:
+def standing_part(sentence: Pieces, facts: ReportFacts, *, is_ahead: bool = False) -> Pieces:
     """Return what stays of a sentence about last year, without its mark; it may be nothing."""
     clauses = split_clauses(strip_marks(sentence))
     is_ahead |= looks_ahead(sentence)

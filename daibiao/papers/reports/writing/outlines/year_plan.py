@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from daibiao.figures.codes import require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, LAST_YEAR
 from daibiao.papers.reports.drafts.draft import BODY
-from daibiao.papers.reports.drafts.recipe import Reader
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.outlines.form import OutlineLine, ReportForm
+from daibiao.papers.reports.drafts.recipe import Readership
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.outlines.form import OutlineLine, PaperOutline
 from daibiao.papers.reports.writing.sentences.catalogue import (
-    Highlight,
+    HighlightRule,
     subject_of_register,
     subjects,
 )
@@ -52,7 +52,7 @@ _FINISHED_WORK = {
 
 
 @dataclass(frozen=True)
-class Candidate:
+class HighlightCandidate:
     """A subject that could be a highlight, and the `reasons` for it in the clerk's words."""
 
     key: str
@@ -61,7 +61,7 @@ class Candidate:
     is_slight: bool = False  # it can be chosen, but is not proposed
 
 
-def planned_form(form: ReportForm, facts: Facts) -> ReportForm:
+def planned_form(form: PaperOutline, facts: ReportFacts) -> PaperOutline:
     """Return the form with a line for each highlight and direction in the place of their lines."""
     if not any(line.highlights or line.directions for line in form.lines):
         return form
@@ -91,30 +91,33 @@ def is_chosen_yearly(key: str) -> bool:
     return key in subjects() and bool(subjects()[key].highlight or subjects()[key].direction)
 
 
-def chosen_highlights(facts: Facts) -> list[str]:
+def chosen_highlights(facts: ReportFacts) -> list[str]:
     """Return the clerk's choice, or else the proposal; the town's own practice is always one."""
     stated = facts.answer(HIGHLIGHTS).split()
     keys = [key for key in stated if key in subjects()] if stated else proposed_highlights(facts)
     return [*keys, *([PRACTICE] if facts.answer("year.practice") else ())]
 
 
-def chosen_directions(facts: Facts, reader: Reader = Reader.HALL) -> list[str]:
+def chosen_directions(facts: ReportFacts, reader: Readership = Readership.HALL) -> list[str]:
     """Return the clerk's choice, or else the usual ones; the county hears of more plans."""
     stated = facts.answer(DIRECTIONS).split()
     if not stated:
-        stated = [*USUAL_DIRECTIONS, *(_recorded_plans(facts) if reader is Reader.COUNTY else ())]
+        stated = [
+            *USUAL_DIRECTIONS,
+            *(_recorded_plans(facts) if reader is Readership.COUNTY else ()),
+        ]
     own = [OWN_DIRECTION] if facts.answer("year.direction") else []
     return [*own, *(key for key in stated if key in subjects())]
 
 
-def _recorded_plans(facts: Facts) -> Iterator[str]:
+def _recorded_plans(facts: ReportFacts) -> Iterator[str]:
     for key, codes in _PLANS_FOR_THE_COUNTY.items():
         facts.count_figures(codes)
         if any(facts.number(code) for code in codes):
             yield key
 
 
-def proposed_highlights(facts: Facts) -> list[str]:
+def proposed_highlights(facts: ReportFacts) -> list[str]:
     """Return the weightiest candidates; fields of concern do not take all places."""
     worthy = [
         one.key for one in candidates(facts) if one.weight >= MIN_WEIGHT and not one.is_slight
@@ -123,7 +126,7 @@ def proposed_highlights(facts: Facts) -> list[str]:
     return [key for key in worthy if key not in fields[MAX_PROPOSED_FIELDS:]][:MAX_PROPOSED]
 
 
-def candidates(facts: Facts) -> list[Candidate]:
+def candidates(facts: ReportFacts) -> list[HighlightCandidate]:
     """Return all that anything speaks for, the weightiest first."""
     highlights = {key: one.highlight for key, one in subjects().items() if one.highlight}
     facts.count_figures(code for code, *_ in _FINISHED_WORK.values())
@@ -143,7 +146,7 @@ def candidates(facts: Facts) -> list[Candidate]:
         if reasons and (not highlight.needs or facts.number(highlight.needs)):
             weights, texts = zip(*reasons, strict=True)
             is_slight = bool(highlight.field) and not _backs_heading(highlight.field, in_fields)
-            found.append(Candidate(key, sum(weights), texts, is_slight))
+            found.append(HighlightCandidate(key, sum(weights), texts, is_slight))
     return sorted(found, key=lambda candidate: -candidate.weight)
 
 
@@ -153,7 +156,7 @@ def _backs_heading(field: str, in_fields: Counter[tuple[str, str]]) -> bool:
     return records >= MIN_RECORDS_OF_A_FIELD and any(in_fields[field, kind] for kind in _PUT_RIGHT)
 
 
-def _records_by_field(facts: Facts) -> tuple[Counter[tuple[str, str]], Counter[str]]:
+def _records_by_field(facts: ReportFacts) -> tuple[Counter[tuple[str, str]], Counter[str]]:
     """Count each field's records by kind, and its starred ones."""
     tellable = (r for kind in _IN_A_FIELD for r in facts.candidates(kind) if facts.may_tell(r))
     records = [(facts.field_of(record), record) for record in tellable]
@@ -163,14 +166,14 @@ def _records_by_field(facts: Facts) -> tuple[Counter[tuple[str, str]], Counter[s
     )
 
 
-def _finished(key: str, facts: Facts) -> Iterator[tuple[int, str]]:
+def _finished(key: str, facts: ReportFacts) -> Iterator[tuple[int, str]]:
     if key in _FINISHED_WORK:
         code, weight, words = _FINISHED_WORK[key]
         if code not in facts.stated and (count := int(facts.number(code) or 0)):
             yield weight * count, words.format(count)
 
 
-def _changes(highlight: Highlight, facts: Facts) -> Iterator[tuple[int, str]]:
+def _changes(highlight: HighlightRule, facts: ReportFacts) -> Iterator[tuple[int, str]]:
     """Work that last year's records do not have, or that grew by much."""
     code = highlight.figure
     if not code or not facts.has_last_year or (facts.number(code) or 0) < MIN_GROWN_COUNT:

@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 
-from daibiao.papers.reports.drafts.recipe import Reader
+from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.models import StatedFact
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 _STAND_IN = "〓〓"
 
@@ -19,16 +19,18 @@ class AnswerFrame:
     after: str
 
 
-def answer_frames(scope: Scope, codes: list[str]) -> dict[str, AnswerFrame]:
+def answer_frames(scope: ReportScope, codes: list[str]) -> dict[str, AnswerFrame]:
     """Return, by the code of its question, the first sentence that quotes each answer."""
-    facts, frames = Facts(scope), {}
+    facts, frames = ReportFacts(scope), {}
     answers = dict(facts.stated)
     for number, code in enumerate(codes, 1):
         # Each stand-in has a key of its own, under which its words are cached.
         stand_in = StatedFact(pk=-number, code=code, value=_STAND_IN)
         facts.stated = answers | {code: stand_in}
         for wording in _wordings_with(code):
-            before, found, after = plain_text(Renderer(facts).render(wording)).partition(_STAND_IN)
+            before, found, after = plain_text(PatternRenderer(facts).render(wording)).partition(
+                _STAND_IN
+            )
             if found:
                 frames[code] = AnswerFrame(before, after)
                 break
@@ -43,5 +45,5 @@ def _wordings_with(code: str) -> list[str]:
         wording
         for pattern in patterns
         for wording in (*(pattern.spoken or ()), *pattern.wordings)
-        if Reader.HALL in pattern.readers and f" {code}}}" in wording
+        if Readership.HALL in pattern.readers and f" {code}}}" in wording
     ]

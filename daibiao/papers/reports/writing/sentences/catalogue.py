@@ -10,7 +10,7 @@ from typing import Any
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.papers.reports.drafts.recipe import Length, Reader
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, Readership
 from daibiao.records.activities.models.activities import NamedKind
 
 OTHER = "other"  # takes the starred records of registers that no subject claims
@@ -45,11 +45,11 @@ class SentencePattern(BaseModel):
     own_words: str = ""
     each: str = ""
     cases: tuple[int, int, int] = (1, 1, 1)
-    from_length: Length = Length.SHORT
+    from_length: ParagraphLength = ParagraphLength.SHORT
     lead: bool = False
     frame: bool = False
     spoken: tuple[str, ...] | None = None
-    readers: tuple[Reader, ...] = tuple(Reader)
+    readers: tuple[Readership, ...] = tuple(Readership)
     alone: bool = False
     item: tuple[str, ...] = ()
     news: bool = False
@@ -63,11 +63,11 @@ class SentencePattern(BaseModel):
         single = (*self.wordings, *(self.spoken or ()), self.fallback, self.own_words)
         return (*single, *self.together, *self.brief, *self.joined)
 
-    def cases_at(self, length: Length) -> int:
-        return self.cases[-1] + 2 if length is Length.FULL else self.cases[length]
+    def cases_at(self, length: ParagraphLength) -> int:
+        return self.cases[-1] + 2 if length is ParagraphLength.FULL else self.cases[length]
 
 
-class Highlight(BaseModel):
+class HighlightRule(BaseModel):
     """What makes a subject one of the year's highlights, with a `heading` of its own.
 
     It takes over the subjects that it `covers`, or else the cases of one `field`. `group` places it
@@ -85,7 +85,7 @@ class Highlight(BaseModel):
     needs: str = ""
 
 
-class Subject(BaseModel):
+class ParagraphSubject(BaseModel):
     """What a paragraph can be about.
 
     `keywords` recognise it in last year's report; only subjects that have some are offered to the
@@ -104,7 +104,7 @@ class Subject(BaseModel):
     example: str = ""
     listed: str = ""
     proposal: bool = False
-    highlight: Highlight | None = None
+    highlight: HighlightRule | None = None
     direction: str = ""
 
     @cached_property
@@ -124,7 +124,7 @@ def figures_in(patterns: Iterable[str]) -> set[str]:
 
 
 @cache
-def subjects() -> dict[str, Subject]:
+def subjects() -> dict[str, ParagraphSubject]:
     """Return all subjects by key, in the order of their files."""
     tables: dict[str, Any] = {}
     fragments = tomllib.loads(Path(__file__).with_name("fragments.toml").read_text("utf-8"))
@@ -136,7 +136,7 @@ def subjects() -> dict[str, Subject]:
             if original := sentence.pop("like", ""):
                 key, _, other = original.partition(".")
                 table["sentences"][name] = tables[key]["sentences"][other] | sentence
-    return {key: Subject.model_validate(table) for key, table in tables.items()}
+    return {key: ParagraphSubject.model_validate(table) for key, table in tables.items()}
 
 
 def _for_each_field(source: str) -> str:
@@ -153,7 +153,7 @@ def _for_each_field(source: str) -> str:
     )
 
 
-def highlight_of(key: str) -> Highlight | None:
+def highlight_of(key: str) -> HighlightRule | None:
     return subjects()[key].highlight if key in subjects() else None
 
 
@@ -166,7 +166,7 @@ def subjects_with_news() -> list[str]:
     return [key for key, one in subjects().items() if any(s.news for s in one.sentences.values())]
 
 
-def offered_subjects() -> dict[str, Subject]:
+def offered_subjects() -> dict[str, ParagraphSubject]:
     return {key: subject for key, subject in subjects().items() if subject.keywords}
 
 

@@ -4,14 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import NOTE, Facts, Record
+from daibiao.papers.reports.writing.facts.store import NOTE, CitableRecord, ReportFacts
 
 KEY_SEPARATOR = "+"
 
 
 def group_events(
-    events: Sequence[Record], written: Iterable[str], facts: Facts
-) -> dict[str, list[Record]]:
+    events: Sequence[CitableRecord], written: Iterable[str], facts: ReportFacts
+) -> dict[str, list[CitableRecord]]:
     """Return the events of each sentence in their order, under their joined keys: "3+7".
 
     A sentence that is `written` under such a name takes no further event. The clerk may have
@@ -20,13 +20,13 @@ def group_events(
     # An event that has left its group for a sentence of its own stays there.
     names = sorted(written, key=len, reverse=True)
     written_in = {key: name for name in names for key in name.split(KEY_SEPARATOR)}
-    groups: dict[tuple[str, str], list[Record]] = defaultdict(list)
+    groups: dict[tuple[str, str], list[CitableRecord]] = defaultdict(list)
     for event in events:
         key = str(facts.key(event))
         name = key if _needs_own_sentence(event, facts) else written_in.get(key, "")
         way = facts.words(event, "way") if "way" in KINDS[event.kind].details else ""
         groups[name, way].append(event)
-    named: dict[str, list[Record]] = {}
+    named: dict[str, list[CitableRecord]] = {}
     for (name, _), group in groups.items():
         keys = KEY_SEPARATOR.join(str(facts.key(event)) for event in group)
         # The name is taken if the kind of one of its events was corrected.
@@ -34,12 +34,12 @@ def group_events(
     return named
 
 
-def _needs_own_sentence(event: Record, facts: Facts) -> bool:
+def _needs_own_sentence(event: CitableRecord, facts: ReportFacts) -> bool:
     """Whether more is to be said of the event than a topic and a result under that topic."""
     if facts.is_starred(event) or facts.passage_of(event) or facts.has_follow_ups(event):
         return True
     note = facts.notes.get(event.address)
-    parts = set(facts.story(Record(NOTE, note)).parts) if note else set()
+    parts = set(facts.story(CitableRecord(NOTE, note)).parts) if note else set()
     if facts.cite_note(event, "topic"):
         parts.discard("result")
     return bool(parts)

@@ -4,28 +4,34 @@ from collections.abc import Iterable
 from itertools import chain
 
 from daibiao.papers.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
-from daibiao.papers.reports.drafts.recipe import Length, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe
 from daibiao.papers.reports.drafts.sentences import (
     Pieces,
     fingerprint,
     opens_item,
     split_sentences,
 )
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.planning import ITEM_SUFFIX, Sentence, plan_sentences
+from daibiao.papers.reports.writing.sentences.planning import (
+    ITEM_SUFFIX,
+    PlannedSentence,
+    plan_sentences,
+)
 
 OWN = ""  # the slot of a sentence that the clerk wrote or changed
 
 
-def new_recipe(keys: Iterable[str], length: Length = Length.USUAL) -> Recipe:
+def new_recipe(
+    keys: Iterable[str], length: ParagraphLength = ParagraphLength.USUAL
+) -> ParagraphRecipe:
     known = tuple(key for key in keys if key in subjects())
-    return Recipe(
+    return ParagraphRecipe(
         subjects=known, length=length, is_proposal=any(subjects()[k].proposal for k in known)
     )
 
 
-def write_paragraph(recipe: Recipe, facts: Facts, kind: str = BODY) -> Paragraph:
+def write_paragraph(recipe: ParagraphRecipe, facts: ReportFacts, kind: str = BODY) -> Paragraph:
     """Return a new paragraph; it has no pieces where the records have nothing to tell."""
     return rewrite_paragraph(Paragraph(kind, ()), recipe, facts)
 
@@ -57,7 +63,7 @@ def own_sentences(paragraph: Paragraph) -> list[Pieces]:
 
 
 def rewrite_paragraph(
-    paragraph: Paragraph, recipe: Recipe, facts: Facts, *, may_grow: bool = True
+    paragraph: Paragraph, recipe: ParagraphRecipe, facts: ReportFacts, *, may_grow: bool = True
 ) -> Paragraph:
     """Return the paragraph as `recipe` and today's records give it.
 
@@ -102,11 +108,11 @@ def _closed(sentence: Pieces) -> Pieces:
     return sentence if len(split_sentences((*sentence, "…"))) > 1 else (*sentence, "。")
 
 
-def unused_sentences(paragraph: Paragraph, facts: Facts) -> list[Sentence]:
+def unused_sentences(paragraph: Paragraph, facts: ReportFacts) -> list[PlannedSentence]:
     """Return what else the records could say on the paragraph's subjects, cases first."""
     if paragraph.recipe is None:
         return []
-    fullest = plan_sentences(paragraph.recipe.changed(length=Length.FULL), facts)
+    fullest = plan_sentences(paragraph.recipe.changed(length=ParagraphLength.FULL), facts)
     present = {slot for slot, _ in slotted_sentences(paragraph)}
     own = {piece for sentence in own_sentences(paragraph) for piece in sentence}
     unused = [

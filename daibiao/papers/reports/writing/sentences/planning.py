@@ -5,12 +5,18 @@ from dataclasses import dataclass, replace
 from itertools import chain, islice
 
 from daibiao.lib.numerals import in_chinese
-from daibiao.papers.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.scope import DEPUTY
 from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record, valid_citation
+from daibiao.papers.reports.writing.facts.store import (
+    NOTE,
+    STATED,
+    CitableRecord,
+    ReportFacts,
+    valid_citation,
+)
 from daibiao.papers.reports.writing.sentences.catalogue import (
     SentencePattern,
     covered_by,
@@ -19,7 +25,7 @@ from daibiao.papers.reports.writing.sentences.catalogue import (
     subjects,
 )
 from daibiao.papers.reports.writing.sentences.grouping import KEY_SEPARATOR, group_events
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS, WHOLE
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
 from daibiao.text.prose.quantities.values import find_quantities
@@ -32,17 +38,17 @@ ITEM_SUFFIX = ".item"
 STORY = "story"  # the subject that words the story after a case
 FOLLOW_UPS = "follow_up_course"  # the same for its follow-ups
 NEWS_STORY = "news_story"  # the subject and the kind of the stories that are no event
-RESULTS_OF_A_GROUP = {Length.SHORT: 2, Length.USUAL: 3, Length.LONG: 5}
+RESULTS_OF_A_GROUP = {ParagraphLength.SHORT: 2, ParagraphLength.USUAL: 3, ParagraphLength.LONG: 5}
 MAX_SOURCES_TOLD = 2  # of one kind, where a paper would otherwise tell fewer cases
 
 
 @dataclass(frozen=True)
-class Sentence:
+class PlannedSentence:
     """`slot` is `subject.pattern`, for a case `subject.pattern#key`, for a group `…#key+key`."""
 
     slot: str
     pieces: Pieces
-    case: Record | None = None
+    case: CitableRecord | None = None
     is_lead: bool = False
 
 
@@ -52,10 +58,10 @@ class _Item:
 
     slot: str
     label: str
-    sentences: list[Sentence]
+    sentences: list[PlannedSentence]
 
 
-def plan_sentences(recipe: Recipe, facts: Facts) -> list[Sentence]:
+def plan_sentences(recipe: ParagraphRecipe, facts: ReportFacts) -> list[PlannedSentence]:
     """Return the paragraph's sentences in order; none where the records have nothing to tell."""
     elsewhere = [key for key in recipe.highlights if key not in recipe.subjects]
     known = [key for key in dict.fromkeys(recipe.subjects) if key in subjects()]
@@ -66,7 +72,7 @@ def plan_sentences(recipe: Recipe, facts: Facts) -> list[Sentence]:
 
 
 class _Planner:
-    def __init__(self, recipe: Recipe, facts: Facts, elsewhere: list[str]) -> None:
+    def __init__(self, recipe: ParagraphRecipe, facts: ReportFacts, elsewhere: list[str]) -> None:
         self.recipe, self.facts = recipe, facts
         self.cited: set[tuple[str, int]] = set()
         self.declined: set[tuple[str, int]] = set()
@@ -84,15 +90,15 @@ class _Planner:
         # Each field of a speech begins with another wording, and what follows them with the next.
         self.first_turn = 0
 
-    def subject(self, key: str) -> list[Sentence]:
+    def subject(self, key: str) -> list[PlannedSentence]:
         subject = subjects()[key]
         own = [key, *(subject.highlight.covers if subject.highlight else ())]
         self.field = subject.highlight.field if subject.highlight else ""
         self.topic = dict(self.recipe.topics).get(key, "")
         # A figure that was typed for the speech must be in it.
         is_stated = any(code in self.facts.stated for k in own for code in subjects()[k].asks)
-        is_full = self.recipe.length is Length.FULL
-        self.is_spoken = self.recipe.reader is Reader.HALL and not (is_stated or is_full)
+        is_full = self.recipe.length is ParagraphLength.FULL
+        self.is_spoken = self.recipe.reader is Readership.HALL and not (is_stated or is_full)
         is_field = key in self.field_keys
         self.first_turn = self.field_keys.index(key) if is_field else len(self.field_keys)
         items = [_Item("", "", [])]
@@ -117,8 +123,8 @@ class _Planner:
         has_lead = len(body) >= MIN_SENTENCES_AFTER_LEAD and key == self.recipe.subjects[0]
         return sentences if has_lead and self.recipe.has_lead else body
 
-    def _renderer(self, case: Record | None) -> Renderer:
-        renderer = Renderer(
+    def _renderer(self, case: CitableRecord | None) -> PatternRenderer:
+        renderer = PatternRenderer(
             self.facts, self.recipe.length, case, self.cited, self.field, self.emphases
         )
         if case and self.facts.is_news(case):
@@ -128,7 +134,9 @@ class _Planner:
             renderer.screen = lambda chip: None if chip.is_number and chip.text in said else chip
         return renderer
 
-    def render(self, pattern: SentencePattern, case: Record | None = None, turn: int = 0) -> Pieces:
+    def render(
+        self, pattern: SentencePattern, case: CitableRecord | None = None, turn: int = 0
+    ) -> Pieces:
         """Consecutive cases take turns among the wordings."""
         is_spoken = self.is_spoken and self.recipe.wording % WORDING_TURNS == 0
         spoken = _rotated(pattern.spoken or (), self.first_turn + turn) if is_spoken else ()
@@ -141,13 +149,13 @@ class _Planner:
     def _is_left_to_table(self, pattern: SentencePattern) -> bool:
         return self.is_spoken and pattern.spoken == ()
 
-    def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
+    def _single(self, slot: str, pattern: SentencePattern) -> Iterator[PlannedSentence]:
         is_wanted = pattern.from_length <= self.recipe.length and not self.topic
         is_wanted &= not self._is_left_to_table(pattern)
         if (is_wanted or slot in self.recipe.pinned) and (pieces := self.render(pattern)):
-            yield Sentence(slot, pieces, is_lead=pattern.lead)
+            yield PlannedSentence(slot, pieces, is_lead=pattern.lead)
 
-    def _cases(self, name: str, pattern: SentencePattern) -> Iterator[Sentence]:
+    def _cases(self, name: str, pattern: SentencePattern) -> Iterator[PlannedSentence]:
         slots = {
             record: f"{name}{CASE_SEPARATOR}{self.facts.key(record)}"
             for record in self.facts.candidates(pattern.each)
@@ -166,28 +174,28 @@ class _Planner:
             for turn, record in enumerate(r for r in chosen if r not in grouped):
                 yield from self._case(slots[record], pattern, record, turn)
             for turn, (slot, group) in enumerate(joined.items(), self.first_turn + bool(alike)):
-                yield Sentence(slot, self._together(pattern.joined, group, turn))
+                yield PlannedSentence(slot, self._together(pattern.joined, group, turn))
             if alike:
                 pieces = self._together(pattern.together, alike, self.first_turn)
-                yield Sentence(f"{name}.together", pieces)
+                yield PlannedSentence(f"{name}.together", pieces)
             for turn, record in enumerate(alike):
-                yield Sentence(slots[record], self._brief(pattern, record, turn), record)
+                yield PlannedSentence(slots[record], self._brief(pattern, record, turn), record)
         skipped = set(_single_slots(self.recipe.skipped))
         self.declined |= {record.address for record, slot in slots.items() if slot in skipped}
 
     def _case(
-        self, slot: str, pattern: SentencePattern, record: Record, turn: int
-    ) -> Iterator[Sentence]:
+        self, slot: str, pattern: SentencePattern, record: CitableRecord, turn: int
+    ) -> Iterator[PlannedSentence]:
         subject = slot.partition(".")[0]
         self._mark_told(record)
         pieces = self.render(pattern, record, self._turn_of(pattern, record, turn))
-        yield Sentence(slot, pieces, record)
+        yield PlannedSentence(slot, pieces, record)
         if self._has_room_for_story(record) and not _quotes_story(pieces):
             yield from self._story(subject, record.address, turn=turn)
         if not self.facts.scope.register_slug and self.facts.has_follow_ups(record):
             yield from self._follow_ups(subject, record, pieces)
 
-    def _turn_of(self, pattern: SentencePattern, record: Record, position: int) -> int:
+    def _turn_of(self, pattern: SentencePattern, record: CitableRecord, position: int) -> int:
         """A matter that the clerk chose keeps its wording, so it is read as she saw it.
 
         The other matters of a speech go on where those of the field before them left off.
@@ -198,13 +206,13 @@ class _Planner:
             return self.first_turn * pattern.cases_at(self.recipe.length) + position
         return _own_turn(record)
 
-    def _mark_told(self, record: Record) -> None:
+    def _mark_told(self, record: CitableRecord) -> None:
         self.cited.add(record.address)
         self.problems.append(self.facts.story(record)["problem"])
 
     def _events(
-        self, name: str, pattern: SentencePattern, events: list[Record]
-    ) -> Iterator[Sentence]:
+        self, name: str, pattern: SentencePattern, events: list[CitableRecord]
+    ) -> Iterator[PlannedSentence]:
         """Events of a kind in one sentence, followed by a few of their results."""
         prefix = name + CASE_SEPARATOR
         known = (*self.recipe.slots, *self.recipe.pinned)
@@ -213,17 +221,17 @@ class _Planner:
             if len(group) == 1:
                 yield from self._case(prefix + keys, pattern, group[0], turn)
                 continue
-            yield Sentence(prefix + keys, self._together(pattern.together, group, turn))
+            yield PlannedSentence(prefix + keys, self._together(pattern.together, group, turn))
             results = [event for event in group if self._brief(pattern, event)]
             most = RESULTS_OF_A_GROUP.get(self.recipe.length, len(results))
             for number, event in enumerate(results):
                 slot = f"{name}.result{CASE_SEPARATOR}{self.facts.key(event)}"
                 if number < most or slot in self.recipe.pinned:
-                    yield Sentence(slot, self._brief(pattern, event, number), event)
+                    yield PlannedSentence(slot, self._brief(pattern, event, number), event)
 
     def _like_matters(
-        self, pattern: SentencePattern, chosen: list[Record], *, is_bare: bool = False
-    ) -> list[Record]:
+        self, pattern: SentencePattern, chosen: list[CitableRecord], *, is_bare: bool = False
+    ) -> list[CitableRecord]:
         """Return the cases that a speech tells under one opening; none if there is only one.
 
         With `is_bare`, those of which only the name is known, so that they share one sentence.
@@ -238,8 +246,8 @@ class _Planner:
         return alike if len(alike) > 1 else []
 
     def _bare_groups(
-        self, name: str, pattern: SentencePattern, chosen: list[Record]
-    ) -> dict[str, list[Record]]:
+        self, name: str, pattern: SentencePattern, chosen: list[CitableRecord]
+    ) -> dict[str, list[CitableRecord]]:
         """Return the matters that share one sentence, by its slot. As with events, a sentence
         that is written takes no further one.
         """
@@ -250,18 +258,18 @@ class _Planner:
         )
         return {prefix + keys: group for keys, group in groups.items() if len(group) > 1}
 
-    def _of_group(self, group: list[Record]) -> Renderer:
+    def _of_group(self, group: list[CitableRecord]) -> PatternRenderer:
         return replace(self._renderer(group[0]), group=group)
 
-    def _together(self, wordings: tuple[str, ...], group: list[Record], turn: int) -> Pieces:
+    def _together(self, wordings: tuple[str, ...], group: list[CitableRecord], turn: int) -> Pieces:
         for record in group:
             self._mark_told(record)
         return _first_filled(self._of_group(group), _rotated(wordings, self.recipe.wording + turn))
 
-    def _brief(self, pattern: SentencePattern, case: Record, turn: int = 0) -> Pieces:
+    def _brief(self, pattern: SentencePattern, case: CitableRecord, turn: int = 0) -> Pieces:
         return _first_filled(self._renderer(case), _rotated(pattern.brief, turn))
 
-    def _news_stories(self, key: str, about: str) -> Iterator[Sentence]:
+    def _news_stories(self, key: str, about: str) -> Iterator[PlannedSentence]:
         """The stories without an event that the clerk filed under the subject `about`."""
         facts = self.facts
         if facts.scope.town is None or facts.scope.register_slug:
@@ -274,20 +282,24 @@ class _Planner:
         for turn, story in enumerate(stories):
             pieces = self.render(pattern, story, turn)
             if pieces and (not self.topic or _touches(pieces, self.topic)):
-                yield Sentence(f"{key}.story{CASE_SEPARATOR}{facts.key(story)}", pieces, story)
+                yield PlannedSentence(
+                    f"{key}.story{CASE_SEPARATOR}{facts.key(story)}", pieces, story
+                )
 
-    def _follow_ups(self, subject: str, source: Record, case: Pieces) -> Iterator[Sentence]:
+    def _follow_ups(
+        self, subject: str, source: CitableRecord, case: Pieces
+    ) -> Iterator[PlannedSentence]:
         """What was handed over and what came of it, unless the `case` itself has said so."""
         for pattern in subjects()[FOLLOW_UPS].sentences.values():
             if (pieces := self.render(pattern, source)) and chips_of(pieces)[0] not in case:
-                yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", pieces)
+                yield PlannedSentence(f"{subject}.{chips_of(pieces)[0].code}", pieces)
 
-    def _has_room_for_story(self, record: Record) -> bool:
+    def _has_room_for_story(self, record: CitableRecord) -> bool:
         """A paper on one event has paragraphs for it, and an event's story is no deputy's own."""
         about = self.facts.scope.register_slug
         return not about or (about == DEPUTY and not hasattr(record.row, "event"))
 
-    def _is_told_by(self, pattern: SentencePattern, record: Record) -> bool:
+    def _is_told_by(self, pattern: SentencePattern, record: CitableRecord) -> bool:
         if not self.facts.is_news(record):
             return not pattern.news and self._belongs_here(record)
         if not pattern.news:
@@ -302,7 +314,7 @@ class _Planner:
             return kind != NamedKind.LIVELIHOOD
         return record.kind != "activity" or kind not in set(NamedKind)
 
-    def _belongs_here(self, record: Record) -> bool:
+    def _belongs_here(self, record: CitableRecord) -> bool:
         """A case of a highlighted field is told in that highlight, and 述职 in its own sentence."""
         is_meeting = record.kind == "activity" and record.row.event.title == REPORT_MEETING
         if is_meeting and not self.facts.is_starred(record):
@@ -315,7 +327,9 @@ class _Planner:
             return False
         return True
 
-    def _choose(self, pattern: SentencePattern, slots: dict[Record, str]) -> list[Record]:
+    def _choose(
+        self, pattern: SentencePattern, slots: dict[CitableRecord, str]
+    ) -> list[CitableRecord]:
         """Pinned and starred cases first; then those already written, fresh ones, skipped ones."""
         recipe = self.recipe
         by_slot = {slot: record for record, slot in slots.items() if self.facts.may_tell(record)}
@@ -327,7 +341,7 @@ class _Planner:
         starred = [r for r in free if self.facts.is_starred(r) and self.render(pattern, r)]
         retained = [record for record in written if record in free and record not in starred]
         fresh = [record for record in free if record not in starred and record not in retained]
-        ranked: Iterable[Record] = chain(
+        ranked: Iterable[CitableRecord] = chain(
             starred,
             retained,
             rank_by_story(fresh, self.facts, starred + retained, self.problems),
@@ -336,7 +350,7 @@ class _Planner:
         usual = 0 if self._is_left_to_table(pattern) else pattern.cases_at(recipe.length)
         if usual and self._tells_all():
             usual = max(usual, len(free))
-        if recipe.length >= Length.USUAL and not self.facts.scope.register_slug:
+        if recipe.length >= ParagraphLength.USUAL and not self.facts.scope.register_slug:
             usual = max(usual, min(sum(map(self.facts.has_follow_ups, free)), MAX_SOURCES_TOLD))
         if pattern.news and not self.facts.scope.is_several_years:
             usual, ranked = len(free), chain(starred, retained, fresh, skipped)
@@ -347,7 +361,9 @@ class _Planner:
         renderable = (record for record in ranked if self.render(pattern, record))
         return [*islice(renderable, count), *(r for r in pinned if self.render(pattern, r))]
 
-    def _without_namesakes(self, ranked: Iterable[Record], kept: list[Record]) -> Iterator[Record]:
+    def _without_namesakes(
+        self, ranked: Iterable[CitableRecord], kept: list[CitableRecord]
+    ) -> Iterator[CitableRecord]:
         """A second record of the same matter would only repeat the first one's sentence."""
         told = set()
         for record in ranked:
@@ -358,22 +374,24 @@ class _Planner:
 
     def _tells_all(self) -> bool:
         """A speech or briefing on a thin year would be a stub with the usual share of cases."""
-        is_selecting = self.recipe.reader is not Reader.FILE and not self.recipe.is_embedded
-        return is_selecting and self.recipe.length >= Length.USUAL and self.facts.is_thin
+        is_selecting = self.recipe.reader is not Readership.FILE and not self.recipe.is_embedded
+        return is_selecting and self.recipe.length >= ParagraphLength.USUAL and self.facts.is_thin
 
     def _story(
         self, subject: str, address: tuple[str, int], *opening: str, turn: int = 0
-    ) -> Iterator[Sentence]:
+    ) -> Iterator[PlannedSentence]:
         """What the note on a record tells: its problem and action, then its result."""
         if (note := self.facts.notes.get(address)) is None:
             return
         patterns = subjects()[STORY].sentences
         for name in ("findings" if note.book == INSPECTIONS else "course", "result"):
-            if pieces := self.render(patterns[name], Record(NOTE, note), turn):
-                yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", (*opening, *pieces))
+            if pieces := self.render(patterns[name], CitableRecord(NOTE, note), turn):
+                yield PlannedSentence(f"{subject}.{chips_of(pieces)[0].code}", (*opening, *pieces))
                 opening = ()
 
-    def _clerks_additions(self, key: str, about: str, *, is_first: bool) -> Iterator[Sentence]:
+    def _clerks_additions(
+        self, key: str, about: str, *, is_first: bool
+    ) -> Iterator[PlannedSentence]:
         """The story of a starred record that no pattern tells, and events the clerk stated."""
         scope, subject = self.facts.scope, subjects()[about]
         if scope.town:
@@ -387,16 +405,18 @@ class _Planner:
             listed = subject.listed or ""
             if listed and is_first:
                 listed = f"{subject.name}方面，{listed}"
-            renderer = self._renderer(Record(STATED, event))
+            renderer = self._renderer(CitableRecord(STATED, event))
             if pieces := renderer.render(listed) or renderer.render("{value}。"):
-                yield Sentence(f"{key}.stated", pieces)
+                yield PlannedSentence(f"{key}.stated", pieces)
 
 
-def case_sentence(slot: str, record: Record, recipe: Recipe, facts: Facts) -> Pieces:
+def case_sentence(
+    slot: str, record: CitableRecord, recipe: ParagraphRecipe, facts: ReportFacts
+) -> Pieces:
     """Return a chosen matter's sentence as `subject.pattern` gives it under that recipe."""
     key, _, name = slot.partition(".")
     planner = _Planner(recipe, facts, [])
-    planner.is_spoken = recipe.reader is Reader.HALL
+    planner.is_spoken = recipe.reader is Readership.HALL
     return planner.render(subjects()[key].sentences[name], record, _own_turn(record))
 
 
@@ -407,7 +427,7 @@ def _single_slots(slots: Iterable[str]) -> Iterator[str]:
         yield from (name + separator + key for key in keys.split(KEY_SEPARATOR))
 
 
-def _own_turn(matter: Record) -> int:
+def _own_turn(matter: CitableRecord) -> int:
     """Return a turn among the wordings that does not depend on where the matter stands."""
     day = matter.row.received_on
     return day.month + day.day if day else 0
@@ -418,7 +438,7 @@ def _rotated(wordings: tuple[str, ...], turn: int) -> tuple[str, ...]:
     return (*wordings[first:], *wordings[:first])
 
 
-def _first_filled(renderer: Renderer, wordings: Iterable[str]) -> Pieces:
+def _first_filled(renderer: PatternRenderer, wordings: Iterable[str]) -> Pieces:
     return next(filter(None, map(renderer.render, wordings)), ())
 
 
@@ -433,12 +453,14 @@ def _quotes_story(pieces: Pieces) -> bool:
     return any(c.key is not None and KINDS[c.kind].details[c.detail].part for c in citations)
 
 
-def _numbered(items: list[_Item], *, has_labels: bool) -> Iterator[Sentence]:
+def _numbered(items: list[_Item], *, has_labels: bool) -> Iterator[PlannedSentence]:
     """Yield the sentences, with 一是 and 二是 before the items if there are several."""
     unnumbered, *rest = items
     filled = [item for item in rest if item.sentences]
     yield from unnumbered.sentences
     for number, item in enumerate(filled, 1):
         if has_labels and len(filled) >= MIN_NUMBERED_ITEMS:
-            yield Sentence(item.slot + ITEM_SUFFIX, (f"{in_chinese(number)}是{item.label}。",))
+            yield PlannedSentence(
+                item.slot + ITEM_SUFFIX, (f"{in_chinese(number)}是{item.label}。",)
+            )
         yield from item.sentences

@@ -20,7 +20,7 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.office_wording import TOWN
 from daibiao.papers.reports.drafts.draft import Chip, Piece, chip, merge_text
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import Pieces, plain_text
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.values import format_number
@@ -28,7 +28,7 @@ from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
 from daibiao.papers.reports.writing.facts.details import MYRIAD
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.selection import most_varied
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record
+from daibiao.papers.reports.writing.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG
 
@@ -36,7 +36,12 @@ _TOKEN = lazy_re(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
 _CLOSERS = {"[": "]", "<": ">"}
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
-LISTED_ITEMS = {Length.SHORT: 2, Length.USUAL: 3, Length.LONG: 4, Length.FULL: 6}
+LISTED_ITEMS = {
+    ParagraphLength.SHORT: 2,
+    ParagraphLength.USUAL: 3,
+    ParagraphLength.LONG: 4,
+    ParagraphLength.FULL: 6,
+}
 MAX_ITEMS_WITHOUT_ETC = 2
 MAX_ITEMS_OF_A_GROUP = 8
 MIN_SORTED_SHARE = Decimal("0.8")  # with fewer rows sorted, the largest group is not known
@@ -53,21 +58,21 @@ MIN_TELLING_GROWTH = 10  # per cent
 
 
 @dataclass(frozen=True)
-class Placeholder:
+class PatternField:
     name: str
 
 
 @dataclass(frozen=True)
-class Group:
-    alternatives: tuple[tuple[str | Placeholder | Group, ...], ...]
+class PatternGroup:
+    alternatives: tuple[tuple[str | PatternField | PatternGroup, ...], ...]
     is_optional: bool
 
 
-Node = str | Placeholder | Group
+Node = str | PatternField | PatternGroup
 
 
 @cache
-def parse(pattern: str) -> Group:
+def parse(pattern: str) -> PatternGroup:
     """Return the pattern as one required group. Raises ValueError for unbalanced brackets."""
     try:
         return _parse_group(iter([*_TOKEN.findall(pattern), ""]), closer="")
@@ -75,7 +80,7 @@ def parse(pattern: str) -> Group:
         raise ValueError(f"unbalanced brackets in {pattern!r}") from error
 
 
-def _parse_group(tokens: Iterator[str], closer: str) -> Group:
+def _parse_group(tokens: Iterator[str], closer: str) -> PatternGroup:
     alternatives: list[list[Node]] = [[]]
     while (token := next(tokens)) != closer:
         if token in {"", "]", ">", "{", "}"}:
@@ -85,14 +90,14 @@ def _parse_group(tokens: Iterator[str], closer: str) -> Group:
         elif token in _CLOSERS:
             alternatives[-1].append(_parse_group(tokens, _CLOSERS[token]))
         else:
-            alternatives[-1].append(Placeholder(token[1:-1]) if token[0] == "{" else token)
-    return Group(tuple(map(tuple, alternatives)), is_optional=closer == "]")
+            alternatives[-1].append(PatternField(token[1:-1]) if token[0] == "{" else token)
+    return PatternGroup(tuple(map(tuple, alternatives)), is_optional=closer == "]")
 
 
 def placeholders(node: Node) -> Iterator[str]:
-    if isinstance(node, Placeholder):
+    if isinstance(node, PatternField):
         yield node.name
-    elif isinstance(node, Group):
+    elif isinstance(node, PatternGroup):
         for alternative in node.alternatives:
             for child in alternative:
                 yield from placeholders(child)
@@ -102,7 +107,7 @@ def placeholders(node: Node) -> Iterator[str]:
 
 
 @dataclass
-class Renderer:
+class PatternRenderer:
     """Bare placeholders refer to the record `case`; `cited` are the earlier cases.
 
     With `field`, lists hold only the records of that field. `highlights` are their names.
@@ -110,13 +115,13 @@ class Renderer:
     `screen` may change the chip of a record's detail, or leave it out as if it were not known.
     """
 
-    facts: Facts
-    length: Length = Length.USUAL
-    case: Record | None = None
+    facts: ReportFacts
+    length: ParagraphLength = ParagraphLength.USUAL
+    case: CitableRecord | None = None
     cited: Collection[tuple[str, int]] = ()
     field: str = ""
     highlights: Sequence[str] = ()
-    group: Sequence[Record] = ()
+    group: Sequence[CitableRecord] = ()
     screen: Callable[[Chip], Chip | None] | None = None
     _takes_etc: bool = False  # whether the latest list ends in 等
 
@@ -139,9 +144,9 @@ class Renderer:
         return _TOWNS_OWN.sub("乡镇", pattern)
 
     def _fill(self, node: Node) -> Filled:
-        if isinstance(node, Placeholder):
+        if isinstance(node, PatternField):
             return self.placeholder(node.name)
-        if isinstance(node, Group):
+        if isinstance(node, PatternGroup):
             filled = (pieces for pieces in map(self._all, node.alternatives) if pieces is not None)
             return next(filled, [] if node.is_optional else None)
         return [node]
@@ -287,7 +292,7 @@ class Renderer:
         earlier = [r for r in records if only_new and r.address in self.cited]
         named = {facts.words(record, detail) for record in earlier}
         rest = [record for record in records if record not in earlier]
-        items: dict[Record, Chip] = {}
+        items: dict[CitableRecord, Chip] = {}
         for record in most_varied(sorted(rest, key=facts.is_starred, reverse=True), facts, earlier):
             item = facts.cite(record, detail)
             if item and not _is_named(item.text, named, detail):
@@ -305,7 +310,7 @@ class Renderer:
 
     def _stated(self, detail: str, code: str) -> Filled:
         fact = self.facts.stated.get(code)
-        return self._cite(Record(STATED, fact) if fact else None, detail)
+        return self._cite(CitableRecord(STATED, fact) if fact else None, detail)
 
     def _deputys_answer(self, question: str) -> Filled:
         return self._stated("value", self.facts.scope.deputy_prefix + question)
@@ -327,7 +332,7 @@ class Renderer:
             return [cited]
         scope = self.facts.scope
         note = self.facts.notes.get((scope.register_slug, scope.row or 0))
-        return self._cite(Record(NOTE, note) if note else None, detail)
+        return self._cite(CitableRecord(NOTE, note) if note else None, detail)
 
     def _passage(self) -> Filled:
         passage = self.facts.passage_of(self.case) if self.case else None
@@ -336,7 +341,7 @@ class Renderer:
     def _detail(self, detail: str) -> Filled:
         return self._cite(self.case, detail)
 
-    def _cite(self, record: Record | None, detail: str) -> Filled:
+    def _cite(self, record: CitableRecord | None, detail: str) -> Filled:
         cited = self.facts.cite(record, detail) if record else None
         if cited and self.screen:
             cited = self.screen(cited)

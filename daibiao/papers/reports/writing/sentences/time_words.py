@@ -8,14 +8,14 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.periods import quarter_of
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 DAYS_IN_A_YEAR = 365
 JUNE = 6
 DECEMBER = 12
 
 
-def scope_words(scope: Scope) -> dict[str, str]:
+def scope_words(scope: ReportScope) -> dict[str, str]:
     """Return each word by its name; an empty one leaves its clause out."""
     period = scope.period
     county = scope.town.county if scope.town else scope.place
@@ -55,7 +55,7 @@ def years_in_words(period: Period) -> str:
     return f"{in_chinese(years).replace('二', '两')}年"
 
 
-def _time(scope: Scope) -> tuple[str, str, str, str]:
+def _time(scope: ReportScope) -> tuple[str, str, str, str]:
     """Return the period in a title, opening a sentence and before a total, and what follows it."""
     period, year = scope.period, f"{scope.year}年"
     if scope.is_several_years:

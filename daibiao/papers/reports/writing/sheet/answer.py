@@ -9,13 +9,13 @@ from daibiao.papers.reports.drafts.draft import BODY, ROWS, Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.writing.outlines.composer import table_start
-from daibiao.papers.reports.writing.sheet.chat_remarks import Voice
-from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
+from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import (
     FOOT_KINDS,
     HEAD_KINDS,
-    Line,
+    IncomingLine,
     UnusableAnswer,
     cited_facts,
     doubt_about_ending,
@@ -41,7 +41,7 @@ class AnsweredPaper:
 
 
 def read_answer(
-    answer: str, entries: Mapping[int, Entry], offline: Draft, book: FactBook, model: str
+    answer: str, entries: Mapping[int, FactSheetEntry], offline: Draft, book: FactBook, model: str
 ) -> AnsweredPaper:
     """Return the answer as a paper. Raises UnusableAnswer.
 
@@ -49,9 +49,9 @@ def read_answer(
     attached table, and the title if the answer has none.
     """
     parsed = parse_lines(answer)
-    lines = [line for line in parsed if line.voice is not Voice.CHAT]
+    lines = [line for line in parsed if line.voice is not LineVoice.CHAT]
     require_paper(lines)
-    if omitted := next((line for line in lines if line.voice is Voice.OMISSION), None):
+    if omitted := next((line for line in lines if line.voice is LineVoice.OMISSION), None):
         raise UnusableAnswer(f"答复里写着“{omitted.text}”，不是全文。请让大模型把全文写出来。")
     numbers = (number for line in lines for cited in line.cited for number in cited)
     book.load(entries[number].key for number in numbers if number in entries)
@@ -69,19 +69,19 @@ def read_answer(
     table = offline.paragraphs[table_start(offline) :]
     draft = Draft((*before, *written, *after, *table))
     placed = {len(before) + index: own for index, own in cited.items()}
-    left_out = tuple(line.text for line in parsed if line.voice is Voice.CHAT)
+    left_out = tuple(line.text for line in parsed if line.voice is LineVoice.CHAT)
     notes = [*citation_notes(draft, placed, entries, model)]
     return AnsweredPaper(draft, notes, left_out, tuple(filter(None, _remarks(lines))))
 
 
-def _remarks(lines: Sequence[Line]) -> Iterator[str]:
+def _remarks(lines: Sequence[IncomingLine]) -> Iterator[str]:
     for line in lines:
-        if line.voice is Voice.DOUBTFUL:
+        if line.voice is LineVoice.DOUBTFUL:
             yield f"“{excerpt(line.text, MAX_QUOTE_CHARS)}”已写入，请看是不是大模型对您说的话"
     yield doubt_about_ending(lines)
 
 
-def require_paper(lines: Sequence[Line]) -> None:
+def require_paper(lines: Sequence[IncomingLine]) -> None:
     """Raise UnusableAnswer for a refusal or a question."""
     is_short = sum(len(line.text) for line in lines) < MIN_UNMARKED_CHARS
     if is_short and not any(line.has_mark or line.kind in FOOT_KINDS for line in lines):
@@ -91,7 +91,7 @@ def require_paper(lines: Sequence[Line]) -> None:
 def citation_notes(
     draft: Draft,
     cited: Mapping[int, Sequence[Sequence[int]]],
-    entries: Mapping[int, Entry],
+    entries: Mapping[int, FactSheetEntry],
     model: str,
 ) -> Iterator[MarginNote]:
     """Yield a note for each sentence of the paragraphs whose index `cited` has."""

@@ -17,16 +17,16 @@ from daibiao.papers.reports.check_results import DIGEST_LENGTH
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.details import Quoting
+from daibiao.papers.reports.writing.facts.details import QuotingKind
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import Record, quoting_of
+from daibiao.papers.reports.writing.facts.store import CitableRecord, quoting_of
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     ClearedNews,
-    Corrections,
+    MaskingChoices,
     tells_of_need,
 )
-from daibiao.papers.reports.writing.sheet.fact_book import Clauses, FactBook, is_item_key
-from daibiao.papers.reports.writing.stories.repeats import Repeats
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook, RecordClauses, is_item_key
+from daibiao.papers.reports.writing.stories.repeats import RepeatFinder
 from daibiao.papers.reports.writing.stories.story import MATTERS, UNSEEN, WHOLE
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_SLUG
@@ -40,7 +40,7 @@ _ACTIVITIES = "activities"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Case:
+class OutgoingCase:
     """A record's line as `text`, with the `words` that leave only by the clerk's choice.
 
     One that `is_confirmed` was chosen for the paper in these words already. The program proposes
@@ -89,11 +89,11 @@ class QuotedLines:
     def __init__(self, book: FactBook) -> None:
         self._book, self._facts = book, book.facts
         self.with_names: dict[tuple[str, int], dict[str, ClearedNews]] = {}
-        self._cases: dict[str, Case | None] = {}
-        self._public: dict[Record, Clauses] = {}
-        self._topics: dict[Record, set[str]] = {}  # what its public clauses lack as a topic
+        self._cases: dict[str, OutgoingCase | None] = {}
+        self._public: dict[CitableRecord, RecordClauses] = {}
+        self._topics: dict[CitableRecord, set[str]] = {}  # what its public clauses lack as a topic
 
-    def brief(self, record: Record, said: str = "", key: str = "") -> str:
+    def brief(self, record: CitableRecord, said: str = "", key: str = "") -> str:
         """Return the line without its case; empty if it says nothing without.
 
         A topic stays if it is in the text that is `said` beside the line anyway.
@@ -108,13 +108,13 @@ class QuotedLines:
             return ""
         return self._with_town(record, str(clauses))
 
-    def case(self, record: Record, key: str) -> Case | None:
+    def case(self, record: CitableRecord, key: str) -> OutgoingCase | None:
         """Return the record's running text as a case; None if its line has none."""
         if key not in self._cases:
             self._cases[key] = self._case(record, key)
         return self._cases[key]
 
-    def _case(self, record: Record, key: str) -> Case | None:
+    def _case(self, record: CitableRecord, key: str) -> OutgoingCase | None:
         facts, public = self._facts, self._public_clauses(record)
         original = self._book.clauses(record)
         is_read = not facts.story(record).proposed
@@ -137,7 +137,7 @@ class QuotedLines:
         elif self._is_visit(record):
             warning = "走访慰问，请看有没有写到哪一户"
         text = "。".join(filter(None, [str(whole), masked]))
-        return Case(
+        return OutgoingCase(
             key=key,
             address=record.address,
             words=words,
@@ -151,14 +151,14 @@ class QuotedLines:
             and not any(source.part == "result" for source in facts.sources(record)),
         )
 
-    def _is_starred_story(self, record: Record, whole: Clauses) -> bool:
+    def _is_starred_story(self, record: CitableRecord, whole: RecordClauses) -> bool:
         """Whether the case is just a starred story, whose page showed the title beside it."""
         if not (whole.story and self._facts.is_starred(record)):
             return False
         with_topics = self._unasked_clauses(record, self._topics.get(record, ()))
         return _not_in(with_topics, whole) == whole.story
 
-    def is_public_title(self, title: str, record: Record | None = None) -> bool:
+    def is_public_title(self, title: str, record: CitableRecord | None = None) -> bool:
         """Whether a title tells of no one person, and was not copied from a resident's opinion."""
         if title in self._facts.public_names or title in self._facts.residents.people.places:
             return True
@@ -166,13 +166,13 @@ class QuotedLines:
             return False
         return not self.cleared(record, title).has_masked_names
 
-    def cleared(self, record: Record | None, words: str) -> ClearedNews:
+    def cleared(self, record: CitableRecord | None, words: str) -> ClearedNews:
         """Return the words with their possible names, under the choices for the record's item."""
         note = self._facts.notes.get(record.address) if record else None
-        corrections = Corrections(**note.corrections) if note else None
+        corrections = MaskingChoices(**note.corrections) if note else None
         return ClearedNews(words, self._facts.residents, corrections)
 
-    def mask(self, record: Record, words: str) -> str:
+    def mask(self, record: CitableRecord, words: str) -> str:
         if not words:
             return words
         cleared = self.cleared(record, words)
@@ -180,62 +180,62 @@ class QuotedLines:
             self.with_names.setdefault(record.address, {})[words] = cleared
         return cleared.mask(words)
 
-    def quoting(self, record: Record | None, chip: Chip) -> Quoting:
+    def quoting(self, record: CitableRecord | None, chip: Chip) -> QuotingKind:
         """Return what kind of words a chip of the record has."""
         quoting = quoting_of(chip.code)
-        is_typed = quoting is Quoting.TITLE and chip.text != ActivityKind.VISIT.label
+        is_typed = quoting is QuotingKind.TITLE and chip.text != ActivityKind.VISIT.label
         if is_typed and record and self._is_visit(record):
-            return quoting if chip.text in self._facts.public_names else Quoting.TOPIC
+            return quoting if chip.text in self._facts.public_names else QuotingKind.TOPIC
         return quoting
 
-    def _is_visit(self, record: Record) -> bool:
+    def _is_visit(self, record: CitableRecord) -> bool:
         return (
             record.address[0] == _ACTIVITIES
             and hasattr(record.row, "event")
             and is_visit(record.row)
         )
 
-    def _public_clauses(self, record: Record) -> Clauses:
+    def _public_clauses(self, record: CitableRecord) -> RecordClauses:
         if record not in self._public:
             self._public[record] = self._unasked_clauses(record, ())
         return self._public[record]
 
-    def _unasked_clauses(self, record: Record, topics: Collection[str]) -> Clauses:
+    def _unasked_clauses(self, record: CitableRecord, topics: Collection[str]) -> RecordClauses:
         """Return the clauses that need no choice, and those with these topics."""
         clauses = self._book.clauses(record, partial(self._if_public, record, topics))
         note = self._facts.notes.get(record.address)
         is_own = note is not None and is_written_for_papers(note) and not self._is_visit(record)
         return clauses if is_own else replace(clauses, story="")
 
-    def _if_public(self, record: Record, topics: Collection[str], chip: Chip) -> Chip | None:
+    def _if_public(self, record: CitableRecord, topics: Collection[str], chip: Chip) -> Chip | None:
         quoting = self.quoting(record, chip)
-        if quoting is Quoting.CASE:
+        if quoting is QuotingKind.CASE:
             return None
-        if quoting is not Quoting.VALUE and not self.is_public_title(chip.text, record):
+        if quoting is not QuotingKind.VALUE and not self.is_public_title(chip.text, record):
             return None
-        if quoting is Quoting.TOPIC and chip.text not in topics:
+        if quoting is QuotingKind.TOPIC and chip.text not in topics:
             self._topics.setdefault(record, set()).add(chip.text)
             return None
         return self._masked(record, chip)
 
-    def _masked(self, record: Record, chip: Chip) -> Chip | None:
-        if quoting_of(chip.code) is Quoting.VALUE:
+    def _masked(self, record: CitableRecord, chip: Chip) -> Chip | None:
+        if quoting_of(chip.code) is QuotingKind.VALUE:
             return chip
         if self._book.exposes(chip.text):  # it is among the record's held words
             return None
         return replace(chip, text=self.mask(record, chip.text))
 
-    def _with_town(self, record: Record, line: str) -> str:
+    def _with_town(self, record: CitableRecord, line: str) -> str:
         town = self._book.town_of(record)
         return f"{town.name}：{line}" if town and line else line
 
     @cached_property
-    def _opinions(self) -> Repeats:
+    def _opinions(self) -> RepeatFinder:
         opinions = Opinion.objects.filter(township__in=self._facts.scope.towns).order_by()
-        return Repeats(opinions.values_list("content", flat=True).distinct())
+        return RepeatFinder(opinions.values_list("content", flat=True).distinct())
 
 
-def _is_told_by_item(record: Record, key: str) -> bool:
+def _is_told_by_item(record: CitableRecord, key: str) -> bool:
     """Whether the line was read from the item that the key names, and would only repeat it."""
     event = getattr(record.row, "event", None)
     return is_item_key(key) and event is not None and event.is_from_news
@@ -246,7 +246,7 @@ def _core_of(topic: str) -> str:
     return phrases.request(topic.strip("“”")) or topic
 
 
-def _not_in(public: Clauses, whole: Clauses) -> str:
+def _not_in(public: RecordClauses, whole: RecordClauses) -> str:
     """Return the clauses of a line that its public form lacks, or has shorter."""
 
     def longer(own: tuple[str, ...], shown: tuple[str, ...]) -> tuple[str, ...]:
@@ -254,5 +254,5 @@ def _not_in(public: Clauses, whole: Clauses) -> str:
 
     story = "" if public.story else whole.story
     return str(
-        Clauses(longer(whole.before, public.before), story, longer(whole.after, public.after))
+        RecordClauses(longer(whole.before, public.before), story, longer(whole.after, public.after))
     )

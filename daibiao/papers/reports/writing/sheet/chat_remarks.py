@@ -40,7 +40,7 @@ _SPEAKS_TO_THE_HALL = lazy_re("各位代表|同志们|[一二三四五六]是|�
 _SIGNATURE = lazy_re(r"(?:主席团|人大|办公室|工委|[\d一二三四五六七八九十][月日])$")
 
 
-class Voice(Enum):
+class LineVoice(Enum):
     PAPER = auto()
     DOUBTFUL = auto()  # unmarked in a marked answer, and nothing in it sounds like the paper
     CHAT = auto()
@@ -56,7 +56,7 @@ def speaks_to_user(text: str) -> bool:
     return bool(_ABOUT_THE_CHAT.search(_QUOTED.sub("", text)))
 
 
-def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[Voice]:
+def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[LineVoice]:
     """Return who speaks in each line. `marked` says which of them cite the fact sheet."""
     end, cites = _end_of_paper(texts), any(marked)
     # After a part's last marked sentence, with no heading or close to come, a chat comments on it.
@@ -71,19 +71,19 @@ def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[Voice]:
         is_signature = len(text) <= MAX_SIGNATURE_CHARS and _SIGNATURE.search(text)
         is_trailing = index > last_own and not _SPEAKS_TO_THE_HALL.match(text)
         if OMISSION.match(text):
-            voices.append(Voice.OMISSION)
+            voices.append(LineVoice.OMISSION)
         elif (index >= end and not is_signature) or ASIDE.fullmatch(text):
-            voices.append(Voice.CHAT)
+            voices.append(LineVoice.CHAT)
         elif marked[index] or is_heading(text) or is_close(text):
-            voices.append(Voice.PAPER)
+            voices.append(LineVoice.PAPER)
         elif speaks_to_user(text):
-            voices.append(Voice.CHAT)
+            voices.append(LineVoice.CHAT)
         elif cites and (
             text.endswith(("？", "）")) or not _OF_THE_OFFICE.search(text) or is_trailing
         ):
-            voices.append(Voice.DOUBTFUL)
+            voices.append(LineVoice.DOUBTFUL)
         else:
-            voices.append(Voice.PAPER)
+            voices.append(LineVoice.PAPER)
     return voices
 
 

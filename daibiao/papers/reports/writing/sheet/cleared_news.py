@@ -58,7 +58,7 @@ _TOTAL = lazy_re(r"(?<![家\d])(?<!家[有共])\d+[余多]?[户人名位条件�
 
 
 @dataclass(frozen=True)
-class Corrections:
+class MaskingChoices:
     """The clerk's choices: words `masked` or `shown`, and sentences `struck` or `restored`."""
 
     masked: Sequence[str] = ()
@@ -68,7 +68,7 @@ class Corrections:
 
 
 @dataclass(frozen=True)
-class Passage:
+class NewsPassage:
     """A name or a sentence. `doubt` is why the program would hold it back; `line` its paragraph.
 
     A name `is_answered` once the clerk has said whether it is masked, here or in another item.
@@ -98,12 +98,12 @@ class ClearedNews:
     """A text with its names and sentences, each of which is held back or not."""
 
     def __init__(
-        self, original: str, residents: ResidentNames, corrections: Corrections | None = None
+        self, original: str, residents: ResidentNames, corrections: MaskingChoices | None = None
     ) -> None:
         # A line break from a PDF may fall inside a name.
         self.original = without_line_wraps(original) if "\n" in original else original
         self._was_wrapped, self._residents = self.original != original, residents
-        self.corrections = corrections or Corrections()
+        self.corrections = corrections or MaskingChoices()
         people = residents.people
         self._public = {
             *people.officials, *people.staff, *people.villages, *people.units, *people.places,
@@ -111,7 +111,7 @@ class ClearedNews:
 
     @classmethod
     def of(cls, note: RecordNote, residents: ResidentNames) -> ClearedNews:
-        return cls(note.material, residents, Corrections(**note.corrections))
+        return cls(note.material, residents, MaskingChoices(**note.corrections))
 
     @cached_property
     def recorded(self) -> list[str]:
@@ -120,7 +120,7 @@ class ClearedNews:
         return [*dict.fromkeys(self.original[start:end] for start, end in spans)]
 
     @cached_property
-    def names(self) -> list[Passage]:
+    def names(self) -> list[NewsPassage]:
         """Every other possible name that is not public, and what the clerk masked."""
         text, people, doubts = self.original, self._residents.people, self._guesses()
         hers, plain = self.corrections.masked, without_spaces(text)
@@ -145,14 +145,14 @@ class ClearedNews:
             for start, end in find(self.original, self._public)
         }
 
-    def _name(self, name: str, doubt: str) -> Passage:
+    def _name(self, name: str, doubt: str) -> NewsPassage:
         hers, people = self.corrections, self._residents.people
         is_masked = name in hers.masked or name in people.masked_words
         # The official whom she let pass elsewhere may share a name with 低保户 so-and-so.
         is_shown = name in hers.shown or (name in people.shown_words and doubt == MAYBE_A_NAME)
         tagged = self._tagged.get(name, ())
         is_sure = any(one.probability >= MIN_PROBABILITY for one in tagged)
-        return Passage(
+        return NewsPassage(
             name,
             doubt,
             is_masked or not is_shown,
@@ -197,9 +197,9 @@ class ClearedNews:
         return {name for name in names if any(name in sentence for sentence in on_need)}
 
     @cached_property
-    def sentences(self) -> list[Passage]:
+    def sentences(self) -> list[NewsPassage]:
         is_on_need, hers = tells_of_need(self.original), self.corrections
-        passages: list[Passage] = []
+        passages: list[NewsPassage] = []
         is_on_visit, line_on_need = False, -1
         for line, text in _sentences(self.original):
             is_on_visit = is_on_visit or bool(_VISIT.search(text))
@@ -222,7 +222,7 @@ class ClearedNews:
             elif (is_named and is_hardship) or (is_of_household and not _TOTAL.search(text)):
                 doubt = "可能写到一户人家的情况"
             is_held = text not in hers.restored and (bool(doubt) or self.is_struck(text))
-            passages.append(Passage(text, doubt, is_held, line))
+            passages.append(NewsPassage(text, doubt, is_held, line))
         return passages
 
     @property
@@ -270,11 +270,11 @@ class ClearedNews:
                 excerpt = excerpt.replace(sentence.text.strip().rstrip("。"), OMISSION.rstrip("。"))
         return self.mask(excerpt)
 
-    def corrected(self, masked: Collection[str], kept: Collection[int]) -> Corrections:
+    def corrected(self, masked: Collection[str], kept: Collection[int]) -> MaskingChoices:
         """Return the corrections that mask just these words, and keep these sentences by index."""
         sentences = [(at in kept, sentence) for at, sentence in enumerate(self.sentences)]
         struck = [sentence.text for is_kept, sentence in sentences if not is_kept]
-        return Corrections(
+        return MaskingChoices(
             masked=sorted(masked),
             shown=[name.text for name in self.names if name.text not in masked],
             struck=struck,
@@ -304,9 +304,11 @@ def without_numbers(text: str) -> str:
     return replace_numbers(text, set(NumberKind), lambda _: "（号码）")
 
 
-def release_news(*, note: RecordNote, by: Author, corrections: Corrections | None = None) -> None:
+def release_news(
+    *, note: RecordNote, by: Author, corrections: MaskingChoices | None = None
+) -> None:
     """Record that the clerk has read the cleared text of the present material. Raises Refused."""
-    note.corrections = asdict(corrections or Corrections(**note.corrections))
+    note.corrections = asdict(corrections or MaskingChoices(**note.corrections))
     note.cleared_digest = note.material_digest
     save_note(note=note, by=by)
 

@@ -7,13 +7,13 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.papers.reports.models import StoryPart
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.records.activities.models.activities import NamedKind
 
 NUMBER = "#"
 
 
-class Section(BaseModel):
+class SheetSection(BaseModel):
     """`totals` maps a code to its words, and `records` a kind to how many are taken unasked.
 
     It also takes the activities whose 自定类别 it has `named`, and the `stories` of that part.
@@ -30,7 +30,7 @@ class Section(BaseModel):
     records: dict[str, int] = {}
 
 
-class Parts(BaseModel):
+class TotalParts(BaseModel):
     """What a total is made of: its `main` parts, and the `small` ones that are told as the rest."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -39,16 +39,16 @@ class Parts(BaseModel):
     small: tuple[str, ...] = ()
 
 
-class Contents(BaseModel):
+class SheetContents(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    sections: tuple[Section, ...]
+    sections: tuple[SheetSection, ...]
     lines: dict[str, tuple[str, ...]]
     answers: dict[str, str]
     wholes: dict[str, str]
     other_names: dict[str, tuple[str, ...]]
     briefs: dict[str, str]
-    parts: dict[str, Parts]
+    parts: dict[str, TotalParts]
     remainders: dict[str, tuple[str, ...]]
 
     @cached_property
@@ -60,7 +60,7 @@ class Contents(BaseModel):
         parts = self.parts.get(code)
         return {code}.union(*map(self.told_with, (*parts.main, *parts.small) if parts else ()))
 
-    def sections_of(self, form: ReportForm) -> list[Section]:
+    def sections_of(self, form: PaperOutline) -> list[SheetSection]:
         """Return the sections that name the form, or else those of its scope."""
         scope = "town" if form.scope == "county" else form.scope
         named = [section for section in self.sections if form.slug in section.forms]
@@ -68,6 +68,6 @@ class Contents(BaseModel):
 
 
 @cache
-def contents() -> Contents:
+def contents() -> SheetContents:
     text = Path(__file__).with_name("contents.toml").read_text(encoding="utf-8")
-    return Contents.model_validate(tomllib.loads(text))
+    return SheetContents.model_validate(tomllib.loads(text))

@@ -9,21 +9,21 @@ from daibiao.figures.codes import require_figure, without_this_year
 from daibiao.figures.count import sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.rounding import scale_amount
-from daibiao.papers.reports.check_results import Fact, Total
+from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.models import UNSORTED_NEWS
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.details import MYRIAD
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 
 MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
 
 
-def figure_fact(figure: Figure, facts: Facts) -> Fact | None:
+def figure_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
     """Return the figure as confirmed, as counted or as a lower bound; None if it is unknown."""
     total = _figure_total(figure, facts)
     if total is None:
@@ -31,18 +31,18 @@ def figure_fact(figure: Figure, facts: Facts) -> Fact | None:
     return _fact(figure.code, total, facts)
 
 
-def count_fact(citation: Citation, facts: Facts) -> Fact | None:
+def count_fact(citation: Citation, facts: ReportFacts) -> Fact | None:
     """Return how many records a kind has; None if it has none, or not all are recorded."""
     said = _words(f"{{{citation.kind}:count}}", facts)
     if not said:
         return None
     name = _own_words(citation.code, facts) or f"{KINDS[citation.kind].label}共有{NUMBER}"
     unit = name.partition(NUMBER)[2]
-    total = Total(code=citation.code, name=name, value=Decimal(said), unit=unit, said=said)
+    total = FactTotal(code=citation.code, name=name, value=Decimal(said), unit=unit, said=said)
     return Fact(key=citation.code, text=name.replace(NUMBER, said, 1), total=total)
 
 
-def remainder_fact(key: str, facts: Facts) -> Fact | None:
+def remainder_fact(key: str, facts: ReportFacts) -> Fact | None:
     """Return a whole less its parts; None unless all are known exactly."""
     codes, name = contents().remainders[key], _own_words(key, facts)
     totals = [_figure_total(require_figure(code), facts) for code in codes]
@@ -57,7 +57,7 @@ def remainder_fact(key: str, facts: Facts) -> Fact | None:
     return _fact(key, total, facts)
 
 
-def can_be_read_aloud(fact: Fact, facts: Facts) -> bool:
+def can_be_read_aloud(fact: Fact, facts: ReportFacts) -> bool:
     """Whether a total belongs on a sheet: it has its own words, and is no zero or small bound.
 
     The sum over those events that news items happen to tell would be heard as the year's.
@@ -104,7 +104,7 @@ def _tell_parts(whole: Fact, by_key: Mapping[str, Fact]) -> Iterator[str]:
         yield from _tell_parts(part, by_key)
 
 
-def _figure_total(figure: Figure, facts: Facts) -> Total | None:
+def _figure_total(figure: Figure, facts: ReportFacts) -> FactTotal | None:
     code = figure.code
     if figure.kind is Kind.NAME:
         return None
@@ -119,7 +119,7 @@ def _figure_total(figure: Figure, facts: Facts) -> Total | None:
         name = f"{register.name}：{name}"
     is_large_sum = unit == "元" and value >= MYRIAD
     is_of_other_days = code in facts.stated and code not in facts.confirmed_totals
-    return Total(
+    return FactTotal(
         code="" if is_of_other_days else code,
         name=_own_words(code, facts) or name,
         value=value,
@@ -132,11 +132,11 @@ def _figure_total(figure: Figure, facts: Facts) -> Total | None:
     )
 
 
-def _is_spoken_bound(total: Total) -> bool:
+def _is_spoken_bound(total: FactTotal) -> bool:
     return total.value >= MIN_SPOKEN_BOUND and not total.per
 
 
-def _fact(key: str, total: Total, facts: Facts) -> Fact:
+def _fact(key: str, total: FactTotal, facts: ReportFacts) -> Fact:
     number = total.said + total.per
     # At least 270 may be just 270, which is not 270余.
     if total.is_lower_bound and _is_spoken_bound(total) and total.value % 10:
@@ -150,9 +150,9 @@ def _fact(key: str, total: Total, facts: Facts) -> Fact:
     return Fact(key=key, text=f"{total.name.replace(NUMBER, number, 1)}（{period}）", total=total)
 
 
-def _own_words(key: str, facts: Facts) -> str:
+def _own_words(key: str, facts: ReportFacts) -> str:
     return _words(contents().totals.get(key, ""), facts)
 
 
-def _words(pattern: str, facts: Facts) -> str:
-    return plain_text(Renderer(facts).render(pattern))
+def _words(pattern: str, facts: ReportFacts) -> str:
+    return plain_text(PatternRenderer(facts).render(pattern))

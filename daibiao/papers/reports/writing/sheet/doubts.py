@@ -21,8 +21,8 @@ from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
-    Corrections,
-    Passage,
+    MaskingChoices,
+    NewsPassage,
     release_news,
 )
 
@@ -60,7 +60,7 @@ class UnreadText:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Answers:
+class MaskingAnswers:
     """The list as she sent it: the ticked words, and the marks of ticked sentences and texts."""
 
     digest: str
@@ -93,7 +93,7 @@ def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) ->
     return [*words.values()]
 
 
-def _asked_sentences(news: ClearedNews) -> dict[int, Passage]:
+def _asked_sentences(news: ClearedNews) -> dict[int, NewsPassage]:
     numbered = enumerate(news.sentences)
     return {at: one for at, one in numbered if one.is_held and not news.is_struck(one.text)}
 
@@ -108,8 +108,8 @@ def context_of(word: str, sentences: Iterable[str]) -> tuple[str, str]:
 
 
 def with_answers(
-    corrections: Corrections, news: ClearedNews, answers: Mapping[str, bool]
-) -> Corrections:
+    corrections: MaskingChoices, news: ClearedNews, answers: Mapping[str, bool]
+) -> MaskingChoices:
     """Return the corrections with her answers on those words that the text has."""
     own = {name.text: answers[name.text] for name in news.names if name.text in answers}
     return replace(
@@ -124,7 +124,7 @@ def text_mark(note: RecordNote) -> str:
     return f"{note.pk}#{note.material_digest[:MARK_LENGTH]}"
 
 
-class Doubts:
+class MaskingDoubts:
     """What is unanswered in the news items that one paper of the office prints.
 
     Raises TaggerUnavailable when it is read.
@@ -200,7 +200,7 @@ class Doubts:
         return sha256("\n".join(asked).encode()).hexdigest()[:MARK_LENGTH]
 
     @transaction.atomic
-    def store(self, answers: Answers, by: Author) -> None:
+    def store(self, answers: MaskingAnswers, by: Author) -> None:
         """Keep her answers with each item, and those on words for the town.
 
         Raises NotAllowed, or Refused if the list has changed since she was shown it.
@@ -226,7 +226,7 @@ class Doubts:
 
     def _with_sentences(
         self, note: RecordNote, news: ClearedNews, struck: Collection[str]
-    ) -> Corrections:
+    ) -> MaskingChoices:
         asked = [one for one in self.sentences if one.mark.startswith(f"{note.pk}:")]
         hers = news.corrections
         return replace(
@@ -246,5 +246,5 @@ class Doubts:
         return [*lines, "请在记录或“迎检台账”的页面上确认。"] if lines else []
 
 
-def _as_sets(corrections: Corrections) -> Sequence[set[str]]:
+def _as_sets(corrections: MaskingChoices) -> Sequence[set[str]]:
     return [{*words} for words in asdict(corrections).values()]

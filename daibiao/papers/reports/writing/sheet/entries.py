@@ -4,13 +4,13 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from daibiao.papers.reports.writing.sheet.selection import Offer
+from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 
 DECLINED = "-"
 
 
 @dataclass(frozen=True)
-class Entry:
+class FactSheetEntry:
     """What a number stands for. `digest` is of the fact as it was listed last.
 
     `choice` is set once the clerk has added the fact or left it out. `case` is the digest of the
@@ -27,17 +27,19 @@ class Entry:
     item: str = ""
 
 
-def load_entries(stored: Iterable[dict[str, Any]]) -> list[Entry]:
-    return [Entry(**fields) for fields in stored]
+def load_entries(stored: Iterable[dict[str, Any]]) -> list[FactSheetEntry]:
+    return [FactSheetEntry(**fields) for fields in stored]
 
 
-def dump_entries(entries: Iterable[Entry]) -> list[dict[str, Any]]:
+def dump_entries(entries: Iterable[FactSheetEntry]) -> list[dict[str, Any]]:
     return [asdict(entry) for entry in entries]
 
 
 def renumbered(
-    entries: Sequence[Entry], offers: Sequence[Offer], ticked: Collection[str] | None = None
-) -> list[Entry]:
+    entries: Sequence[FactSheetEntry],
+    offers: Sequence[OfferedFact],
+    ticked: Collection[str] | None = None,
+) -> list[FactSheetEntry]:
     """Return the entries for today's offers; a fact that is new gets the next number.
 
     `ticked` are the keys that the clerk wants on the sheet; without it her earlier choices hold.
@@ -52,19 +54,21 @@ def renumbered(
             is_sent = choice = key in ticked
         if is_sent:
             number = old.number if old else len(by_key) + 1
-            by_key[key] = Entry(
+            by_key[key] = FactSheetEntry(
                 number, key, offer.fact.digest, choice=choice, case=old.case if old else ""
             )
         elif old or choice is not None:
-            unsent = old or Entry(len(by_key) + 1, key, offer.fact.digest, is_sent=False)
+            unsent = old or FactSheetEntry(len(by_key) + 1, key, offer.fact.digest, is_sent=False)
             by_key[key] = replace(unsent, choice=choice)
     return [*by_key.values()]
 
 
-def with_case_choices(entries: Sequence[Entry], cases: Mapping[str, str]) -> list[Entry]:
+def with_case_choices(
+    entries: Sequence[FactSheetEntry], cases: Mapping[str, str]
+) -> list[FactSheetEntry]:
     """Return the entries with a new `case` for these keys; a chosen case joins the sheet."""
     by_key = {entry.key: entry for entry in entries}
     for key, case in cases.items():
-        entry = by_key.get(key) or Entry(len(by_key) + 1, key)
+        entry = by_key.get(key) or FactSheetEntry(len(by_key) + 1, key)
         by_key[key] = replace(entry, case=case, choice=entry.choice if case == DECLINED else True)
     return [*by_key.values()]

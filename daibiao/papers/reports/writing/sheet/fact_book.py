@@ -21,10 +21,16 @@ from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
 from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
 from daibiao.papers.reports.writing.facts.scope import DEPUTY
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, Facts, Record, names_person
+from daibiao.papers.reports.writing.facts.store import (
+    NOTE,
+    STATED,
+    CitableRecord,
+    ReportFacts,
+    names_person,
+)
 from daibiao.papers.reports.writing.facts.typed_values import TYPED
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, UntaggedNews
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.counted_facts import (
@@ -34,7 +40,7 @@ from daibiao.papers.reports.writing.sheet.counted_facts import (
 )
 from daibiao.papers.reports.writing.sheet.matters import (
     WORDINGS,
-    Wording,
+    MatterWording,
     day_words,
     with_follow_ups,
 )
@@ -79,7 +85,7 @@ _INSPECTION_LABELS = _STORY_LABELS | {"problem": "代表发现", "action": "代�
 
 
 @dataclass(frozen=True)
-class Clauses:
+class RecordClauses:
     """A record's line: a clause for each pattern, empty where it is not known, around its story."""
 
     before: tuple[str, ...]
@@ -94,13 +100,15 @@ class Clauses:
 class FactBook:
     """The facts of one paper, each worded on first use."""
 
-    def __init__(self, facts: Facts) -> None:
+    def __init__(self, facts: ReportFacts) -> None:
         self.facts = facts
-        self._renderer = Renderer(facts)
+        self._renderer = PatternRenderer(facts)
         self._by_key: dict[str, Fact | None] = {}
-        self._wordings: dict[Record, Wording] = {}
+        self._wordings: dict[CitableRecord, MatterWording] = {}
         self._news_items: dict[int, ClearedNews] = {}
-        self._doubted: dict[Record, list[str]] = {}  # what `exposes` kept out of a record's line
+        self._doubted: dict[
+            CitableRecord, list[str]
+        ] = {}  # what `exposes` kept out of a record's line
 
     def words(self, pattern: str) -> str:
         return plain_text(self._renderer.render(pattern))
@@ -155,15 +163,15 @@ class FactBook:
             return f"依据清单里没有第{key.removeprefix(UNKNOWN_NUMBER)}条"
         return "这句话依据的记录已作废、改过，或者不能再写"
 
-    def key_of(self, record: Record, detail: str = WHOLE) -> str:
+    def key_of(self, record: CitableRecord, detail: str = WHOLE) -> str:
         kind = _WIDEST_KINDS.get(KINDS[record.kind].register_slug, record.kind)
         return Citation(kind, detail, self.facts.key(record)).code
 
-    def record_of(self, key: str) -> Record | None:
+    def record_of(self, key: str) -> CitableRecord | None:
         citation = _citation(key)
         return self._record(citation) if citation else None
 
-    def held_words(self, record: Record) -> str:
+    def held_words(self, record: CitableRecord) -> str:
         """Return the words that the record's fact lacks for somebody's sake, names included.
 
         A matter whose fact tells no story has its own texts here.
@@ -207,19 +215,19 @@ class FactBook:
             return self._statement(record)
         return self._news(record) if citation.detail == NEWS else self._line(record)
 
-    def _record(self, citation: Citation) -> Record | None:
+    def _record(self, citation: Citation) -> CitableRecord | None:
         """A note stands for the record that it is about."""
         record = next(iter(self.facts.cited_records(_in_widest_kind(citation))), None)
         if record and record.address[0] == UNSORTED_NEWS and not record.row.material:
             notes = self.facts.notes.values()  # it has been recorded since
             moved = (one for one in notes if one.material_digest == record.row.cleared_digest)
-            record = next((Record(NOTE, note) for note in moved), None)
+            record = next((CitableRecord(NOTE, note) for note in moved), None)
         if record and record.kind == NOTE and (kind := _KINDS_OF_NOTES.get(record.row.book)):
             key = record.row.row - self.facts.scope.key_origin
             return next(iter(self.facts.cited_records(Citation(kind, WHOLE, key))), record)
         return record
 
-    def _statement(self, record: Record) -> Fact | None:
+    def _statement(self, record: CitableRecord) -> Fact | None:
         code = record.row.code
         if figure := figure_of(code):
             return figure_fact(figure, self.facts)
@@ -234,7 +242,7 @@ class FactBook:
             value = news(value, self.facts.residents).mask(value)
         return Fact(key=self.key_of(record), text=f"{label}：{value}")
 
-    def _line(self, record: Record) -> Fact | None:
+    def _line(self, record: CitableRecord) -> Fact | None:
         clauses = self.clauses(record)
         if not str(clauses):
             return None
@@ -248,18 +256,18 @@ class FactBook:
             town=town.code if town else "",
         )
 
-    def town_of(self, record: Record) -> Township | None:
+    def town_of(self, record: CitableRecord) -> Township | None:
         """Return the town of a record in a county's paper; a town's own paper needs none."""
         holder = getattr(record.row, "event", record.row)
         return None if self.facts.scope.town else getattr(holder, "township", None)
 
-    def clauses(self, record: Record, screen: Screen | None = None) -> Clauses:
+    def clauses(self, record: CitableRecord, screen: Screen | None = None) -> RecordClauses:
         """Word a record's line. `screen` gets each quoted detail, and may change or drop it.
 
         Without one, a clause with doubtful words is left out, and kept for `held_words`.
         """
         wording = self._wording(record)
-        renderer = Renderer(self.facts, case=record, screen=screen)
+        renderer = PatternRenderer(self.facts, case=record, screen=screen)
         before, after = (
             tuple(self._part(pattern, record, renderer) for pattern in patterns)
             for patterns in (wording.before, wording.after)
@@ -269,36 +277,38 @@ class FactBook:
             reply = Chip(Citation(record.kind, "story_result", 0).code, wording.reply)
             shown = screen(reply) if screen else reply
             after += (f"承办单位的答复是“{shown.text}”" if shown else "",)
-        return Clauses(before, story, after)
+        return RecordClauses(before, story, after)
 
-    def day_of(self, record: Record) -> str:
+    def day_of(self, record: CitableRecord) -> str:
         """Return the day of an event's record as a fact words it; "" for any other."""
         event = getattr(record.row, "event", None)
         return day_words(event.held_on, self.facts, month_only=event.month_only) if event else ""
 
-    def _wording(self, record: Record) -> Wording:
+    def _wording(self, record: CitableRecord) -> MatterWording:
         if record not in self._wordings:
             self._wordings[record] = self._find_wording(record)
         return self._wordings[record]
 
-    def _find_wording(self, record: Record) -> Wording:
+    def _find_wording(self, record: CitableRecord) -> MatterWording:
         if record.kind in WORDINGS:
             return WORDINGS[record.kind](record, self.facts)
         if record.kind == "finding" and not self.facts.scope.counts(
             "findings.closed", record.row.pk
         ):
-            return Wording(contents().lines["finding"], ("仍在整改，尚未完成",), is_unsolved=True)
+            return MatterWording(
+                contents().lines["finding"], ("仍在整改，尚未完成",), is_unsolved=True
+            )
         if record.kind in contents().lines and self.facts.has_follow_ups(record):
             return with_follow_ups(contents().lines[record.kind], record, self.facts)
         if record.kind in contents().lines:
             is_unsolved = KINDS[record.kind].register_slug == "plan-items"
-            return Wording(contents().lines[record.kind], is_unsolved=is_unsolved)
+            return MatterWording(contents().lines[record.kind], is_unsolved=is_unsolved)
         if record.kind == NOTE:
-            return Wording(())
+            return MatterWording(())
         kind = KINDS[record.kind]
-        return Wording((kind.label, *(f"{{{name}}}" for name in kind.details)))
+        return MatterWording((kind.label, *(f"{{{name}}}" for name in kind.details)))
 
-    def _part(self, pattern: str, record: Record, renderer: Renderer) -> str:
+    def _part(self, pattern: str, record: CitableRecord, renderer: PatternRenderer) -> str:
         pieces = renderer.render(pattern.replace("{when}", f"{self.day_of(record)}，"))
         quoted = (chip.text for chip in chips_of(pieces) if not names_person(chip.code))
         if renderer.screen is None and any(map(self.exposes, quoted)):
@@ -306,13 +316,13 @@ class FactBook:
             return ""
         return plain_text(pieces)
 
-    def _story(self, record: Record) -> list[str]:
+    def _story(self, record: CitableRecord) -> list[str]:
         """Return the parts that a paper may tell; none if one of them is somebody's own affair."""
         note = self.facts.notes.get(record.address)
         is_matter = "story_problem" in KINDS[record.kind].details
         if not (is_matter or note):
             return []
-        story = self.facts.story(record if is_matter else Record(NOTE, note))
+        story = self.facts.story(record if is_matter else CitableRecord(NOTE, note))
         labels = _INSPECTION_LABELS if record.address[0] == INSPECTIONS else _STORY_LABELS
         if story.is_answer:
             labels = labels | {"result": "答复"}
@@ -331,7 +341,7 @@ class FactBook:
             return []
         return lines
 
-    def _news(self, record: Record) -> Fact | None:
+    def _news(self, record: CitableRecord) -> Fact | None:
         note, line = self.facts.notes.get(record.address), self.fact(self.key_of(record))
         if note is None or not note.is_cleared or not (news := self._text_for_checks(note)):
             return None

@@ -11,26 +11,26 @@ from django.db.models import QuerySet
 
 from daibiao.core.registers.town_texts import township_path
 from daibiao.lib.private_matters import is_private_matter
-from daibiao.papers.reports.writing.facts.details import Quoting
+from daibiao.papers.reports.writing.facts.details import QuotingKind
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cases import is_visit, is_written_for_papers
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.matters import WORDINGS
-from daibiao.papers.reports.writing.stories.repeats import COPY, QUOTATION, Repeats
+from daibiao.papers.reports.writing.stories.repeats import COPY, QUOTATION, RepeatFinder
 from daibiao.papers.reports.writing.stories.story import COLUMNS, MATTERS
 from daibiao.records.catalogue.personal_texts import texts_of_tables
 from daibiao.records.matters.models import Opinion, Suggestion
 
 
-def held_texts(book: FactBook) -> Repeats:
+def held_texts(book: FactBook) -> RepeatFinder:
     """Return the personal texts of any year, and what the news items hold back.
 
     A few of a resident's words give them away. The office's own wording, such as a plan or a
     finding, is held only where it seems to tell of a private matter, and only a longer copy counts.
     """
-    facts, held = book.facts, Repeats()
+    facts, held = book.facts, RepeatFinder()
     towns = [*facts.scope.towns.values_list("pk", flat=True)]
     for one in texts_of_tables():
         rows = one.table._default_manager.filter(**{f"{township_path(one.table)}__in": towns})
@@ -55,17 +55,19 @@ def held_texts(book: FactBook) -> Repeats:
     return held
 
 
-def visit_titles(facts: Facts) -> set[str]:
+def visit_titles(facts: ReportFacts) -> set[str]:
     """Return the titles of the period's visits to people in need."""
     activities = facts.rows("activity").prefetch_related(None).select_related("event")
     return {activity.event.title for activity in activities if is_visit(activity)}
 
 
-def declared_titles(facts: Facts) -> Iterator[str]:
+def declared_titles(facts: ReportFacts) -> Iterator[str]:
     """Yield the period's titles and topics that a fact may quote."""
     for name in (*WORDINGS, *contents().lines):
         details = (one for one in KINDS[name].details.values() if one.path)
-        paths = {one.path for one in details if one.quoting in {Quoting.TITLE, Quoting.TOPIC}}
+        paths = {
+            one.path for one in details if one.quoting in {QuotingKind.TITLE, QuotingKind.TOPIC}
+        }
         yield from _texts(facts.rows(name).prefetch_related(None), [*paths])
 
 

@@ -16,8 +16,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, chip
 from daibiao.papers.reports.drafts.sentences import split_sentences
 from daibiao.papers.reports.writing.outlines.headings import kinds_below_parts
-from daibiao.papers.reports.writing.sheet.chat_remarks import Voice, split_off_asides, voices_of
-from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice, split_off_asides, voices_of
+from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
 from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING
 from daibiao.text.documents.line_roles import classify_lines
@@ -59,24 +59,24 @@ class _Sentence:
 
 
 @dataclass(frozen=True)
-class Line:
+class IncomingLine:
     """A paragraph without its marks. `cited` has the sheet's numbers for each of its sentences."""
 
     text: str
     kind: str = BODY
     cited: tuple[tuple[int, ...], ...] = ()
     has_mark: bool = False
-    voice: Voice = Voice.PAPER
+    voice: LineVoice = LineVoice.PAPER
 
 
-def parse_lines(text: str) -> list[Line]:
+def parse_lines(text: str) -> list[IncomingLine]:
     """Return the lines of the text. Raises UnusableAnswer if it is empty, too long or a request."""
     parsed = _lines(text)
     texts = ["".join(sentence.text for sentence in line) for line in parsed]
     marked = [any(sentence.has_mark for sentence in line) for line in parsed]
     voices = voices_of(texts, marked)
     # A title or a signature is known by its place, which the chat's own lines would shift.
-    own = [n for n, voice in enumerate(voices) if voice in {Voice.PAPER, Voice.DOUBTFUL}]
+    own = [n for n, voice in enumerate(voices) if voice in {LineVoice.PAPER, LineVoice.DOUBTFUL}]
     kinds = dict(zip(own, _kinds([parsed[n] for n in own]), strict=True))
     lines = []
     for n, sentences in enumerate(parsed):
@@ -85,15 +85,17 @@ def parse_lines(text: str) -> list[Line]:
         )
         kind = kinds.get(n, BODY)
         lines.append(
-            Line(texts[n], kind, cited, marked[n], voices[n] if kind == BODY else Voice.PAPER)
+            IncomingLine(
+                texts[n], kind, cited, marked[n], voices[n] if kind == BODY else LineVoice.PAPER
+            )
         )
     return lines
 
 
-def doubt_about_ending(lines: Sequence[Line]) -> str:
+def doubt_about_ending(lines: Sequence[IncomingLine]) -> str:
     """Return a remark if the paper seems to break off in a sentence or after a heading, else ""."""
-    last = next((one for one in reversed(lines) if one.voice is not Voice.CHAT), None)
-    if last is None or last.kind in HEAD_KINDS | FOOT_KINDS or last.voice is Voice.OMISSION:
+    last = next((one for one in reversed(lines) if one.voice is not LineVoice.CHAT), None)
+    if last is None or last.kind in HEAD_KINDS | FOOT_KINDS or last.voice is LineVoice.OMISSION:
         return ""
     if last.cited[-1] or last.text.endswith(_STOPS):
         return ""
@@ -101,10 +103,13 @@ def doubt_about_ending(lines: Sequence[Line]) -> str:
 
 
 def cited_facts(
-    numbers: Sequence[int], entries: Mapping[int, Entry]
+    numbers: Sequence[int], entries: Mapping[int, FactSheetEntry]
 ) -> tuple[tuple[str, str], ...]:
     """Return the key and digest of each cited fact; a number that is on no sheet stays visible."""
-    found = (entries.get(number, Entry(number, f"{UNKNOWN_NUMBER}{number}")) for number in numbers)
+    found = (
+        entries.get(number, FactSheetEntry(number, f"{UNKNOWN_NUMBER}{number}"))
+        for number in numbers
+    )
     return tuple((entry.key, entry.digest) for entry in found)
 
 

@@ -6,12 +6,12 @@ An item changes its key when it is recorded, and when its event moves to another
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.papers.reports.writing.facts.store import NOTE, Record
-from daibiao.papers.reports.writing.sheet.entries import Entry
+from daibiao.papers.reports.writing.facts.store import NOTE, CitableRecord
+from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 
 
-def with_items_left_out(entries: Sequence[Entry], book: FactBook) -> list[Entry]:
+def with_items_left_out(entries: Sequence[FactSheetEntry], book: FactBook) -> list[FactSheetEntry]:
     """Return the entries with each unticked item known by its text, and unticked under today's key.
 
     A choice that the clerk has made under today's key stays.
@@ -21,19 +21,19 @@ def with_items_left_out(entries: Sequence[Entry], book: FactBook) -> list[Entry]
     for note in book.facts.notes.values() if left_out else ():
         if note.material_digest not in left_out:
             continue
-        record = book.record_of(book.key_of(Record(NOTE, note)))
+        record = book.record_of(book.key_of(CitableRecord(NOTE, note)))
         if record is None:
             continue
         keys = (book.key_of(record, NEWS), book.key_of(record))
         if all(by_key[key].choice is None for key in keys if key in by_key):
-            entry = by_key.get(keys[0]) or Entry(len(by_key) + 1, keys[0])
+            entry = by_key.get(keys[0]) or FactSheetEntry(len(by_key) + 1, keys[0])
             by_key[entry.key] = replace(
                 entry, is_sent=False, choice=False, item=note.material_digest
             )
     return [*by_key.values()]
 
 
-def _with_item(entry: Entry, book: FactBook) -> Entry:
+def _with_item(entry: FactSheetEntry, book: FactBook) -> FactSheetEntry:
     record = book.record_of(entry.key) if entry.choice is False and not entry.item else None
     note = book.facts.notes.get(record.address) if record else None
     return replace(entry, item=note.material_digest) if note and note.material else entry

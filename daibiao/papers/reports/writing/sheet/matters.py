@@ -7,7 +7,7 @@ from datetime import date
 from daibiao.core.registers.former_values import value_of_day
 from daibiao.lib.date_ranges import day_as_known, is_year_only
 from daibiao.lib.date_text import format_day, format_month_day
-from daibiao.papers.reports.writing.facts.store import Facts, Record
+from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.writing.stories.achievements import stated_outcome
 from daibiao.records.matters.models.opinion_choices import Result
 from daibiao.records.matters.models.outcomes import Outcome
@@ -25,7 +25,7 @@ FINISHED_PERCENT = 100
 
 
 @dataclass(frozen=True)
-class Wording:
+class MatterWording:
     """The patterns of a record's line before its story and after it.
 
     `reply` is a unit's own word on a matter that is not solved and has no story.
@@ -37,7 +37,7 @@ class Wording:
     reply: str = ""
 
 
-def day_words(day: date | None, facts: Facts, *, month_only: bool = False) -> str:
+def day_words(day: date | None, facts: ReportFacts, *, month_only: bool = False) -> str:
     """Return the day as far as it is known, with its year where that is not the paper's."""
     scope = facts.scope
     if day is None or day > scope.cut_off or is_year_only(day):
@@ -47,7 +47,7 @@ def day_words(day: date | None, facts: Facts, *, month_only: bool = False) -> st
     return format_day(known) if has_year else format_month_day(known)
 
 
-def _opinion(record: Record, facts: Facts) -> Wording:
+def _opinion(record: CitableRecord, facts: ReportFacts) -> MatterWording:
     row, until = record.row, facts.scope.cut_off
     current, day = round_on(row, until), day_words(row.received_on, facts)
     is_open = current.result == Result.OPEN or (current.resulted_on or until) > until
@@ -62,7 +62,7 @@ def _opinion(record: Record, facts: Facts) -> Wording:
     else:
         state = "已答复，是否解决没有记录"
     closed = "" if is_open else day_words(current.resulted_on, facts)
-    return Wording(
+    return MatterWording(
         (
             f"{day}，[{{village}}]群众[向{{deputy}}代表]反映[{{topic}}方面的]问题",
             "由{unit}办理",
@@ -72,7 +72,7 @@ def _opinion(record: Record, facts: Facts) -> Wording:
     )
 
 
-def _suggestion(record: Record, facts: Facts) -> Wording:
+def _suggestion(record: CitableRecord, facts: ReportFacts) -> MatterWording:
     row, until = record.row, facts.scope.cut_off
     replied = day_words(row.replied_on, facts)
     if row.fate != Fate.ACCEPTED:
@@ -88,7 +88,7 @@ def _suggestion(record: Record, facts: Facts) -> Wording:
     else:
         state = "已答复，是否解决没有记录" if replied else "正在办理，尚未解决"
     concluded = day_words(row.concluded_on, facts) if state == SOLVED else ""
-    return Wording(
+    return MatterWording(
         (
             "[{deputy}]代表提出建议[{cited}]",
             "是重点督办的建议" if row.is_key else "",
@@ -101,7 +101,7 @@ def _suggestion(record: Record, facts: Facts) -> Wording:
     )
 
 
-def _short_reply(record: Record, facts: Facts) -> str:
+def _short_reply(record: CitableRecord, facts: ReportFacts) -> str:
     """列入计划 is a class of answer, and overstates a reply that says only 已申报."""
     if facts.scope.town is None or facts.only_confirmed:
         return ""
@@ -109,7 +109,7 @@ def _short_reply(record: Record, facts: Facts) -> str:
     return "" if facts.hints_in(reply) else reply
 
 
-def _project(record: Record, facts: Facts) -> Wording:
+def _project(record: CitableRecord, facts: ReportFacts) -> MatterWording:
     row = record.row
     is_done = facts.scope.counts("livelihood.completed", row.pk)
     progress = None if is_done else value_of_day(row, "progress", facts.scope.cut_off)
@@ -123,7 +123,7 @@ def _project(record: Record, facts: Facts) -> Wording:
         state = "是否完工没有记录"
     else:
         state = f"尚未完工，进度为{progress}%"
-    return Wording(
+    return MatterWording(
         ("代表票决的民生实事[“{voted_name}”]", "计划投资{budget}", "由{unit}实施"),
         (
             "已替换为“{replacement}”",
@@ -137,7 +137,9 @@ def _project(record: Record, facts: Facts) -> Wording:
     )
 
 
-def with_follow_ups(line: tuple[str, ...], source: Record, facts: Facts) -> Wording:
+def with_follow_ups(
+    line: tuple[str, ...], source: CitableRecord, facts: ReportFacts
+) -> MatterWording:
     """Return a source's line with what was handed over and what came of it."""
     course = (
         "[{handed_month}]交[{handed_to}]研究处理{handed}项",
@@ -150,10 +152,10 @@ def with_follow_ups(line: tuple[str, ...], source: Record, facts: Facts) -> Word
         ),
         "“{unmended_matter}”[{?unmended_relapsed}经代表回头看发现落实不到位，]尚未销号",
     )
-    return Wording(line, course, is_unsolved=not facts.words(source, "mended"))
+    return MatterWording(line, course, is_unsolved=not facts.words(source, "mended"))
 
 
-WORDINGS: dict[str, Callable[[Record, Facts], Wording]] = {
+WORDINGS: dict[str, Callable[[CitableRecord, ReportFacts], MatterWording]] = {
     "opinion": _opinion,
     "suggestion": _suggestion,
     "project": _project,

@@ -16,12 +16,12 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text, 
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
 from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.details import Quoting
-from daibiao.papers.reports.writing.facts.store import STATED, Record, quoting_of
-from daibiao.papers.reports.writing.sheet.cases import Case, QuotedLines
+from daibiao.papers.reports.writing.facts.details import QuotingKind
+from daibiao.papers.reports.writing.facts.store import STATED, CitableRecord, quoting_of
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, QuotedLines
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, without_numbers
 from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.entries import DECLINED, Entry
+from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook, is_item_key
 from daibiao.papers.reports.writing.sheet.held_texts import (
     declared_titles,
@@ -29,7 +29,12 @@ from daibiao.papers.reports.writing.sheet.held_texts import (
     visit_titles,
 )
 from daibiao.papers.reports.writing.sheet.period_facts import recorded_values
-from daibiao.papers.reports.writing.stories.repeats import COPY, QUOTATION, Repeats, merge_spans
+from daibiao.papers.reports.writing.stories.repeats import (
+    COPY,
+    QUOTATION,
+    RepeatFinder,
+    merge_spans,
+)
 from daibiao.text.prose.clauses import blanked
 from daibiao.text.prose.name_tagger.names import load_weights
 from daibiao.text.prose.quantities.amounts import find_amounts
@@ -41,7 +46,7 @@ _CLAUSE_WITH_NUMBERS = lazy_re(r"[\w.%、]+")
 _CLAUSE = lazy_re(r"(?:[一二三四五六七八九十]是)?(\w+)")
 
 
-class Outgoing:
+class OutgoingFilter:
     """What may leave under a sheet's `entries`. With None there is no sheet, and no case leaves.
 
     `also_chosen` are keys of cases for this once. Give the `draft` and its `notes` when sentences
@@ -51,7 +56,7 @@ class Outgoing:
     def __init__(
         self,
         book: FactBook,
-        entries: Iterable[Entry] | None = None,
+        entries: Iterable[FactSheetEntry] | None = None,
         also_chosen: Collection[str] = (),
         draft: Draft | None = None,
         notes: Sequence[MarginNote] = (),
@@ -60,20 +65,22 @@ class Outgoing:
         self._has_sheet, self._entries = entries is not None, [*(entries or ())]
         self._also_chosen = {*map(_record_key, also_chosen)}
         self._draft, self._notes = draft or Draft(()), notes
-        self._by_record: dict[str, list[Entry]] = {}
+        self._by_record: dict[str, list[FactSheetEntry]] = {}
         for entry in self._entries:
             self._by_record.setdefault(_record_key(entry.key), []).append(entry)
         self._texts: dict[str, str] = {}
         self._readings: dict[str, ClearedNews] = {}
 
-    def with_draft(self, draft: Draft, notes: Sequence[MarginNote] = ()) -> Outgoing:
+    def with_draft(self, draft: Draft, notes: Sequence[MarginNote] = ()) -> OutgoingFilter:
         """Return the same gate for the sentences of this draft."""
         entries = self._entries if self._has_sheet else None
-        return Outgoing(self.book, entries, self._also_chosen, draft, notes)
+        return OutgoingFilter(self.book, entries, self._also_chosen, draft, notes)
 
-    def with_choices(self, entries: Iterable[Entry], also_chosen: Collection[str]) -> Outgoing:
+    def with_choices(
+        self, entries: Iterable[FactSheetEntry], also_chosen: Collection[str]
+    ) -> OutgoingFilter:
         """Return a gate for other choices, which need not word the same records again."""
-        gate = Outgoing(self.book, entries, also_chosen, self._draft, self._notes)
+        gate = OutgoingFilter(self.book, entries, also_chosen, self._draft, self._notes)
         gate.lines = self.lines
         return gate
 
@@ -121,11 +128,11 @@ class Outgoing:
         choices = {entry.choice for entry in self._by_record.get(_record_key(key), ())}
         return False in choices and True not in choices
 
-    def case(self, fact: Fact) -> Case | None:
+    def case(self, fact: Fact) -> OutgoingCase | None:
         record = self._record_of(fact)
         return self.lines.case(record, fact.key) if record else None
 
-    def is_chosen(self, case: Case) -> bool:
+    def is_chosen(self, case: OutgoingCase) -> bool:
         """A choice holds for the words that the clerk saw, and lapses when they change."""
         key = _record_key(case.key)
         choices = {entry.case for entry in self._by_record.get(key, ())}
@@ -135,7 +142,7 @@ class Outgoing:
             return True
         return DECLINED not in choices and (case.is_confirmed or key in self._also_chosen)
 
-    def _record_of(self, fact: Fact) -> Record | None:
+    def _record_of(self, fact: Fact) -> CitableRecord | None:
         record = None if fact.total else self.book.record_of(fact.key)
         return record if record and record.kind != STATED else None
 
@@ -244,7 +251,7 @@ class Outgoing:
     def _held_of_chip(self, chip: Chip) -> list[Span]:
         """A chip keeps the words that it quoted, whatever its record says today."""
         facts = self.book.facts
-        if quoting_of(chip.code) is Quoting.VALUE or chip.text in facts.public_names:
+        if quoting_of(chip.code) is QuotingKind.VALUE or chip.text in facts.public_names:
             return []
         record, fact = self.book.record_of(chip.code), self.book.fact(chip.code)
         quoting = self.lines.quoting(record, chip)
@@ -254,7 +261,7 @@ class Outgoing:
             return []
         is_current = facts.current_words([chip.code]).get(chip.code) == chip.text
         if (
-            quoting is Quoting.TITLE
+            quoting is QuotingKind.TITLE
             and is_current
             and self.lines.is_public_title(chip.text, record)
         ):
@@ -263,7 +270,7 @@ class Outgoing:
         return [clause.span(1) for clause in _CLAUSE.finditer(chip.text) if clause[1] not in sent]
 
     @cached_property
-    def _held(self) -> Repeats:
+    def _held(self) -> RepeatFinder:
         held = held_texts(self.book)
         # A sentence that was reworded has lost its chips. The one that it replaced is kept.
         originals = (read_line(n.text) for n in self._notes if n.kind == NoteKind.ORIGINAL)

@@ -11,9 +11,9 @@ from typing import Any
 
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, Corrections
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.prose.document import parse
 
@@ -27,7 +27,7 @@ class PastReport:
     text: str
     label: str
     is_ticked: bool
-    corrections: Corrections
+    corrections: MaskingChoices
     is_borrowed: bool = False  # then the text is only its outline
 
     @property
@@ -36,10 +36,10 @@ class PastReport:
             return f"【{self.label}：只参照它分几部分、标题怎样起；不是本单位的事，不要写进文稿】"
         return f"【{self.label}：参照它的标题和说法，回应它提的任务；里面的事和数字不是本期的】"
 
-    def news(self, outgoing: Outgoing) -> ClearedNews:
+    def news(self, outgoing: OutgoingFilter) -> ClearedNews:
         return ClearedNews(self.text, outgoing.book.facts.residents, self.corrections)
 
-    def cleared(self, outgoing: Outgoing) -> list[str]:
+    def cleared(self, outgoing: OutgoingFilter) -> list[str]:
         """Return its lines without names, households' affairs and the words that are held back."""
         return [*map(outgoing.clear_reviewed, self.news(outgoing).text.splitlines())]
 
@@ -49,7 +49,7 @@ def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:
     return {"digest": digest_of(text)} | ({"is_borrowed": True} if is_borrowed else {})
 
 
-def find_past_report(choice: Mapping[str, Any], scope: Scope) -> PastReport | None:
+def find_past_report(choice: Mapping[str, Any], scope: ReportScope) -> PastReport | None:
     """Return the chosen report; None if there is none, or it has been changed or deleted since."""
     if not choice:
         return None
@@ -61,7 +61,7 @@ def find_past_report(choice: Mapping[str, Any], scope: Scope) -> PastReport | No
                 text=text,
                 label=f"去年（{year}年）的报告" if year == scope.year - 1 else label,
                 is_ticked=choice.get("is_ticked", False),
-                corrections=Corrections(**choice.get("corrections", {})),
+                corrections=MaskingChoices(**choice.get("corrections", {})),
             )
             if choice.get("is_borrowed"):
                 return replace(past, text=_outline(text), label=BORROWED_LABEL, is_borrowed=True)
@@ -77,7 +77,7 @@ def _outline(text: str) -> str:
     return "\n".join(headings) or "不分小标题"
 
 
-def _earlier_texts(scope: Scope) -> Iterator[tuple[str, int | None]]:
+def _earlier_texts(scope: ReportScope) -> Iterator[tuple[str, int | None]]:
     town = scope.town
     if town is None:
         return

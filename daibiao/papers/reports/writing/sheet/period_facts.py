@@ -13,7 +13,13 @@ from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.scope import DEPUTY
-from daibiao.papers.reports.writing.facts.store import MAX_CANDIDATES, NOTE, STATED, Facts, Record
+from daibiao.papers.reports.writing.facts.store import (
+    MAX_CANDIDATES,
+    NOTE,
+    STATED,
+    CitableRecord,
+    ReportFacts,
+)
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 from daibiao.papers.reports.writing.sheet.matters import WORDINGS, day_words
@@ -35,7 +41,7 @@ def period_facts(book: FactBook, lines: Lines) -> Iterator[Fact]:
     facts = book.facts
     yield replace(book.setting, columns=(f"报告人是人大主席{book.speaker}",))
     if not facts.only_confirmed:
-        answers = (book.key_of(Record(STATED, answer)) for answer in facts.stated.values())
+        answers = (book.key_of(CitableRecord(STATED, answer)) for answer in facts.stated.values())
         yield from (fact for fact in book.facts_of(answers) if not fact.total)
     yield from _totals(book)
     for kind in (*WORDINGS, *contents().lines):
@@ -44,7 +50,7 @@ def period_facts(book: FactBook, lines: Lines) -> Iterator[Fact]:
         yield from book.facts_of(book.key_of(item, NEWS) for item in unrecorded_items(facts))
 
 
-def unrecorded_items(facts: Facts) -> list[Record]:
+def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
     """Return the news items that bear on a paper beside its own records.
 
     Those are the items that name its deputy, or those that wait for their kind or day.
@@ -52,7 +58,7 @@ def unrecorded_items(facts: Facts) -> list[Record]:
     notes = facts.items_on_deputy
     if not facts.scope.register_slug:
         notes = [one for one in facts.notes.values() if one.book == UNSORTED_NEWS and one.material]
-    return [Record(NOTE, note) for note in notes]
+    return [CitableRecord(NOTE, note) for note in notes]
 
 
 def _totals(book: FactBook) -> Iterator[Fact]:
@@ -92,7 +98,7 @@ def _records(kind: str, book: FactBook, lines: Lines) -> Iterator[Fact]:
     yield from filter(None, (lines[kind, record.row.pk] for record in records))
 
 
-def _with_columns(record: Record, columns: list[Column], book: FactBook) -> Fact | None:
+def _with_columns(record: CitableRecord, columns: list[Column], book: FactBook) -> Fact | None:
     facts = book.facts
     fact = book.fact(book.key_of(record, NEWS)) or book.fact(book.key_of(record))
     if fact is None or (facts.only_confirmed and record.address[0] == "disputes"):
@@ -105,7 +111,7 @@ def _with_columns(record: Record, columns: list[Column], book: FactBook) -> Fact
     return replace(fact, columns=tuple(filter(None, [*words, *_matter_words(record, book)])))
 
 
-def recorded_values(record: Record, book: FactBook) -> list[str]:
+def recorded_values(record: CitableRecord, book: FactBook) -> list[str]:
     """Return the record's numbers and days, each with its heading; they hold no typed words."""
     register = BY_SLUG.get(KINDS[record.kind].register_slug)
     if register is None or not isinstance(record.row, register.model):
@@ -114,7 +120,7 @@ def recorded_values(record: Record, book: FactBook) -> list[str]:
     return [*filter(None, (_column_words(record, column, book) for column in columns))]
 
 
-def _column_words(record: Record, column: Column, book: FactBook) -> str:
+def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
     """Return a number or a day with its heading and unit, as the register declares them."""
     if column.kind not in {Kind.NUMBER, Kind.MONEY, Kind.DATE} or "__" in column.field:
         return ""
@@ -130,7 +136,7 @@ def _column_words(record: Record, column: Column, book: FactBook) -> str:
     return f"{column.heading}{format_number(value)}{column.unit}"
 
 
-def _matter_words(record: Record, book: FactBook) -> Iterator[str]:
+def _matter_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
     """Yield what a matter was about, and its result under the day on which it was closed."""
     if record.kind not in _CLOSING_DAYS:
         return

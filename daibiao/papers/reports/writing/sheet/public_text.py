@@ -13,7 +13,11 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.office.entries.hidden_names import remember_answers
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.sheet.cleared_news import MAX_WORD_LENGTH, ClearedNews, Passage
+from daibiao.papers.reports.writing.sheet.cleared_news import (
+    MAX_WORD_LENGTH,
+    ClearedNews,
+    NewsPassage,
+)
 from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord, context_of
 from daibiao.text.prose.segmentation import SENTENCE
 
@@ -25,7 +29,7 @@ class PublicText(ClearedNews):
         # Line breaks would be closed up, and a name would run into the next paragraph.
         super().__init__(text.replace("\n", "。"), residents)
 
-    def _name(self, name: str, doubt: str) -> Passage:
+    def _name(self, name: str, doubt: str) -> NewsPassage:
         """A paper has no corrections of its own, so the town's answer settles any unsure guess."""
         passage = super()._name(name, doubt)
         if name in self._residents.people.shown_words and not passage.is_resident:

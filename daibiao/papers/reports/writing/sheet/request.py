@@ -14,17 +14,17 @@ from daibiao.lib.dates import read_text
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.drafts.recipe import Length
+from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described, names_size
-from daibiao.papers.reports.writing.outlines.form import ReportForm
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.outlines.year_plan import DIRECTIONS, HIGHLIGHTS
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.past_report import PastReport
 
 FACTS_HEADING = "【依据】"
@@ -38,7 +38,12 @@ _CHARS_BY_FORM = {
     "half-year": 2000,
     "other": 1500,
 }
-_LENGTH_FACTORS = {Length.SHORT: 0.7, Length.USUAL: 1.0, Length.LONG: 1.3, Length.FULL: 1.6}
+_LENGTH_FACTORS = {
+    ParagraphLength.SHORT: 0.7,
+    ParagraphLength.USUAL: 1.0,
+    ParagraphLength.LONG: 1.3,
+    ParagraphLength.FULL: 1.6,
+}
 _INSTRUCTION = (
     "请根据下面的材料，为{place}写一份{line}。"
     "今天是{today}，“今年”“去年”要按文稿使用的那一天来写；信息稿里的“今年”是它写成的那一年。"
@@ -61,22 +66,24 @@ class NumberedFact:
 
 
 @dataclass(frozen=True)
-class Commission:
+class WritingBrief:
     """What a model is asked to write. `draft` is the offline draft, which gives the first lines.
 
     `line` is what the clerk wrote in place of the form's usual line, and `told` whatever else she
     wants the model to know. `past` is an earlier report that she has ticked.
     """
 
-    form: ReportForm
+    form: PaperOutline
     draft: Draft
-    length: Length = Length.USUAL
+    length: ParagraphLength = ParagraphLength.USUAL
     line: str = ""
     told: str = ""
     past: PastReport | None = None
 
 
-def request_text(commission: Commission, facts: Sequence[NumberedFact], outgoing: Outgoing) -> str:
+def request_text(
+    commission: WritingBrief, facts: Sequence[NumberedFact], outgoing: OutgoingFilter
+) -> str:
     """Return all that leaves the office."""
     form, book = commission.form, outgoing.book
     scope, length = book.facts.scope, commission.length
@@ -110,7 +117,11 @@ def request_text(commission: Commission, facts: Sequence[NumberedFact], outgoing
 
 
 def usual_line(
-    form: ReportForm, length: Length, facts: Sequence[NumberedFact], book: FactBook, more: int = 0
+    form: PaperOutline,
+    length: ParagraphLength,
+    facts: Sequence[NumberedFact],
+    book: FactBook,
+    more: int = 0,
 ) -> str:
     """Return the line for a kind of paper: its name and length, who gives it to whom, its parts.
 
@@ -125,14 +136,16 @@ def usual_line(
     return "，".join(filter(None, clauses))
 
 
-def day_of_speech(form: ReportForm, line: str) -> str:
+def day_of_speech(form: PaperOutline, line: str) -> str:
     """Return the day on which the clerk's line says that the paper is read at a session, or ""."""
     match = _READ_ON.search(line) if form.slug in _READ_AT_A_SESSION else None
     days = read_text(match[1]).days if match else []
     return match[1] if match and days else ""
 
 
-def _size(form: ReportForm, length: Length, facts: Sequence[NumberedFact], more: int = 0) -> int:
+def _size(
+    form: PaperOutline, length: ParagraphLength, facts: Sequence[NumberedFact], more: int = 0
+) -> int:
     """A model that is asked for more than the facts hold fills the rest with its own."""
     usual = _CHARS_BY_FORM.get(form.slug, _USUAL_CHARS[form.scope])
     wanted = usual * _LENGTH_FACTORS[length]
@@ -140,7 +153,7 @@ def _size(form: ReportForm, length: Length, facts: Sequence[NumberedFact], more:
     return int(round(min(wanted, max(wanted / 2, given * 2)), -2))
 
 
-def _first_lines(commission: Commission, outgoing: Outgoing) -> list[str]:
+def _first_lines(commission: WritingBrief, outgoing: OutgoingFilter) -> list[str]:
     """Return the title, the occasion and the greeting. A bulletin's title is the writer's own."""
     paragraphs = commission.draft.paragraphs[: table_start(commission.draft)]
     head = [outgoing.clear_pieces(p.pieces) for p in paragraphs if p.kind in _HEAD_KINDS]
@@ -149,7 +162,7 @@ def _first_lines(commission: Commission, outgoing: Outgoing) -> list[str]:
     return [*head, *_mandate(paragraphs)]
 
 
-def _customary_opening(commission: Commission, book: FactBook) -> Iterator[str]:
+def _customary_opening(commission: WritingBrief, book: FactBook) -> Iterator[str]:
     """A model that keeps to the facts leaves out the guiding ideas and the county's guidance."""
     for paragraph in commission.draft.paragraphs:
         for slot, pieces in slotted_sentences(paragraph):
@@ -157,7 +170,7 @@ def _customary_opening(commission: Commission, book: FactBook) -> Iterator[str]:
                 yield f"第一段可以参照：{plain_text(pieces)}"
 
 
-def _wishes(form: ReportForm, book: FactBook) -> Iterator[str]:
+def _wishes(form: PaperOutline, book: FactBook) -> Iterator[str]:
     """Yield the highlights and tasks that the clerk chose, but not those that were proposed."""
     keys = f"{book.facts.answer(HIGHLIGHTS)} {book.facts.answer(DIRECTIONS)}".split()
     chosen = [subjects()[key] for key in keys if key in subjects()]

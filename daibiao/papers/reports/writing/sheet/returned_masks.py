@@ -6,15 +6,15 @@ They are not put back by the program: a mask may stand for a road, or for somebo
 from collections.abc import Iterable, Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.check_results import Cause, Fact, Level, Problem
+from daibiao.papers.reports.check_results import Fact, ProblemCause, ProblemLevel, SentenceProblem
 
 _MASK = lazy_re(r"\w?某某|（略）|（号码）")
 
 
-def mask_problems(sentence: str, facts: Iterable[Fact]) -> Iterator[Problem]:
+def mask_problems(sentence: str, facts: Iterable[Fact]) -> Iterator[SentenceProblem]:
     """Yield an error for each mask, unless the original of one of the facts is written so."""
     originals = "\n".join(fact.source or fact.text for fact in facts)
     for mask in _MASK.finditer(sentence):
         if mask[0] not in originals:
             message = f"“{mask[0]}”是发出时遮去的字，请改回原来的名称，或者改成“一位村民”等说法"
-            yield Problem(Level.ERROR, Cause.RESIDENT, message, *mask.span())
+            yield SentenceProblem(ProblemLevel.ERROR, ProblemCause.RESIDENT, message, *mask.span())

@@ -9,10 +9,10 @@ from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
-from daibiao.papers.reports.writing.facts.store import STATED, Record
+from daibiao.papers.reports.writing.facts.store import STATED, CitableRecord
 from daibiao.papers.reports.writing.outlines.described import is_described
-from daibiao.papers.reports.writing.outlines.form import ReportForm
-from daibiao.papers.reports.writing.sheet.contents import Section, contents
+from daibiao.papers.reports.writing.outlines.form import PaperOutline
+from daibiao.papers.reports.writing.sheet.contents import SheetSection, contents
 from daibiao.papers.reports.writing.sheet.counted_facts import can_be_read_aloud, with_parts
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook
 from daibiao.papers.reports.writing.sheet.period_facts import unrecorded_items
@@ -32,7 +32,7 @@ _FOR_A_SESSION = frozenset({"presidium", "term", "suggestions"})
 MAX_ON_THE_SUBJECT = 6  # of each kind of record
 
 
-class Weight(IntEnum):
+class FactPriority(IntEnum):
     """In which order facts are taken while there is room."""
 
     NEEDED = 0
@@ -43,20 +43,20 @@ class Weight(IntEnum):
 
 
 @dataclass(frozen=True)
-class Offer:
+class OfferedFact:
     section: str
     fact: Fact
-    weight: Weight
+    weight: FactPriority
     is_taken: bool = False
 
     @property
     def is_crowded_out(self) -> bool:
-        return not self.is_taken and self.weight < Weight.OFFERED
+        return not self.is_taken and self.weight < FactPriority.OFFERED
 
 
 def offers_for(
-    form: ReportForm, offline: Draft, book: FactBook, *, with_others: bool = False
-) -> list[Offer]:
+    form: PaperOutline, offline: Draft, book: FactBook, *, with_others: bool = False
+) -> list[OfferedFact]:
     """Return the facts in the order of a sheet; `with_others`, also those that the clerk may add.
 
     What the `offline` draft tells is on the sheet too.
@@ -68,23 +68,25 @@ def offers_for(
     subject = form.about if is_described(form) else ""
     chooser = _Chooser(offline, book, subject, with_others=with_others)
     found = chain(chooser.basics(form), *map(chooser.section, sections), chooser.other_items())
-    offers: dict[str, Offer] = {}
+    offers: dict[str, OfferedFact] = {}
     for offer in found:
         offers.setdefault(offer.fact.key, offer)
     return _within_room([*offers.values()])
 
 
-def _within_room(offers: list[Offer]) -> list[Offer]:
+def _within_room(offers: list[OfferedFact]) -> list[OfferedFact]:
     taken, room = set(), MAX_SHEET_CHARS
     for offer in sorted(offers, key=lambda one: one.weight):
         size = len(offer.fact.text) + CHARS_OF_A_NUMBER
-        if offer.weight is Weight.NEEDED or (offer.weight < Weight.OFFERED and size <= room):
+        if offer.weight is FactPriority.NEEDED or (
+            offer.weight < FactPriority.OFFERED and size <= room
+        ):
             taken.add(offer.fact.key)
             room -= size
     return [replace(offer, is_taken=offer.fact.key in taken) for offer in offers]
 
 
-def _address_of_item(item: Record) -> tuple[str, int]:
+def _address_of_item(item: CitableRecord) -> tuple[str, int]:
     return item.row.book, item.row.row
 
 
@@ -97,25 +99,27 @@ class _Chooser:
         self._book, self._facts, self._with_others = book, book.facts, with_others
         self._told = self._facts.cited_addresses(placed.chip for placed in offline.chips)
 
-    def basics(self, form: ReportForm) -> Iterator[Offer]:
+    def basics(self, form: PaperOutline) -> Iterator[OfferedFact]:
         facts, scope = self._facts, self._facts.scope
         is_at_session = form.slug in _FOR_A_SESSION or form.scope != "town"
         is_at_session &= not is_described(form)
         setting = self._book.setting if is_at_session else self._book.setting_without_session
-        yield Offer(BASICS, setting, Weight.NEEDED)
-        answers = (Record(STATED, fact) for fact in facts.stated.values())
+        yield OfferedFact(BASICS, setting, FactPriority.NEEDED)
+        answers = (CitableRecord(STATED, fact) for fact in facts.stated.values())
         for fact in self._book.facts_of(map(self._book.key_of, answers)):
             if not fact.total:
-                yield Offer(BASICS, fact, Weight.NEEDED)
+                yield OfferedFact(BASICS, fact, FactPriority.NEEDED)
         if form.scope == "event" and scope.register_slug:
             kinds = (k for k in contents().lines if KINDS[k].register_slug == scope.register_slug)
             records = [record for kind in kinds for record in facts.candidates(kind)]
-            yield from self._offers(THE_EVENT, records[:1], Weight.NEEDED)
+            yield from self._offers(THE_EVENT, records[:1], FactPriority.NEEDED)
 
-    def section(self, section: Section) -> Iterator[Offer]:
+    def section(self, section: SheetSection) -> Iterator[OfferedFact]:
         facts = self._facts
         totals = (f for f in self._book.facts_of(section.totals) if can_be_read_aloud(f, facts))
-        yield from (Offer(section.name, fact, Weight.NEEDED) for fact in with_parts([*totals]))
+        yield from (
+            OfferedFact(section.name, fact, FactPriority.NEEDED) for fact in with_parts([*totals])
+        )
         for kind, usual in section.records.items():
             many = usual * TERM_FACTOR if facts.scope.is_several_years else usual
             records = facts.candidates(kind)
@@ -128,17 +132,17 @@ class _Chooser:
         if filed := {at for at, note in facts.notes.items() if note.part == section.stories}:
             stories = [r for r in facts.candidates("news_story") if r.address in filed]
             stories += (r for r in unrecorded_items(facts) if _address_of_item(r) in filed)
-            yield from self._offers(section.name, stories, Weight.CHOSEN)
+            yield from self._offers(section.name, stories, FactPriority.CHOSEN)
 
-    def other_items(self) -> Iterator[Offer]:
+    def other_items(self) -> Iterator[OfferedFact]:
         for item in unrecorded_items(self._facts):
             if news := self._book.fact(self._book.key_of(item, NEWS)):
-                yield Offer(OTHER_ITEMS, news, self._weight_of_news(item))
+                yield OfferedFact(OTHER_ITEMS, news, self._weight_of_news(item))
 
-    def _weight_of_news(self, record: Record) -> Weight:
-        return Weight.CHOSEN if self._bears_on_subject(record) else Weight.NEWS
+    def _weight_of_news(self, record: CitableRecord) -> FactPriority:
+        return FactPriority.CHOSEN if self._bears_on_subject(record) else FactPriority.NEWS
 
-    def _bears_on_subject(self, record: Record) -> bool:
+    def _bears_on_subject(self, record: CitableRecord) -> bool:
         if not (self._words or self._field):
             return False
         facts, note = self._facts, self._facts.notes.get(record.address)
@@ -149,8 +153,8 @@ class _Chooser:
         return bool(is_of_field) or any(word in text for word in self._words)
 
     def _records(
-        self, section: str, kind: str, records: list[Record], many: int
-    ) -> Iterator[Offer]:
+        self, section: str, kind: str, records: list[CitableRecord], many: int
+    ) -> Iterator[OfferedFact]:
         facts = self._facts
         is_told = many > 0 and kind != "appraisal"  # a list of units tells none of them
         chosen = [
@@ -165,21 +169,25 @@ class _Chooser:
         usual = free[: max(0, many - len(chosen))]
         self._book.load(map(self._book.key_of, records if self._with_others else chosen + usual))
         for record in sorted([*chosen, *usual], key=day_of):
-            weight = Weight.CHOSEN if record in chosen else Weight.USUAL
+            weight = FactPriority.CHOSEN if record in chosen else FactPriority.USUAL
             yield from self._offers(section, [record], weight)
         if self._with_others:
             others = [r for r in records if r not in chosen and r not in usual][:MAX_OFFERED]
-            yield from self._offers(section, sorted(others, key=day_of), Weight.OFFERED)
+            yield from self._offers(section, sorted(others, key=day_of), FactPriority.OFFERED)
 
-    def _has_news(self, record: Record) -> bool:
+    def _has_news(self, record: CitableRecord) -> bool:
         note = self._facts.notes.get(record.address)
         return note is not None and bool(note.material)
 
-    def _offers(self, section: str, records: Iterable[Record], weight: Weight) -> Iterator[Offer]:
+    def _offers(
+        self, section: str, records: Iterable[CitableRecord], weight: FactPriority
+    ) -> Iterator[OfferedFact]:
         for record in records:
             news = self._book.fact(self._book.key_of(record, NEWS))
             if news:
-                is_chosen = weight is Weight.NEEDED or self._facts.is_starred(record)
-                yield Offer(section, news, weight if is_chosen else self._weight_of_news(record))
+                is_chosen = weight is FactPriority.NEEDED or self._facts.is_starred(record)
+                yield OfferedFact(
+                    section, news, weight if is_chosen else self._weight_of_news(record)
+                )
             elif fact := self._book.fact(self._book.key_of(record, WHOLE)):
-                yield Offer(section, fact, weight)
+                yield OfferedFact(section, fact, weight)

@@ -47,7 +47,7 @@ class HintKind(StrEnum):
 
 
 @dataclass(frozen=True, order=True)
-class Hint:
+class PrivacyHint:
     start: int
     end: int
     kind: HintKind
@@ -55,7 +55,7 @@ class Hint:
 
 def hints_in(
     text: str, residents: Iterable[tuple[int, int]] = (), public: Collection[str] = ()
-) -> list[Hint]:
+) -> list[PrivacyHint]:
     """Return the hints in order, none overlapping another.
 
     `residents` are the places where the text has a name that the records hold. `public` are the
@@ -71,15 +71,17 @@ def hints_in(
         *(match.span() for match in _HALF_HIDDEN_NAME.finditer(searched)),
         *(tagged_names(text, public) if is_tagger_available() else ()),
     ]
-    found = [Hint(start, end, HintKind.RESIDENT) for start, end in residents]
-    found += [Hint(start, end, HintKind.NAME) for start, end in spans]
-    found += [Hint(number.start, number.end, HintKind.NUMBER) for number in find_numbers(text)]
+    found = [PrivacyHint(start, end, HintKind.RESIDENT) for start, end in residents]
+    found += [PrivacyHint(start, end, HintKind.NAME) for start, end in spans]
+    found += [
+        PrivacyHint(number.start, number.end, HintKind.NUMBER) for number in find_numbers(text)
+    ]
     for pattern, kind in (
         (PRIVATE_MATTER, HintKind.PRIVATE),
         (_DOUBTFUL_WORD, HintKind.DOUBTFUL),
     ):
-        found += [Hint(*match.span(), kind) for match in pattern.finditer(searched)]
-    disjoint: list[Hint] = []
+        found += [PrivacyHint(*match.span(), kind) for match in pattern.finditer(searched)]
+    disjoint: list[PrivacyHint] = []
     for hint in found:
         if all(other.end <= hint.start or hint.end <= other.start for other in disjoint):
             disjoint.append(hint)

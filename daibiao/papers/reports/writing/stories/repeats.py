@@ -12,7 +12,7 @@ _CLAUSE = lazy_re(r"\w+")
 
 
 @dataclass(frozen=True)
-class Extent:
+class RepeatLength:
     """A repeat is a whole clause of at least `clause` characters, or a `run` of a longer one."""
 
     clause: int
@@ -20,18 +20,18 @@ class Extent:
 
 
 # Two people who write of one road share a few words. Only a copy shares so many.
-COPY = Extent(clause=6, run=10)
-QUOTATION = Extent(clause=4, run=6)
+COPY = RepeatLength(clause=6, run=10)
+QUOTATION = RepeatLength(clause=4, run=6)
 
 
-class Repeats:
+class RepeatFinder:
     """The phrases by which some texts are recognised in another."""
 
-    def __init__(self, texts: Iterable[str] = (), extent: Extent = COPY) -> None:
+    def __init__(self, texts: Iterable[str] = (), extent: RepeatLength = COPY) -> None:
         self._phrases: dict[int, set[str]] = {}  # by their length
         self.add(texts, extent)
 
-    def add(self, texts: Iterable[str], extent: Extent) -> None:
+    def add(self, texts: Iterable[str], extent: RepeatLength) -> None:
         self.add_phrases(phrase for text in set(texts) for phrase in _phrases(text, extent))
 
     def add_phrases(self, phrases: Iterable[str]) -> None:
@@ -65,7 +65,7 @@ def merge_spans(spans: Iterable[Span]) -> list[Span]:
     return [(run[0], run[-1] + 1) for run in runs]
 
 
-def _phrases(text: str, extent: Extent) -> Iterator[str]:
+def _phrases(text: str, extent: RepeatLength) -> Iterator[str]:
     clauses = _CLAUSE.findall(text)
     long = [clause for clause in clauses if len(clause) >= extent.clause]
     for clause in long:

@@ -23,7 +23,7 @@ _LAST_STOPS = "。！!；;，,. \u3000"
 
 
 @dataclass(frozen=True)
-class Source:
+class StorySource:
     """A text as its author wrote it. `part` is the part of the story that it speaks of, if one."""
 
     part: str
@@ -31,7 +31,7 @@ class Source:
     text: str
 
 
-def sources_of(row: Any, until: date) -> list[Source]:
+def sources_of(row: Any, until: date) -> list[StorySource]:
     """Return the texts that the row holds on the day `until`; none of a secret matter."""
     if isinstance(row, Opinion):
         sources = _of_opinion(row, until)
@@ -44,7 +44,7 @@ def sources_of(row: Any, until: date) -> list[Source]:
     return [source for source in sources if source.text.strip()]
 
 
-def short_cells(sources: list[Source]) -> dict[str, str]:
+def short_cells(sources: list[StorySource]) -> dict[str, str]:
     """Return, by part, the first source that is one short statement; none of a private matter."""
     if any(is_private_matter(source.text) for source in sources):
         return {}
@@ -79,34 +79,34 @@ def is_result_in_doubt(row: Any, until: date) -> bool:
     return is_reopened or is_later or satisfaction == Satisfaction.DISSATISFIED
 
 
-def _of_opinion(opinion: Opinion, until: date) -> list[Source]:
+def _of_opinion(opinion: Opinion, until: date) -> list[StorySource]:
     if opinion.secret:
         return []
-    sources = [Source("problem", "反映内容", opinion.content)]
+    sources = [StorySource("problem", "反映内容", opinion.content)]
     current = round_on(opinion, until)
     if current.result != Result.OPEN and not is_result_in_doubt(opinion, until):
-        sources.append(Source("result", "办理情况", outcome_of(opinion, until).line))
-        sources.append(Source("result", "答复内容", current.answer))
+        sources.append(StorySource("result", "办理情况", outcome_of(opinion, until).line))
+        sources.append(StorySource("result", "答复内容", current.answer))
     return sources
 
 
-def _of_suggestion(suggestion: Suggestion, until: date) -> list[Source]:
+def _of_suggestion(suggestion: Suggestion, until: date) -> list[StorySource]:
     sources = []
     is_secret = suggestion.opinion is not None and suggestion.opinion.secret
     if suggestion.content.strip() != suggestion.title and not is_secret:
-        sources.append(Source("problem", "建议正文", suggestion.content))
+        sources.append(StorySource("problem", "建议正文", suggestion.content))
     if suggestion.result_class and not is_result_in_doubt(suggestion, until):
-        sources.append(Source("result", "办理情况", outcome_of(suggestion, until).line))
+        sources.append(StorySource("result", "办理情况", outcome_of(suggestion, until).line))
         if letters := [*suggestion.letters.all()]:
-            sources.append(Source("result", "答复内容", letters[-1].words))
+            sources.append(StorySource("result", "答复内容", letters[-1].words))
     return sources
 
 
-def _of_dispute(dispute: Dispute, until: date) -> list[Source]:
+def _of_dispute(dispute: Dispute, until: date) -> list[StorySource]:
     if dispute.kind in INTIMATE_DISPUTES:
         return []
-    sources = [Source("problem", "纠纷情况", dispute.facts)]
+    sources = [StorySource("problem", "纠纷情况", dispute.facts)]
     is_broken = dispute.performed == Performed.BROKEN and (dispute.followed_up_on or until) <= until
     if dispute.settled_on is not None and dispute.settled_on <= until and not is_broken:
-        sources.append(Source("result", "协议内容", dispute.agreement))
+        sources.append(StorySource("result", "协议内容", dispute.agreement))
     return sources

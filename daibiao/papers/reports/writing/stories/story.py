@@ -16,7 +16,7 @@ from unicodedata import normalize
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.stories.achievements import is_only_answered
-from daibiao.papers.reports.writing.stories.sources import Source, short_cells, sources_of
+from daibiao.papers.reports.writing.stories.sources import StorySource, short_cells, sources_of
 
 # The column of `RecordNote` for each part.
 COLUMNS = {
@@ -145,7 +145,7 @@ def mark_read(note: RecordNote, detail: str, words: str) -> None:
     note.verdicts = note.verdicts | {_READ + detail: _digest(words)}
 
 
-def _still_holds(words: str, verdict: str, sources: list[Source]) -> bool:
+def _still_holds(words: str, verdict: str, sources: list[StorySource]) -> bool:
     """Words that were taken from a text go when that text no longer says them."""
     if verdict.startswith(_QUOTES):
         return {*verdict.removeprefix(_QUOTES).split()} <= _quoted_clauses(words, sources)
@@ -155,7 +155,7 @@ def _still_holds(words: str, verdict: str, sources: list[Source]) -> bool:
     return is_unchanged or _source_of(words, sources) is not None
 
 
-def _quoted_clauses(sentence: str, sources: list[Source]) -> set[str]:
+def _quoted_clauses(sentence: str, sources: list[StorySource]) -> set[str]:
     """Return the numbers of the clauses that stand in one of the texts."""
     return {
         str(number)
@@ -164,7 +164,7 @@ def _quoted_clauses(sentence: str, sources: list[Source]) -> set[str]:
     }
 
 
-def _source_of(words: str, sources: list[Source]) -> Source | None:
+def _source_of(words: str, sources: list[StorySource]) -> StorySource | None:
     """The picker widens the stops of what it takes, so their width makes no difference."""
     narrow = normalize("NFKC", words)
     return next((s for s in sources if narrow in normalize("NFKC", s.text)), None)

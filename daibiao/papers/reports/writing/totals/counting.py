@@ -38,7 +38,7 @@ from daibiao.papers.reports.writing.totals.count_assessment import (
     as_totals,
     confirmed_in,
 )
-from daibiao.papers.reports.writing.totals.reported_totals import Origin, ReportedTotals
+from daibiao.papers.reports.writing.totals.reported_totals import ReportedTotals, TotalOrigin
 from daibiao.records.catalogue.groups import applies_to
 
 ReportedReader = Callable[[County, Period], ReportedTotals]
@@ -97,7 +97,7 @@ def _as_reported(figure: Figure, period: Period, *, by_days: bool) -> tuple[Figu
 
 def count_by_town(
     towns: QuerySet[Township], period: Period, figures: Sequence[Figure], reported: ReportedTotals
-) -> dict[int, dict[str, tuple[FigureResult, Origin]]]:
+) -> dict[int, dict[str, tuple[FigureResult, TotalOrigin]]]:
     """Return each township's totals with their origins, for the county's sheet and its papers."""
     here = towns.exclude(pk__in=reported.away) if reported.away else towns
     known, each = KnownTotals(here, period), count_each(here, period, reported.to_count(figures))

@@ -19,7 +19,7 @@ TownCounts = Mapping[str, FigureResult]
 Key = tuple[int, str]  # a township, and the code of a figure
 
 
-class Origin(StrEnum):
+class TotalOrigin(StrEnum):
     COUNTED = "counted"
     SENT = "sent"
     STATED = "stated"
@@ -46,26 +46,26 @@ class ReportedTotals:
             wanted |= {code: BY_CODE[code] for code in parts if code in BY_CODE}
         return [*wanted.values()]
 
-    def total(self, town: int, figure: Figure, own: TownCounts) -> tuple[FigureResult, Origin]:
+    def total(self, town: int, figure: Figure, own: TownCounts) -> tuple[FigureResult, TotalOrigin]:
         """Return the township's number and its origin. `own` are the totals of its records here."""
         if figure.kind is Kind.RATE and (from_parts := self._rate(town, figure, own)):
             return from_parts
         key = town, figure.code
         if key in self.answered:
-            return FigureResult(figure, self.answered[key], 0), Origin.SENT
+            return FigureResult(figure, self.answered[key], 0), TotalOrigin.SENT
         recorded = None if key in self.returned else self.away.get(town, own).get(figure.code)
         is_whole = recorded and recorded.value and not recorded.basis.is_partial
         if key in self.stated and not is_whole:
-            return FigureResult(figure, self.stated[key], 0), Origin.STATED
+            return FigureResult(figure, self.stated[key], 0), TotalOrigin.STATED
         if recorded is None:
-            return assess(FigureResult(figure, None, 0, gaps=(NOT_RECORDED,))), Origin.MISSING
+            return assess(FigureResult(figure, None, 0, gaps=(NOT_RECORDED,))), TotalOrigin.MISSING
         if recorded.basis is Basis.UNKNOWN:
-            return recorded, Origin.MISSING
-        return recorded, Origin.SENT if town in self.away else Origin.COUNTED
+            return recorded, TotalOrigin.MISSING
+        return recorded, TotalOrigin.SENT if town in self.away else TotalOrigin.COUNTED
 
     def _rate(
         self, town: int, figure: Figure, own: TownCounts
-    ) -> tuple[FigureResult, Origin] | None:
+    ) -> tuple[FigureResult, TotalOrigin] | None:
         """Return the rate of its two parts, if one of them is not what the records give."""
         codes = figure.numerator, figure.denominator
         told = (self.answered, self.stated, self.returned)
@@ -73,11 +73,17 @@ class ReportedTotals:
             return None
         parts = [self.total(town, BY_CODE[code], own) for code in codes]
         if any(total.basis.is_partial for total, _ in parts):
-            return assess(FigureResult(figure, None, 0, gaps=(PARTLY_RECORDED,))), Origin.MISSING
+            return assess(
+                FigureResult(figure, None, 0, gaps=(PARTLY_RECORDED,))
+            ), TotalOrigin.MISSING
         above, below = (sum_values([total.value]) for total, _ in parts)
         compute = figure.from_two.compute if figure.from_two else rate
         origins = [origin for _, origin in parts]
-        origin = next(one for one in (Origin.STATED, Origin.SENT, Origin.COUNTED) if one in origins)
+        origin = next(
+            one
+            for one in (TotalOrigin.STATED, TotalOrigin.SENT, TotalOrigin.COUNTED)
+            if one in origins
+        )
         return FigureResult(figure, compute(above, below), 0, above, below), origin
 
 

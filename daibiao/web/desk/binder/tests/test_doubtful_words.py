@@ -14,7 +14,7 @@ from daibiao.core.places.models import MaskAnswer, Township
 from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.writing.sheet.doubts import Doubts
+from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.records.events.models import Event
 from daibiao.text.prose.name_tagger import names
 from daibiao.web.desk.binder.tests.test_binder import data_folder
@@ -83,7 +83,7 @@ def piece() -> str:
     ],
 )
 def test_what_is_asked_and_ticked(town: Township, text: str, ticks: dict[str, bool]) -> None:
-    doubts = Doubts(town, [RecordNote(township=town, material=text)])
+    doubts = MaskingDoubts(town, [RecordNote(township=town, material=text)])
     assert {word.text: word.is_masked for word in doubts.words} == ticks
 
 

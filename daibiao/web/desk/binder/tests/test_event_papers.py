@@ -14,7 +14,7 @@ from daibiao.core.people.models import Role
 from daibiao.core.registers.actions import save
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.sentences import fingerprint
 from daibiao.papers.reports.drafts.serialization import as_stored
@@ -23,10 +23,10 @@ from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.supervision.models import Inspection
 from daibiao.text.documents.docx import write
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
@@ -59,7 +59,7 @@ def clerk(inspection: Inspection) -> Client:
 
 
 def paper_on(inspection: Inspection, form: str) -> Report:
-    start = Start(
+    start = ReportStart(
         township=inspection.event.township,
         year=2025,
         period=Period.year(2025),
@@ -132,7 +132,7 @@ def test_a_stored_draft_with_matters_of_the_category_opens_and_loses_them_on_ref
     inspection: Inspection, clerk: Client
 ) -> None:
     report = paper_on(inspection, "inspection")
-    pieces = Renderer(Facts(Scope.of_report(report))).render(
+    pieces = PatternRenderer(ReportFacts(ReportScope.of_report(report))).render(
         "代表在这方面提出了{related_suggestion:cited*2}。"
     )
     written = (("event_related.suggestions", fingerprint(pieces)),)

@@ -12,7 +12,7 @@ from django.apps import apps
 from django.db import connection
 from django.utils import timezone
 
-from daibiao.papers.meetings.drafts import BLANK, Draft
+from daibiao.papers.meetings.drafts import BLANK, MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.minutes import build_minutes, find_absent_scrutineers
 from daibiao.papers.meetings.resolution_texts import usual_wording
@@ -102,7 +102,7 @@ def papers(clerk: Clerk) -> dict[str, str]:
     """The body of each paper that is a text, by name."""
     states = paper_states(load_meeting_facts(clerk.event)).values()
     contents = {state.name: state.content() for state in states}
-    return {name: draft.body for name, draft in contents.items() if isinstance(draft, Draft)}
+    return {name: draft.body for name, draft in contents.items() if isinstance(draft, MeetingDraft)}
 
 
 def deputy_heads(clerk: Clerk, on: date = FIRST) -> set[str]:

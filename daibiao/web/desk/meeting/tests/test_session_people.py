@@ -13,7 +13,7 @@ from django.db import connection
 from django.test import Client
 
 from daibiao.core.people.models import Role, Term
-from daibiao.papers.meetings.drafts import Draft
+from daibiao.papers.meetings.drafts import MeetingDraft
 from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.output import find_paper
 from daibiao.records.congress.models import IssuedPaper, Sitting, Tenure, Vote
@@ -111,7 +111,9 @@ def test_what_an_earlier_release_signed_and_issued_stays(first: Clerk) -> None:
         *(row for r in facts.results for row in r.elected),
         *(r.item.decision for r in facts.results),
     ]
-    old = Draft(title="公告", number="第1号", body="当时的写法：" + "。".join(map(str, said)))
+    old = MeetingDraft(
+        title="公告", number="第1号", body="当时的写法：" + "。".join(map(str, said))
+    )
     IssuedPaper.objects.create(
         event=first.event, kind="announcement", version=1, issued_on=SECOND, content=asdict(old)
     )

@@ -9,22 +9,22 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Level
+from daibiao.papers.reports.check_results import ProblemLevel
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.tests.drafting import drafted, text_of
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sentences.paragraphs import (
     new_recipe,
     rewrite_paragraph,
     write_paragraph,
 )
-from daibiao.papers.reports.writing.sheet.cleared_news import Corrections, release_news
+from daibiao.papers.reports.writing.sheet.cleared_news import MaskingChoices, release_news
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.outgoing import Outgoing
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.selection import offers_for
 from daibiao.records.activities.models import Bulletin
 from daibiao.records.events.models import Event
@@ -44,21 +44,23 @@ def record(clerk: Client, kind: str, month: int, topic: str = "", result: str = 
     return open_row(clerk).send(clerk, **values).status_code
 
 
-def facts_of(town: Township) -> Facts:
-    return Facts(Scope(town, Period.year(2025)))
+def facts_of(town: Township) -> ReportFacts:
+    return ReportFacts(ReportScope(town, Period.year(2025)))
 
 
 def checked_speech(town: Township) -> str:
     speech = text_of(drafted(town))
     doubted = verify_text(speech, facts_of(town)).doubted
-    assert [(s.text, p) for s in doubted for p in s.problems if p.level is Level.ERROR] == []
+    assert [(s.text, p) for s in doubted for p in s.problems if p.level is ProblemLevel.ERROR] == []
     return speech
 
 
 def sheet_of(town: Township) -> list[tuple[str, str]]:
     book = FactBook(facts_of(town))
     offers = offers_for(BY_SLUG["presidium"], Draft(()), book)
-    return [(one.section, Outgoing(book).text_of(one.fact)) for one in offers if one.fact.address]
+    return [
+        (one.section, OutgoingFilter(book).text_of(one.fact)) for one in offers if one.fact.address
+    ]
 
 
 def test_events_of_a_kind_are_told_together_in_order_of_time(clerk: Client, town: Township) -> None:
@@ -139,7 +141,7 @@ def test_what_she_withholds_of_an_item_leaves_its_topic_and_result(
     clerk: Client, town: Township
 ) -> None:
     record(clerk, "tour", 3, "二娃鱼塘排水", "补偿款已经付清")
-    corrections = Corrections(masked=["二娃"], struck=["随后，补偿款已经付清。"])
+    corrections = MaskingChoices(masked=["二娃"], struck=["随后，补偿款已经付清。"])
     release_news(note=RecordNote.objects.get(), corrections=corrections, by=OPERATOR)
     for text in (checked_speech(town), str(sheet_of(town))):
         assert ("某某鱼塘排水" in text, "二娃" in text, "补偿款" in text) == (True, False, False)

@@ -12,7 +12,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.ops.commands import report as command
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.assistant.returned_texts import adopt_answer
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import review_of
@@ -92,7 +92,7 @@ def test_a_mostly_borrowed_paper_offers_the_towns_own(clerk: Client) -> None:
     own = Report.objects.latest("pk")
     assert (own.form, review_of(own).borrowed) == ("briefing", [])
     clerk.post("/report/new/?year=2025", sent | {"pattern": offer["template"]})
-    sheet = Sheet.of_report(Report.objects.latest("pk"))
+    sheet = CurrentFactSheet.of_report(Report.objects.latest("pk"))
     assert sheet.past_report
     assert sheet.past_report.text == "一、联系群众\n二、下一步工作打算"
     assert "不是本单位的事" in sheet.past_report.heading

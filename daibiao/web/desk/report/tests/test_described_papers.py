@@ -15,7 +15,7 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.refusal import Refused
 from daibiao.news.models import ItemState, NewsItem
 from daibiao.ops import cli
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.editing.from_records.stored_items import sentences_that_may_answer
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -182,14 +182,16 @@ def test_an_unticked_item_stays_out_when_it_is_completed(clerk: Client) -> None:
     request_after_reading(clerk, report)
 
     def choose(*, with_road: bool) -> None:
-        facts = (offer.fact for offer in Sheet.of_report(report).offers())
+        facts = (offer.fact for offer in CurrentFactSheet.of_report(report).offers())
         keys = [fact.key for fact in facts if with_road or "硬化" not in fact.text]
         clerk.post(f"/report/{report.pk}/sheet/", {"do": "choose", "fact": keys})
 
     choose(with_road=False)
     form = open_form(clerk, reverse("news-items"), "e0-type")
     form.send(clerk, **{"e0-type": "story_suggestions", "event__held_on": "2025年10月"})
-    assert "硬化" not in str(Sheet.of_report(report).numbered(Sheet.of_report(report).offers()))
+    assert "硬化" not in str(
+        CurrentFactSheet.of_report(report).numbered(CurrentFactSheet.of_report(report).offers())
+    )
     clerk.post(f"/report/{report.pk}/sheet/", {"do": "make"})
     request = request_after_reading(clerk, report)
     assert ("消毒设备" in request, "硬化" in request) == (True, False)

@@ -12,7 +12,7 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.file_name_dates import date_in_name
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -68,7 +68,7 @@ def started(clerk: Client, **values: str) -> tuple[Report, str]:
     clerk.post("/report/new/?year=2025", {"source": "briefing", "span": "office", **values})
     report = Report.objects.latest("pk")
     page = f"/report/{report.pk}/sheet/"
-    news = [note.pk for note in Sheet.of_report(report).uncleared_news(OPERATOR)]
+    news = [note.pk for note in CurrentFactSheet.of_report(report).uncleared_news(OPERATOR)]
     clerk.post(page, {"do": "clear", "news": news})
     return report, page
 
@@ -140,7 +140,9 @@ def test_a_deputys_sheet_offers_the_towns_plans(clerk: Client, town: Township) -
     del clerk
     plan = PlanItem(township=town, year=2026, due="2026-03", content="视察春耕备耕")
     record(row=plan, by=OPERATOR)
-    sheet = Sheet.of_report(drafted(town, "deputy", book="deputies", row=a_deputy(town).pk))
+    sheet = CurrentFactSheet.of_report(
+        drafted(town, "deputy", book="deputies", row=a_deputy(town).pk)
+    )
     assert any("视察春耕备耕" in case.text for case in sheet.proposed_cases(sheet.offers()))
 
 

@@ -9,9 +9,9 @@ from django.test import Client
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
-from daibiao.papers.reports.actions import Gone, follow_records, take_back
-from daibiao.papers.reports.assistant.returned_texts import Origin, apply_changes, compare_file
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.actions import TargetGone, follow_records, take_back
+from daibiao.papers.reports.assistant.returned_texts import TextOrigin, apply_changes, compare_file
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import text_of
@@ -24,7 +24,7 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
@@ -47,7 +47,7 @@ def clerk(town: Township) -> Client:
 
 @pytest.fixture
 def report(town: Township) -> Report:
-    report = template(Scope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
+    report = template(ReportScope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
     assert text_of(report).endswith("建议4件。")
     return report
 
@@ -83,7 +83,7 @@ def test_any_reader_exports_todays_numbers_and_the_writer_still_sees_what_moved(
     assert 'now">6件' in shown
     report.refresh_from_db()
     assert (report.edited_by, report.edited_at) == edited
-    with pytest.raises(Gone):
+    with pytest.raises(TargetGone):
         take_back(report=report, version=report.version, by=OPERATOR)
 
 
@@ -120,7 +120,7 @@ def test_a_number_that_a_person_changed_stays_and_is_named_before_an_export(
 ) -> None:
     address = f"/report/{report.pk}/"
     file = edited_in_word(clerk.get(f"{address}export/docx/").content, {"建议4件": "建议20件"})
-    changes = compare_file(report, file, Origin()).changes
+    changes = compare_file(report, file, TextOrigin()).changes
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
     assert "台账里是4" in clerk.get(f"{address}export/txt/").text
     assert "建议20件" in clerk.get(f"{address}export/txt/?anyway").text
@@ -149,7 +149,7 @@ def test_a_file_is_not_dropped_for_a_saved_template(
 
 
 def test_a_paper_drafted_from_the_records_follows_them(clerk: Client, town: Township) -> None:
-    start = Start(township=town, year=2025, period=YEAR, form="suggestions")
+    start = ReportStart(township=town, year=2025, period=YEAR, form="suggestions")
     report = start_report(start=start, by=OPERATOR)
     assert "建议4件" in text_of(report)
     add_suggestion(town)

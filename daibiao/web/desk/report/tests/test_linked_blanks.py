@@ -22,7 +22,7 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
@@ -57,7 +57,9 @@ def test_a_column_is_linked_at_once_and_the_other_cells_are_left(
     clerk: Client, town: Township
 ) -> None:
     form = "统计表/小组|甲项|乙项|丙项/第一代表小组|{}|{}|__/第二代表小组|{}|__|__"
-    page = PaperPage(clerk, template(Scope(town, YEAR), tabbed(form.format("__", "__", "__"))))
+    page = PaperPage(
+        clerk, template(ReportScope(town, YEAR), tabbed(form.format("__", "__", "__")))
+    )
     assert len(page.todos) == 3
     for index in (1, 2, 3):
         page.edit("list", index=0, change="link", column=index, value="hand")
@@ -123,5 +125,5 @@ def test_signed_copies_stay_whole(clerk: Client, town: Township) -> None:
 
 
 def test_the_towns_paper_has_no_copies(clerk: Client, town: Township) -> None:
-    report = template(Scope(town, YEAR), "总结\n收到代表建议XX件。")
+    report = template(ReportScope(town, YEAR), "总结\n收到代表建议XX件。")
     assert clerk.get(f"/report/{report.pk}/export/zip/").status_code == 404

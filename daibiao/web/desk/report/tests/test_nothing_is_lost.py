@@ -21,7 +21,7 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from daibiao.papers.reports.tests.word_files import add_table, document_of
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from tests.support.builders import OPERATOR, an_account
 from tests.support.paper_page import PaperPage
@@ -66,7 +66,7 @@ def signed(clerk: Client, report: Report, why: str = "") -> None:
 
 
 def test_a_signed_edition_keeps_its_letterhead(clerk: Client, town: Township) -> None:
-    report = template(Scope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
+    report = template(ReportScope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
     address = f"/report/{report.pk}/"
     for number in (1, 2):
         clerk.post(f"{address}dress/", {"mark": "镇人大文件", "number": f"青人〔2025〕{number}号"})
@@ -78,7 +78,7 @@ def test_a_signed_edition_keeps_its_letterhead(clerk: Client, town: Township) ->
 def test_a_draft_is_deleted_and_restored_but_a_signed_paper_stays(
     clerk: Client, town: Township
 ) -> None:
-    report = template(Scope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
+    report = template(ReportScope(town, YEAR), f"{TITLE}全年共收到代表建议XX件。")
     address = f"/report/{report.pk}/"
     listed = clerk.post(f"{address}delete/?year=2025", follow=True).context
     assert ([*listed["reports"]], listed["deleted"]) == ([], [("report-delete", report)])
@@ -90,7 +90,7 @@ def test_a_draft_is_deleted_and_restored_but_a_signed_paper_stays(
 
 
 def test_a_new_name_outlasts_an_edit(clerk: Client, town: Township) -> None:
-    report = template(Scope(town, YEAR), f"{TITLE}全年栽树XX棵。")
+    report = template(ReportScope(town, YEAR), f"{TITLE}全年栽树XX棵。")
     assert clerk.post(f"/report/{report.pk}/name/", {"name": " "}).status_code == 422
     clerk.post(f"/report/{report.pk}/name/", {"name": "给县里的"})
     PaperPage(clerk, report).type("XX棵", "12")
@@ -131,7 +131,7 @@ def test_a_paper_is_filled_again_for_another_period_in_her_own_file(clerk: Clien
 def test_what_was_typed_for_one_period_is_asked_again_for_another(
     clerk: Client, town: Township
 ) -> None:
-    page = PaperPage(clerk, template(Scope(town, YEAR), "总结\n栽树XX棵。"))
+    page = PaperPage(clerk, template(ReportScope(town, YEAR), "总结\n栽树XX棵。"))
     page.type("XX棵", "12")
     clerk.post(
         f"{page.url}scope/", {"version": page.report.version, "subject": "town", "span": "h1"}

@@ -10,7 +10,7 @@ from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_table import ValueState
-from daibiao.papers.reports.links import IN_BULK, Linker
+from daibiao.papers.reports.links import IN_BULK, LinkAuthor
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.tests.cited_town import a_cited_report, link_request_of
 from daibiao.web.desk.report.edit_routes import EDITS
@@ -76,7 +76,7 @@ def test_a_records_own_value_is_offered_and_its_filling_is_no_proof(clerk: Clien
     assert "6月12日，镇人大组织18名代表" in page.text
     value = page.row("18名").value
     assert value
-    assert (page.row("18名").state, value.linker) == (ValueState.FILLED, Linker.CLERK)
+    assert (page.row("18名").state, value.linker) == (ValueState.FILLED, LinkAuthor.CLERK)
     assert review_of(page.report).counts.filled == 2
 
 
@@ -130,7 +130,7 @@ def test_where_a_model_and_the_program_differ_the_programs_total_is_offered(cler
     page.type("XX份", "60")
     offers = page.row("10人次").offers
     assert [(one.link.linker, one.fact.key) for one in offers] == [
-        (Linker.PROGRAM, "reception.visitors")
+        (LinkAuthor.PROGRAM, "reception.visitors")
     ]
     page.take("10人次")
     assert "接待群众298人次" in page.text
@@ -232,7 +232,7 @@ def test_filling_a_name_keeps_the_links_of_its_sentence(clerk: Client) -> None:
     page.type("××", "十九")
     value = page.row("18名").value
     assert value
-    assert (page.row("18名").state, value.linker) == (ValueState.FILLED, Linker.CLERK)
+    assert (page.row("18名").state, value.linker) == (ValueState.FILLED, LinkAuthor.CLERK)
     signing = page.part("sign-off/")
     assert "人工填报的" not in signing.text
     assert signing.context["counts"].filled == sum(

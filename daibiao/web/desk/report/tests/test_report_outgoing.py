@@ -18,7 +18,7 @@ from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.output import write_record_sheet
 from daibiao.papers.binder.platform import platform_fields, title_for_file
 from daibiao.papers.binder.tests.test_volume import file_of
-from daibiao.papers.reports.assistant.fact_sheets import Sheet
+from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.editing.from_records.case_choice import likely_cases
 from daibiao.papers.reports.models import RecordNote, Report
@@ -31,8 +31,8 @@ from daibiao.papers.reports.tests.cited_town import (
 )
 from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, text_of
 from daibiao.papers.reports.tests.test_fact_sheet import a_news_item, request_of
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
@@ -132,13 +132,15 @@ def test_sheet_and_volume_have_the_text_that_she_cleared(clerk: Client, report: 
     for text in texts():
         assert "（略）。家住东岭村桥西的贺某某脸上满是笑容。这次活动共走访62户" in text
     assert "可能是人名" in clerk.get(reverse("report-sheet", args=[report.pk])).text
-    entries = Sheet.of_report(report).entries
+    entries = CurrentFactSheet.of_report(report).entries
     form = open_form(clerk, reverse("row-cleared-news", args=["inspections", row.pk]), "more")
     assert "原文里没有“桥东”" in form.send(clerk, more="桥东").text
     form.send(clerk, more="东岭村桥西", kept=[0, 1, 2, 3])
     for text in texts():
         assert "我心里暖和。”一位老人说。家住某某的贺某某脸上满是笑容。（略）" in text
-    assert Sheet.of_report(report).entries == entries  # no sentence learns of a changed record
+    assert (
+        CurrentFactSheet.of_report(report).entries == entries
+    )  # no sentence learns of a changed record
     assert RecordNote.objects.get(book="inspections").material == NEWS
 
 
@@ -147,7 +149,7 @@ def test_what_an_earlier_release_cut_off_does_not_leave_unread(report: Report) -
     note.cleared_digest = note.material_digest
     note.save()
     assert "桥西" not in request_of(report)
-    assert Sheet.of_report(report).uncleared_news(OPERATOR) == [note]
+    assert CurrentFactSheet.of_report(report).uncleared_news(OPERATOR) == [note]
 
 
 def test_masked_words_do_not_leave_in_the_events_title_or_place(clerk: Client) -> None:
@@ -185,7 +187,7 @@ def test_a_copy_of_a_confidential_opinion_is_neither_sent_nor_proposed(
     opinion = Opinion(township=town, content=DENUNCIATION, received_on=date(2024, 3, 4))
     opinion.speaker, opinion.secret = "漆万仓", True
     save(row=opinion, township=town.pk, by=OPERATOR)
-    cases = likely_cases(Facts(Scope.of_report(before)))
+    cases = likely_cases(ReportFacts(ReportScope.of_report(before)))
     texts = [
         *facts_of(before).values(),
         request_of(before),

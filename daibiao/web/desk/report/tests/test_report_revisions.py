@@ -23,8 +23,8 @@ from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts, Record
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
 from tests.support.builders import OPERATOR, some_opinions
 from tests.support.chat_server import ChatServer, Reply, error_reply
 
@@ -37,7 +37,7 @@ def report(town: Township) -> Report:
     some_opinions(town, 1)  # said by 赵金锁
     report = drafted(town)
     title = draft_of_report(report).paragraphs[0]
-    key = Facts(Scope.of_report(report)).key(Record("inspection", inspection))
+    key = ReportFacts(ReportScope.of_report(report)).key(CitableRecord("inspection", inspection))
     lines = (
         "一年来，主席团扎实工作，完成了各项任务。",
         (

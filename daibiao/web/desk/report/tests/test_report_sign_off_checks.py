@@ -34,9 +34,9 @@ from daibiao.papers.reports.tests.drafting import (
     ticks,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
-from daibiao.papers.reports.writing.sentences.rendering import Renderer
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Letter, Suggestion
@@ -383,5 +383,5 @@ def test_a_bulletin_without_its_event_offers_no_paragraph_on_events(
     report = a_paper(town, "工作简报")
     Report.objects.filter(pk=report.pk).update(form="bulletin")  # as an earlier release stored it
     assert clerk.get(f"/report/{report.pk}/paragraph/?unused").context["unused"] == []
-    renderer = Renderer(Facts(Scope.of_report(report)))
+    renderer = PatternRenderer(ReportFacts(ReportScope.of_report(report)))
     assert renderer.render("提出意见{inspection:opinions}条") == ()

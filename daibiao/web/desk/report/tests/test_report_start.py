@@ -8,7 +8,7 @@ from django.test import Client
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.creation import Start, start_report
+from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
@@ -151,7 +151,7 @@ def test_a_matter_of_last_year_is_settled_in_one_press(clerk: Client) -> None:
 
 
 def of_last_year(town: Township, period: Period) -> Report:
-    start = Start(township=town, year=2024, period=period, form="summary")
+    start = ReportStart(township=town, year=2024, period=period, form="summary")
     return start_report(start=start, by=OPERATOR)
 
 

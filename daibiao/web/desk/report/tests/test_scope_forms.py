@@ -22,7 +22,7 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import Scope
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.web.desk.report.paper_scope import ScopeChoices, TermStartForm
 from daibiao.web.desk.report.paragraph_scopes import ParagraphScopes
 from daibiao.web.desk.report.tests.test_linked_blanks import clerk, post
@@ -56,12 +56,12 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
 ) -> None:
     Term.objects.filter(township=town).update(began_on=None)
     text = "工作报告\n本届以来，共收到代表建议{}件。"
-    report = template(Scope(town, YEAR), text.format("XX"))
+    report = template(ReportScope(town, YEAR), text.format("XX"))
     context = asked(clerk, report)
     assert (context["undated_term"].number, context["lacks_years"]) == (18, True)
 
     post(clerk, report, "scope/term", number=18, began_on="2023年1月10日")
-    assert Scope.of_report(report).period == Period(date(2023, 1, 10), YEAR.last)
+    assert ReportScope.of_report(report).period == Period(date(2023, 1, 10), YEAR.last)
     context = asked(clerk, report)
     assert (context["undated_term"], context["lacks_years"]) == (None, False)
     ((_, [(year, box)]),) = context["stated_years"].lines
@@ -77,7 +77,7 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
 @pytest.mark.slow
 def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
     text = "总结/收到代表建议XX件。召开人代会XX次。/上半年收到代表建议XX件。/村|甲项/柳湾村|__"
-    table = table_of(template(Scope(town, YEAR), tabbed(text)))
+    table = table_of(template(ReportScope(town, YEAR), tabbed(text)))
     scopes = ParagraphScopes(table)
     blanks = sorted(table.rows, key=lambda row: row.start)
     first, half, cell = (scopes.shown(row) for row in blanks if row.words in {"4件", "3件", "__"})
@@ -107,7 +107,7 @@ def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
 
 @pytest.mark.slow
 def test_a_condition_is_added_to_a_paragraph_and_taken_off(clerk: Client, town: Township) -> None:
-    page = PaperPage(clerk, template(Scope(town, YEAR), "总结\n收到代表建议XX件。"))
+    page = PaperPage(clerk, template(ReportScope(town, YEAR), "总结\n收到代表建议XX件。"))
     page.press("4件", "这一段照此重填", subject="", months="1-6")
     assert page.text.endswith("建议3件。")
     page.press("3件", "上半年 ×")
@@ -137,7 +137,7 @@ def test_a_terms_first_day_needs_its_year(number: int, day: str, wrong: list[str
 
 
 def test_an_unknown_subject_is_refused_and_changes_nothing(clerk: Client, town: Township) -> None:
-    report = template(Scope(town, YEAR), "总结\n收到代表建议XX件。")
+    report = template(ReportScope(town, YEAR), "总结\n收到代表建议XX件。")
     sent = {"version": report.version, "subject": "deputies:0", "span": "h1"}
     assert clerk.post(f"/report/{report.pk}/scope/", sent).status_code == 422
     assert text_of(report) == "总结\n收到代表建议4件。"

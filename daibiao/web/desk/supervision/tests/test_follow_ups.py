@@ -25,8 +25,8 @@ from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests import drafting
-from daibiao.papers.reports.writing.facts.scope import Scope
-from daibiao.papers.reports.writing.facts.store import Facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
@@ -103,12 +103,12 @@ def figure(code: str, period: Period = YEAR) -> object:
 
 def drafted(roles: Roles, slug: str = "presidium") -> str:
     form = next(form for form in FORMS if form.slug == slug)
-    draft = compose_paper(form, Facts(Scope(roles.town, YEAR)))
+    draft = compose_paper(form, ReportFacts(ReportScope(roles.town, YEAR)))
     return "\n".join(paragraph.text for paragraph in draft.paragraphs)
 
 
 def fact_of(roles: Roles, kind: str) -> str:
-    book = FactBook(Facts(Scope(roles.town, YEAR)))
+    book = FactBook(ReportFacts(ReportScope(roles.town, YEAR)))
     (fact,) = book.facts_of(map(book.key_of, book.facts.candidates(kind)))
     return fact.text
 

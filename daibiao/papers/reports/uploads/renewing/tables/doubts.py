@@ -12,7 +12,7 @@ from typing import NamedTuple
 from daibiao.figures.catalogue.places import UNLISTED
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
-from daibiao.papers.reports.reader.binding import Binding
+from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.headings import nouns_in
 from daibiao.papers.reports.reader.tables.time_headings import is_running_total
 from daibiao.text.prose.cells import Cell, caption_of, tables_in, with_tabs
@@ -33,7 +33,7 @@ _PLACES = frozenset({"village", "home"})
 class _CellBinding(NamedTuple):
     """A number in its cell, with the heading over it."""
 
-    binding: Binding
+    binding: NumberBinding
     head: str
 
     @property
@@ -41,7 +41,9 @@ class _CellBinding(NamedTuple):
         return self.binding.figure or ""
 
 
-def doubts_in_tables(text: str, bindings: Sequence[Binding], names: Names) -> Mapping[int, str]:
+def doubts_in_tables(
+    text: str, bindings: Sequence[NumberBinding], names: Names
+) -> Mapping[int, str]:
     """Map the offset of each doubtful number to a message."""
     text, by_start = with_tabs(text), {binding.slot.start: binding for binding in bindings}
     doubts: dict[int, str] = {}
@@ -58,7 +60,7 @@ def doubts_in_tables(text: str, bindings: Sequence[Binding], names: Names) -> Ma
 
 
 def _row_bindings(
-    row: Sequence[Cell], heads: list[str], by_start: Mapping[int, Binding]
+    row: Sequence[Cell], heads: list[str], by_start: Mapping[int, NumberBinding]
 ) -> Iterator[_CellBinding]:
     for head, cell in zip([*heads, *[""] * len(row)], row, strict=False):
         if cell.text and cell.start in by_start:

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.binding import Binding
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, Edit
+from daibiao.papers.reports.reader.binding import NumberBinding
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.text.prose.cells import with_tabs
 
 NO_COLUMN = "像是表格，但看不出这个数是哪一行、哪一列的"
@@ -37,7 +37,7 @@ _A_HEADING = lazy_re(
 )
 
 
-def find_unaligned_numbers(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
+def find_unaligned_numbers(text: str, bindings: Sequence[NumberBinding]) -> dict[int, str]:
     """Map offsets to a doubt, for numbers separated only by whitespace or in a short row."""
     text = with_tabs(text)
     in_order = sorted((binding.slot for binding in bindings), key=lambda slot: slot.start)
@@ -53,14 +53,14 @@ def find_unaligned_numbers(text: str, bindings: Sequence[Binding]) -> dict[int, 
     return doubts
 
 
-def flag_unread_numbers(text: str, edits: Sequence[Edit]) -> Iterator[Edit]:
+def flag_unread_numbers(text: str, edits: Sequence[TextEdit]) -> Iterator[TextEdit]:
     """Open each number of a list that no other edit has touched."""
     taken = {place for edit in edits for place in range(edit.start, edit.end)}
     text = with_tabs(text)
     for start, end in (*_in_lists(text), *(m.span() for m in _BEHIND_A_SLASH.finditer(text))):
         if taken.isdisjoint(range(start, end)):
             marked = text[start:end] + UNCHECKED
-            yield Edit(start=start, end=end, text=marked, is_open=True, why=NO_MEASURE)
+            yield TextEdit(start=start, end=end, text=marked, is_open=True, why=NO_MEASURE)
 
 
 def _in_lists(text: str) -> Iterator[tuple[int, int]]:
