@@ -157,7 +157,7 @@ class Advice(Rule):
 class Question:
     """A doubt that the author must confirm, shown at `field`.
 
-    `instead` holds (a near name, the field's text with it), which she may take in its place.
+    `instead` holds (a near name, the field's text with it), which may be taken in its place.
     """
 
     code: str

@@ -94,7 +94,7 @@ class NoNumber(Refused):
 
 
 def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Report:
-    """Save an edited draft. Raises Conflict if `version` is stale, NotAllowed or NoDraft."""
+    """Save an edited draft. Raises DraftConflict if `version` is stale, NotAllowed or NoDraft."""
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
     write_draft(report, version, draft, by, None, is_by_hand=True)
@@ -104,7 +104,7 @@ def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Repo
 def mend(
     *, report: Report, version: int, identity: str, by: Author, stays: bool = False
 ) -> DraftFinding:
-    """Apply a finding's one-click fix and return its remark. Raises Gone or Conflict.
+    """Apply a finding's one-click fix and return its remark. Raises TargetGone or DraftConflict.
 
     A marked matter of last year is deleted with its sentence, or only unmarked if `stays`.
     """
@@ -119,7 +119,7 @@ def mend(
 def mend_all(*, report: Report, version: int, identities: Collection[str], by: Author) -> int:
     """Apply the one-click fixes of several findings as one edit, and return how many.
 
-    Of two that overlap, the earlier is left for another press. Raises Gone or Conflict.
+    Of two that overlap, the earlier is left for another press. Raises TargetGone or DraftConflict.
     """
     review = review_of(report)
     draft, count, limit = review.draft, 0, len(review.draft.text)
@@ -182,7 +182,7 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Link
 def _pieces_for_slot(
     report: Report, place: VersionedSpan, counted: FigureValue
 ) -> tuple[Piece, ...] | None:
-    """Return the chip with the slot's unit, or None without a value. Raises Gone."""
+    """Return the chip with the slot's unit, or None without a value. Raises TargetGone."""
     slot = blank_at(draft_of_report(report), place.start, place.end)
     if slot is None:
         review = review_of(report)
@@ -347,7 +347,7 @@ def take_in_statements(*, report: Report, codes: Collection[str], by: Author) ->
 
 
 def take_back(*, report: Report, version: int, by: Author) -> str:
-    """Undo the last action if nothing was written since. Raises Gone or Conflict."""
+    """Undo the last action if nothing was written since. Raises TargetGone or DraftConflict."""
     pressed = report.pressed
     if not pressed or pressed["version"] != version or report.moved:
         raise TargetGone
@@ -360,7 +360,7 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
 
 
 def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> KeptFinding:
-    """Dismiss a finding. Raises Gone, or ValidationError without a reason."""
+    """Dismiss a finding. Raises TargetGone, or ValidationError without a reason."""
     report.must_be_written_by(by)
     review = review_of(report)
     remark = next((r for r in (*review.remarks, *review.errors) if r.identity == identity), None)
@@ -373,7 +373,7 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
 def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> int:
     """Confirm edited sentences and cases, or mark comments as dealt with; return how many.
 
-    Raises Gone. `heed_finding` takes back an edit or a comment.
+    Raises TargetGone. `heed_finding` takes back an edit or a comment.
     """
     report.must_be_written_by(by)
     settled = store_if_current(
@@ -396,7 +396,7 @@ def heed_finding(*, report: Report, identity: str, by: Author) -> None:
 
 
 def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author) -> None:
-    """Insert a chart at the end of a section. Raises NoNumber, Gone or Conflict."""
+    """Insert a chart at the end of a section. Raises NoNumber, TargetGone or DraftConflict."""
     chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
     if chart is None:
         raise TargetGone

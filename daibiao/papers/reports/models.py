@@ -480,7 +480,7 @@ class RecordNote(SealingModel):
     def without_withheld(self, words: str) -> str:
         """Return a topic or a part of the story under the clerk's corrections to the news item.
 
-        Words that she masked there are masked here. What only a struck sentence says gives "".
+        Words that are masked there are masked here. What only a struck sentence says gives "".
         """
         # The picker widens the stops of what it takes.
         excerpt = normalize("NFKC", words).rstrip("。")

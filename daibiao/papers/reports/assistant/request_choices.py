@@ -47,9 +47,9 @@ class ListedItem:
 
 @dataclass(frozen=True, kw_only=True)
 class RequestChoices:
-    """The page as she sent it. `items`, `facts` and `cases` are the ticked marks and keys.
+    """The submitted page. `items`, `facts` and `cases` are the ticked marks and keys.
 
-    Of the `listed_words`, the `masked_words` were ticked; `more_words` she typed. `parts` has the
+    Of the `listed_words`, the `masked_words` were ticked; `more_words` were typed. `parts` has the
     part of the report for each item without a record, by its note's key.
     """
 
@@ -145,7 +145,7 @@ def save_choices(
 
 
 def _answers(words: Iterable[DoubtfulWord], choices: RequestChoices) -> dict[str, bool]:
-    """Return whether each word is masked, for those that she was asked or has changed."""
+    """Return whether each word is masked, for those that the clerk was asked about or changed."""
     ticks = {word: word.text in choices.masked_words for word in words}
     return {
         word.text: is_masked
@@ -200,7 +200,7 @@ def _save_item(
 def _corrected(
     news: ClearedNews, choices: RequestChoices, answers: Mapping[str, bool]
 ) -> MaskingChoices:
-    """Return the text's corrections with her answers on its words, and the words that she typed."""
+    """Return the text's corrections with the clerk's answers, and the words that were typed."""
     own = {name.text: answers[name.text] for name in news.names if name.text in answers}
     own |= {word: True for word in choices.more_words if word in news.original}
     if not own:

@@ -242,7 +242,7 @@ def is_as_drafted(report: Report) -> bool:
 def adopt_answer(
     *, report: Report, version: int, text: str, model: str, by: Author
 ) -> AnsweredPaper:
-    """Replace the program's draft by a model's whole paper. Raises Conflict, Refused."""
+    """Replace the program's draft by a model's whole paper. Raises DraftConflict, Refused."""
     with snapshot():
         paper = CurrentFactSheet.of_report(report).read(text, model, draft_of_report(report))
     require_no_new_masks(paper.draft.text, draft_of_report(report).text)
@@ -309,7 +309,7 @@ def _as_exported(report: Report) -> list[str]:
 def apply_changes(
     *, report: Report, version: int, changes: Sequence[ParagraphChange], by: Author
 ) -> None:
-    """Write the changes. Raises Conflict, Refused."""
+    """Write the changes. Raises DraftConflict, Refused."""
     if report.version != version:
         raise DraftConflict(report)
     draft = draft_of_report(report)

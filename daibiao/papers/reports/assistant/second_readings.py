@@ -83,7 +83,7 @@ def take_answer(
     """Store the answer's links and remarks, and fill the open places that it links.
 
     Return what was done, and then what was not used. If nobody is there to read that
-    (`is_unattended`), it is kept for the signer. Raises NotAllowed, UnusableAnswer, Conflict.
+    (`is_unattended`), it is kept for the signer. Raises NotAllowed, UnusableAnswer, DraftConflict.
     """
     report.must_be_written_by(by)
     draft, notes = draft_of_report(report), stored_notes(report.paragraphs)

@@ -25,14 +25,14 @@ def derived_verdicts(text: str, amounts: Placed) -> dict[int, CheckedValue]:
     for relation in (*sums.breakdowns(document), *rates.percentages(document)):
         if not all(one.is_exact and one.start in known for one in _quantities(relation)):
             continue
-        judge = _judge_sum if relation.formula.operation is Operation.SUM else _judge_share
-        verdicts = judge(relation, known)
+        check = _check_sum if relation.formula.operation is Operation.SUM else _check_share
+        verdicts = check(relation, known)
         known |= verdicts
         found |= verdicts
     return found
 
 
-def _judge_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
+def _check_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
     """The share may be true where its part is the wrong number, so that must not be in doubt."""
     if relation.formula.operation is not Operation.PERCENT:
         return {}
@@ -55,7 +55,7 @@ def _judge_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]
     return {at: replace(derived, verdict=ValueVerdict.DIFFERS, message=message, correction=right)}
 
 
-def _judge_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
+def _check_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
     """One part that no record has is what the others leave of the whole."""
     whole, *parts = (quantity.start for quantity in _quantities(relation))
     unproved = [at for at in (whole, *parts) if amounts[at].verdict is not ValueVerdict.AGREES]

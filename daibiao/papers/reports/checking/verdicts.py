@@ -370,7 +370,7 @@ class _Comparison:
     ) -> CheckedValue | None:
         """Return a verdict where the values are equal and that proves nothing.
 
-        With a `supposed` value, it judges the sentence as if that stood in it.
+        With a `supposed` value, it checks the sentence as if that stood in it.
         """
         mention = self._mention
         said = supposed or mention

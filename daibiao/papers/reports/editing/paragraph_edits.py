@@ -65,7 +65,10 @@ class ParagraphDecision:
 
 
 def decide(*, report: Report, version: int, decision: ParagraphDecision, by: Author) -> str:
-    """Carry out a decision and return what was done. Raises NothingToDo, Conflict, NotAllowed."""
+    """Carry out a decision and return what was done.
+
+    Raises NothingToDo, DraftConflict, NotAllowed.
+    """
     report.must_be_written_by(by)
     if report.version != version:
         raise DraftConflict(report)
@@ -193,9 +196,9 @@ class _Editor:
     def another_case(self) -> Draft:
         """Exchange the case that the clerk names, or all without her star or comment."""
         recipe, planned = self.recipe, plan_sentences(self.recipe, self.facts)
-        hers = [s.slot for s in planned if s.case and self.facts.is_starred(s.case)]
-        hers += self._commented_cases()
-        free = [slot for slot, _ in slotted_sentences(self.paragraph) if slot not in hers]
+        protected = [s.slot for s in planned if s.case and self.facts.is_starred(s.case)]
+        protected += self._commented_cases()
+        free = [slot for slot, _ in slotted_sentences(self.paragraph) if slot not in protected]
         cases = [slot for slot in self.decision.values or free if CASE_SEPARATOR in slot]
         skipped = (*(slot for slot in recipe.skipped if slot not in cases), *cases)
         pinned = tuple(slot for slot in recipe.pinned if slot not in self.decision.values)

@@ -45,7 +45,7 @@ class UploadedPhoto:
 def add_photo(*, report: Report, version: int, photo: UploadedPhoto, by: Author) -> None:
     """Store and place a photo.
 
-    Raises FileRejected for a non-image, Refused, NotAllowed or Conflict.
+    Raises FileRejected for a non-image, Refused, NotAllowed or DraftConflict.
     """
     report.must_be_written_by(by)
     kind_of(photo.content)  # refuses videos and HEIC files with advice

@@ -66,7 +66,7 @@ def likely_facts(report: Report, words: str) -> list[Fact]:
 def set_fact(
     *, report: Report, version: int, by: Author, identity: str, key: str, is_cited: bool
 ) -> None:
-    """Let a sentence rest on the fact, or no longer. Raises Refused, NotAllowed, Conflict.
+    """Let a sentence rest on the fact, or no longer. Raises Refused, NotAllowed, DraftConflict.
 
     No word changes. Facts that do not exist go, and the others count as read as they are now.
     """
@@ -108,7 +108,7 @@ def choose_link(
 ) -> None:
     """Store the clerk's link for a value, which is given by its sentence's identity and its offset.
 
-    A link of the program's takes the stored one away. Raises Refused, NotAllowed, Conflict.
+    A link of the program's takes the stored one away. Raises Refused, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -138,8 +138,8 @@ def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book:
     at = draft.starts[sentence.paragraph]
     rebuilt: list[Pieces] = []
     for pieces in split_sentences(paragraph.pieces):
-        is_hers, at = at == sentence.start, at + len(plain_text(pieces))
-        rebuilt.append(_relinked(pieces, facts, book) if is_hers else pieces)
+        is_target, at = at == sentence.start, at + len(plain_text(pieces))
+        rebuilt.append(_relinked(pieces, facts, book) if is_target else pieces)
     new = replace(paragraph, pieces=merge_text(piece for pieces in rebuilt for piece in pieces))
     return draft.spliced(sentence.paragraph, sentence.paragraph + 1, [new])
 

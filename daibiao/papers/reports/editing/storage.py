@@ -79,7 +79,7 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     holds_numbers: bool = False,
     own: Sequence[MarginNote] | None = None,
 ) -> None:
-    """Raises NotAllowed, Conflict, NoDraft, UnknownMask, ValidationError; then nothing is written.
+    """Raises NotAllowed, DraftConflict, NoDraft, UnknownMask, ValidationError, and writes nothing.
 
     New chips are checked against the registers, unless the server made them (`is_verified`).
     Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They take
@@ -140,7 +140,7 @@ def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePl
 def _load_new_notes(report: Report) -> bool:
     """Lock the report, and return whether a note, which changes no version, was added meanwhile.
 
-    Raises Conflict if the text has another version by now.
+    Raises DraftConflict if the text has another version by now.
     """
     unchanged = Report.objects.select_for_update().filter(pk=report.pk, version=report.version)
     stored = unchanged.values_list("paragraphs", flat=True).first()
@@ -178,7 +178,7 @@ def _moved_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> li
 
 @transaction.atomic
 def add_notes(report: Report, notes: Iterable[MarginNote], by: Author) -> None:
-    """Store the notes that are new. The text keeps its version. Raises NotAllowed, Conflict."""
+    """Store the new notes. The text keeps its version. Raises NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     _load_new_notes(report)
     known = {note.identity for note in stored_notes(report.paragraphs)}
@@ -190,7 +190,7 @@ def add_notes(report: Report, notes: Iterable[MarginNote], by: Author) -> None:
 
 @transaction.atomic
 def remove_note(report: Report, identity: str, by: Author) -> None:
-    """Delete a comment. The text keeps its version. Raises NotAllowed, Conflict."""
+    """Delete a comment. The text keeps its version. Raises NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     _load_new_notes(report)
     notes = [note for note in stored_notes(report.paragraphs) if note.identity != identity]

@@ -64,7 +64,7 @@ def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
 
 
 def take_alternative(*, report: Report, choice: str, by: Author) -> None:
-    """Write the alternative whose key is `choice`. Raises RowGone, NotAllowed, Conflict."""
+    """Write the alternative whose key is `choice`. Raises RowGone, NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     with snapshot():
         rows = borrowed_rows(report, table_of(report).review)
@@ -78,7 +78,7 @@ def take_alternative(*, report: Report, choice: str, by: Author) -> None:
 def keep_words(*, report: Report, identities: Collection[str], by: Author) -> None:
     """Keep these words wherever they stand, and take last year's mark off their sentences.
 
-    Raises RowGone, NotAllowed, Conflict.
+    Raises RowGone, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     review = table_of(report).review

@@ -140,7 +140,7 @@ def changed_copies(report: Report, by: Author) -> list[str]:
 def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
     """Begin a new version if any copy has changed, and return how many have.
 
-    Raises NotAllowed, Conflict.
+    Raises NotAllowed, DraftConflict.
     """
     if count := len(changed_copies(report, by)):
         write_draft(report, version, draft_of_report(report), by, None, is_verified=True)

@@ -67,7 +67,7 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
     """Let the paper be about this subject and period. What somebody wrote stays as it is.
 
     What was filled in is filled anew, or is a blank again. What was typed into a blank for the
-    former subject or period is marked, to be confirmed. Raises Refused, NotAllowed, Conflict.
+    former subject or period is marked, to be confirmed. Raises Refused, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -112,7 +112,7 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
 
 
 def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
-    """Let a paragraph count these rows. Raises Refused, NotAllowed, Conflict.
+    """Let a paragraph count these rows. Raises Refused, NotAllowed, DraftConflict.
 
     Each of its numbers that has a figure is filled anew or compared for them. One whose figure
     cannot be counted so is a blank again or, if somebody wrote it, is no longer compared.
@@ -292,9 +292,9 @@ def _stated_parts(code: str) -> list[Figure]:
 
 
 def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Period, bool]:
-    """Return the short parts of a year that a total lacks, or that she has called complete.
+    """Return the short parts of a year that a total lacks, or that the clerk has called complete.
 
-    The value is whether she has.
+    A part maps to True if it was called complete.
     """
     period = ReportScope.of_report(report).period
     lacking = {one.days for total in totals for one in total.years if one.stated is None}
@@ -312,7 +312,7 @@ def state_years(
 ) -> None:
     """Store the totals of years without ledgers, by figure and days, and fill the paper again.
 
-    None takes a statement back. Raises NotAllowed, Conflict, ValidationError.
+    None takes a statement back. Raises NotAllowed, DraftConflict, ValidationError.
     """
     report.must_be_written_by(by)
     if report.version != version:

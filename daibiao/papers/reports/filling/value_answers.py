@@ -67,7 +67,7 @@ def rows_of(report: Report) -> list[ValueRow]:
 
 
 def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
-    """Write them all or none, and return how many. Raises Refused, NotAllowed, Conflict."""
+    """Write them all or none, and return how many. Raises Refused, NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     if report.version != answers.version:
         raise DraftConflict(report)
@@ -106,7 +106,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
 def adopt_offer(*, report: Report, version: int, span: str, key: str, by: Author) -> None:
     """Link a written value to the offer with this key, and write the recorded value in its place.
 
-    Raises Refused, NotAllowed, Conflict.
+    Raises Refused, NotAllowed, DraftConflict.
     """
     take_answers(report=report, answers=TableAnswers(version=version, chosen={span: key}), by=by)
     if any(row.span == span and row.value and row.value.correction for row in rows_of(report)):
@@ -121,7 +121,7 @@ def _describe(fillings: Sequence[BlankFilling], count: int) -> str:
 def _typed_phrases(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
 ) -> list[str]:
-    """Return the words around each number that she typed. One in a plan states no fact."""
+    """Return the words around each typed number. One in a plan states no fact."""
     places = (row.place for row in rows if row.place and row.span in answers.typed)
     return [
         reader.phrase_of(place)

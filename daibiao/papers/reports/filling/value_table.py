@@ -423,9 +423,9 @@ def _guessed_offers(
 
 
 def _offer_of_code(link: Link, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
-    """Only her own choice takes a county's sum that lacks a township, so it is offered as hers."""
+    """Return a link's offers, also a county's incomplete sum, which only a person may choose."""
     for offer in _offer(link, place, reader):
         if not offer.words and reader.period.records.is_of_county:
-            as_hers = _offer(replace(link, linker=LinkAuthor.CLERK), place, reader)
-            yield from (replace(one, link=link) for one in as_hers)
+            as_chosen = _offer(replace(link, linker=LinkAuthor.CLERK), place, reader)
+            yield from (replace(one, link=link) for one in as_chosen)
         yield offer

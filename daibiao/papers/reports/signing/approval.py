@@ -52,7 +52,7 @@ def _signature(by: Author) -> str:
 
 @transaction.atomic
 def add_remark(*, report: Report, paragraph: int, words: str, by: Author) -> None:
-    """Raises NotAllowed, Conflict."""
+    """Raises NotAllowed, DraftConflict."""
     text = mask_id_numbers(" ".join(words.split())) + _signature(by)
     identity = identity_of(text, str(paragraph), str(report.version))
     add_notes(report, [MarginNote(NoteKind.COMMENT, identity, paragraph, text)], by)
@@ -62,7 +62,7 @@ def add_remark(*, report: Report, paragraph: int, words: str, by: Author) -> Non
 
 
 def withdraw_remark(*, report: Report, identity: str, by: Author) -> None:
-    """Raises NotAllowed for all but its writer, Conflict."""
+    """Raises NotAllowed for all but its writer, DraftConflict."""
     if not any(one.identity == identity and is_own_remark(one, by) for one in open_remarks(report)):
         raise NotAllowed("只能删去自己写的、还没有处理的意见。")
     remove_note(report, identity, by)

@@ -101,7 +101,7 @@ class NoReason(Refused):
 class SignOff:
     """`version` is the text that was read; `sources` say where each typed number comes from.
 
-    `source` stands for all that she typed and that have no word of their own; `why` is what a
+    `source` is the origin of all typed numbers that have none of their own; `why` is what a
     later edition corrects.
     `accepted` holds the identities of the caveats, edits and cases that the signer has read.
     `copies` are the papers for each deputy, group or home that are signed with it, by their names.
@@ -129,7 +129,7 @@ class _Checked:
 def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     """Freeze the report as its next edition.
 
-    Raises NotAllowed, Conflict, AlreadySigned, NeedsAnother, NotReady, NotConfirmed,
+    Raises NotAllowed, DraftConflict, AlreadySigned, NeedsAnother, NotReady, NotConfirmed,
     NotAccepted, NoReason.
     """
     report.must_be_written_by(by)
@@ -186,7 +186,7 @@ def _store(checked: _Checked, by: Author) -> Edition:
 
 
 def _edition_before(report: Report, version: int) -> Edition | None:
-    """Return the latest edition. Raises Conflict, or AlreadySigned if it is of this version."""
+    """Return the latest edition. Raises DraftConflict, or AlreadySigned if it has this version."""
     if report.version != version:
         raise DraftConflict(report)
     before = report.editions.first()
@@ -319,7 +319,7 @@ def _dump_typed(review: DraftReview, typed: Mapping[TypedNumber, str]) -> Iterat
 
 
 def _stated_sources(report: Report, review: DraftReview) -> Iterator[dict[str, str]]:
-    """What the clerk stated for lack of a register is sealed as hers."""
+    """A total that was stated for lack of a register is sealed with that origin."""
     facts = ReportFacts(ReportScope.of_report(report))
     for placed in review.stated:
         line = review.draft.paragraphs[placed.paragraph].text

@@ -373,7 +373,7 @@ def _texts_context(
     desk: Desk,
     form: FactSheetForm,
 ) -> dict[str, Any]:
-    """Return the texts and their doubtful words; after a refusal, with the ticks that she sent."""
+    """Return the texts and their doubtful words; after a refusal, with the submitted ticks."""
     book, past = sheet.book, sheet.past_report
     words = list_words(sheet, offers, items, desk.author)
     is_past_unread = past is not None and "is_ticked" not in sheet.stored.past_report

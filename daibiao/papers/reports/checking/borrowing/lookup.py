@@ -151,8 +151,8 @@ def sentences_from_elsewhere(
     own = own_notes(draft, [*notes])
     for sentence in sentences_of(draft):
         note = own.get(sentence.identity)
-        is_hers = note is not None and not note.model and not source.share_of(sentence.text)
-        if not (sentence.is_written or is_hers):
+        is_by_clerk = note is not None and not note.model and not source.share_of(sentence.text)
+        if not (sentence.is_written or is_by_clerk):
             yield sentence
 
 

@@ -229,7 +229,7 @@ def choose_cases(
     """Store the kept cases with the words that the clerk saw, and write them into the report.
 
     From now on the period's papers tell no other matter by themselves. Nothing is confirmed of
-    those that she passed over. Raises TooManyCases, NamesResident, NotAllowed, Conflict.
+    those that she passed over. Raises TooManyCases, NamesResident, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if len(kept) > MAX_CHOSEN:

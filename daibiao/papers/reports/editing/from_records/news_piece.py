@@ -54,7 +54,7 @@ def with_account(piece: Draft, news: ClearedNews) -> Draft:
 def take_in_account(*, report: Report, by: Author) -> bool:
     """Put a passed account into its news piece, if that still has only generated text.
 
-    Return whether the report is the piece of such an account. Raises NotAllowed, Conflict.
+    Return whether the report is the piece of such an account. Raises NotAllowed, DraftConflict.
     """
     note = account_of(report)
     if note is None or not note.is_released:
@@ -68,7 +68,7 @@ def take_in_account(*, report: Report, by: Author) -> bool:
 def follow_account(*, note: RecordNote, before: ClearedNews, by: Author) -> None:
     """Bring a corrected account, or new answers on it, into its news pieces line by line.
 
-    A paragraph that she reworded there stays, as do signed editions. Raises NotAllowed, Conflict.
+    Reworded paragraphs stay, as do signed editions. Raises NotAllowed, DraftConflict.
     """
     pieces = Report.objects.filter(township=note.township, form=FORM, book=note.book, row=note.row)
     for report in pieces if note.is_released and is_tagger_available() else ():

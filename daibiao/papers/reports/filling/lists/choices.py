@@ -245,7 +245,7 @@ Change = Callable[[ListSettings, HeadingReader, ReportScope], ListSettings]
 def change_list(*, report: Report, version: int, index: int, change: Change, by: Author) -> None:
     """Apply a change to one list and write its rows again. The next paper on the form has it too.
 
-    Raises NotAllowed, Conflict, Refused; then nothing is written.
+    Raises NotAllowed, DraftConflict, Refused; then nothing is written.
     """
     report.must_be_written_by(by)
     if report.version != version:

@@ -18,7 +18,7 @@ _FOLLOWED = UndoableAction(words="已按台账更新了表里的各行", is_auto
 
 
 def follow_lists(report: Report, by: Author) -> None:
-    """Write the lists again if their records have changed. Raises Conflict, TooManyRows."""
+    """Write the lists again if their records have changed. Raises DraftConflict, TooManyRows."""
     if report.lists:
         store_lists(report, report.version, load_lists(report.lists), by, _FOLLOWED)
 
@@ -30,7 +30,7 @@ def store_lists(
     by: Author,
     action: UndoableAction | None,
 ) -> None:
-    """Store these settings, and the text that they give. Raises Conflict, TooManyRows.
+    """Store these settings, and the text that they give. Raises DraftConflict, TooManyRows.
 
     Without an `action` to undo, it raises Refused rather than drop a row with typed words.
     """

@@ -34,7 +34,7 @@ Address = tuple[str, str]  # sheet and place
 
 
 def write_stored_sheet(report: Report, by: Author) -> None:
-    """Fill the workbook's cells from `sheet_cells`, which is then emptied. Raises Conflict.
+    """Fill the workbook's cells from `sheet_cells`, which is then emptied. Raises DraftConflict.
 
     A workbook that is lost or unreadable leaves the paper as it is, to be tried again.
     """

@@ -52,7 +52,7 @@ def remember_figure(*, township: Township | None, phrase: str, code: str, by: Au
 def remember_link(report: Report, text: str, start: int, link: Link, by: Author) -> None:
     """Remember a total that the clerk chose for the number at this offset.
 
-    Any other choice withdraws the total that she had chosen for these words.
+    Any other choice withdraws the total that was chosen earlier for these words.
     """
     if link.is_in_bulk:
         return

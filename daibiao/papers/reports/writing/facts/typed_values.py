@@ -1,7 +1,7 @@
 """Keep each number that was typed into a paper's blank as a stated total, under its words.
 
 The next paper of that period is offered it, and is compared with it. It follows the paper that it
-was typed into: when she corrects it there it changes, and when she deletes it there it goes.
+was typed into: it changes when it is corrected there, and goes when it is deleted there.
 """
 
 from collections import Counter
@@ -75,7 +75,7 @@ def stated_rows(scope: ReportScope) -> list[StatedRow]:
 def typed_facts(scope: ReportScope, rows: Iterable[StatedRow]) -> TypedFacts:
     """Return by key each exact number that was typed for the period, and its paper's name.
 
-    The words stay out of the fact's text: they are hers, and may name somebody.
+    The words stay out of the fact's text: they are the clerk's, and may name somebody.
     """
     facts = {}
     for code, first, last, words, paper, *_ in rows if scope.town and not scope.row else ():

@@ -123,18 +123,18 @@ class ClearedNews:
     def names(self) -> list[NewsPassage]:
         """Every other possible name that is not public, and what the clerk masked."""
         text, people, doubts = self.original, self._residents.people, self._guesses()
-        hers, plain = self.corrections.masked, without_spaces(text)
-        for word in sorted(people.masked_words - self._public - {*hers}):
+        chosen, plain = self.corrections.masked, without_spaces(text)
+        for word in sorted(people.masked_words - self._public - {*chosen}):
             if len(word) > MIN_NAME_LENGTH and word in plain:  # two characters meet by chance
                 doubts.setdefault(word, MAYBE_A_NAME)
-        for words in hers:
+        for words in chosen:
             if words in text or words in plain:
                 doubts.setdefault(words, "")
         recorded = {*map(without_spaces, self.recorded)}
         return [
             self._name(name, doubt)
             for name, doubt in doubts.items()
-            if name in hers or name not in recorded
+            if name in chosen or name not in recorded
         ]
 
     def _guesses(self) -> dict[str, str]:
@@ -146,10 +146,10 @@ class ClearedNews:
         }
 
     def _name(self, name: str, doubt: str) -> NewsPassage:
-        hers, people = self.corrections, self._residents.people
-        is_masked = name in hers.masked or name in people.masked_words
-        # The official whom she let pass elsewhere may share a name with 低保户 so-and-so.
-        is_shown = name in hers.shown or (name in people.shown_words and doubt == MAYBE_A_NAME)
+        chosen, people = self.corrections, self._residents.people
+        is_masked = name in chosen.masked or name in people.masked_words
+        # The official who was cleared elsewhere may share a name with 低保户 so-and-so.
+        is_shown = name in chosen.shown or (name in people.shown_words and doubt == MAYBE_A_NAME)
         tagged = self._tagged.get(name, ())
         is_sure = any(one.probability >= MIN_PROBABILITY for one in tagged)
         return NewsPassage(
@@ -198,7 +198,7 @@ class ClearedNews:
 
     @cached_property
     def sentences(self) -> list[NewsPassage]:
-        is_on_need, hers = tells_of_need(self.original), self.corrections
+        is_on_need, chosen = tells_of_need(self.original), self.corrections
         passages: list[NewsPassage] = []
         is_on_visit, line_on_need = False, -1
         for line, text in _sentences(self.original):
@@ -221,7 +221,7 @@ class ClearedNews:
                 doubt = "可能写到个人或家庭的私事"
             elif (is_named and is_hardship) or (is_of_household and not _TOTAL.search(text)):
                 doubt = "可能写到一户人家的情况"
-            is_held = text not in hers.restored and (bool(doubt) or self.is_struck(text))
+            is_held = text not in chosen.restored and (bool(doubt) or self.is_struck(text))
             passages.append(NewsPassage(text, doubt, is_held, line))
         return passages
 
@@ -285,7 +285,7 @@ class ClearedNews:
         """Whether the clerk herself has struck the sentence."""
         struck = self.corrections.struck
         if self._was_wrapped and any(text in sentence for text in struck):
-            return True  # she struck it line by line
+            return True  # the clerk struck it line by line
         reworded = (text for text in struck if text not in self.original)
         return sentence in struck or any(
             fuzz.ratio(sentence, text) >= MIN_SAME_SENTENCE_RATIO for text in reworded

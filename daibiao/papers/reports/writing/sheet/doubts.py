@@ -1,6 +1,6 @@
 """List what the program would mask or strike in some texts, and store the clerk's answers.
 
-Until she has answered, all of it is held back. What the list preselects changes nothing by itself.
+Until the clerk has answered, all of it is held back. A preselected tick changes nothing by itself.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -43,7 +43,7 @@ class DoubtfulWord:
 
 @dataclass(frozen=True)
 class DoubtfulSentence:
-    """A sentence that may tell of a household's troubles, and stays out unless she keeps it."""
+    """A sentence that may tell of a household's troubles, and stays out unless it is kept."""
 
     mark: str
     text: str
@@ -61,7 +61,7 @@ class UnreadText:
 
 @dataclass(frozen=True, kw_only=True)
 class MaskingAnswers:
-    """The list as she sent it: the ticked words, and the marks of ticked sentences and texts."""
+    """The submitted list: the ticked words, and the marks of ticked sentences and texts."""
 
     digest: str
     masked: Collection[str] = ()
@@ -72,7 +72,7 @@ class MaskingAnswers:
 def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) -> list[DoubtfulWord]:
     """Return each possible name of the kept sentences once, ticked if any text would mask it.
 
-    `with_asked` adds the sentences that she has not answered for, and so may still keep.
+    `with_asked` adds the sentences that have no answer yet, and so may still be kept.
     """
     words: dict[str, DoubtfulWord] = {}
     for news in texts:
@@ -166,7 +166,7 @@ class MaskingDoubts:
 
     @cached_property
     def residents(self) -> list[str]:
-        """The names that are masked whatever she answers."""
+        """The names that are masked whatever the clerk answers."""
         names = (
             name
             for _, news in self.items
@@ -203,7 +203,7 @@ class MaskingDoubts:
     def store(self, answers: MaskingAnswers, by: Author) -> None:
         """Keep her answers with each item, and those on words for the town.
 
-        Raises NotAllowed, or Refused if the list has changed since she was shown it.
+        Raises NotAllowed, or Refused if the list has changed since it was shown.
         """
         if answers.digest != self.digest:
             raise Refused("这些文字刚有改动，没有保存。请看过现在的再确认。")
@@ -228,11 +228,11 @@ class MaskingDoubts:
         self, note: RecordNote, news: ClearedNews, struck: Collection[str]
     ) -> MaskingChoices:
         asked = [one for one in self.sentences if one.mark.startswith(f"{note.pk}:")]
-        hers = news.corrections
+        earlier = news.corrections
         return replace(
-            hers,
-            struck=[*hers.struck, *(one.text for one in asked if one.mark in struck)],
-            restored=[*hers.restored, *(one.text for one in asked if one.mark not in struck)],
+            earlier,
+            struck=[*earlier.struck, *(one.text for one in asked if one.mark in struck)],
+            restored=[*earlier.restored, *(one.text for one in asked if one.mark not in struck)],
         )
 
     def describe(self) -> list[str]:

@@ -14,8 +14,8 @@ class FactSheetEntry:
     """What a number stands for. `digest` is of the fact as it was listed last.
 
     `choice` is set once the clerk has added the fact or left it out. `case` is the digest of the
-    words that she chose to send with it, or DECLINED if she took that back. `item` is the digest of
-    the news item that she left out with it.
+    words that were chosen to go with it, or DECLINED if that was undone. `item` is the digest of
+    the news item that was left out with it.
     """
 
     number: int

@@ -64,9 +64,9 @@ class PublicText(ClearedNews):
     def store_answers(
         self, *, town: Township, listed: Collection[str], masked: Collection[str], by: Author
     ) -> None:
-        """Store for the town what she changed among the `listed` words. Raises NotAllowed.
+        """Store for the town the changed ticks of the `listed` words. Raises NotAllowed.
 
-        A tick that she merely left is no answer, or every false guess would become a known name.
+        A tick that was merely left is no answer, or every false guess would become a known name.
         """
         answers = {
             word.text: not word.is_masked
