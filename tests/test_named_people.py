@@ -262,3 +262,10 @@ def test_the_presidium_saves_a_story_without_seeing_or_losing_the_pasted_item(
     presidium.post(reverse("report-note", args=["trainings", note.row]), {"note-outcome": "办好了"})
     note.refresh_from_db()
     assert (note.outcome, "尿毒症" in note.material) == ("办好了", True)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "gb18030"])
+def test_a_damaged_table_that_an_earlier_release_kept_is_searched_too(encoding: str) -> None:
+    content = "姓名,村\n周来福,".encode(encoding) + b"\xff\n"
+    assert _file_names(content, {"周来福"})
+    assert not _file_names(content, {"周来寿"})

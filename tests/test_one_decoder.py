@@ -2,7 +2,7 @@
 
 import pytest
 
-from daibiao.lib.sheets.text_files import decode
+from daibiao.lib.sheets.detection import read_bytes
 from daibiao.text.documents.reader_text import plain_text
 
 TEXTS = (
@@ -18,4 +18,5 @@ TEXTS = (
 )
 def test_both_readers_give_the_text(text: str, encoding: str) -> None:
     data = text.encode(encoding)
-    assert (plain_text(data), decode(data)) == (text, (text, False))
+    assert plain_text(data) == text
+    assert read_bytes(data).sheets[0].rows == read_bytes(text.encode()).sheets[0].rows

@@ -1,7 +1,6 @@
 """Which files may be attached, judged by content and never by name."""
 
 import re
-from collections.abc import Callable
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
 
@@ -9,6 +8,15 @@ from django.db.models import TextChoices
 
 from daibiao.core.files.audio_formats import MEDIA as OF_SOUNDS
 from daibiao.core.files.audio_formats import detect_audio_format
+from daibiao.lib.file_content import (
+    GIF,
+    JPEG,
+    OLE_SIGNATURE,
+    PDF,
+    PNG,
+    ZIP_SIGNATURES,
+    detect_media_type,
+)
 from daibiao.lib.refusal import Refused
 
 MAX_ATTACHMENT_BYTES = 30_000_000  # bytes of one file
@@ -46,45 +54,37 @@ class FileRejected(Refused):
     """This file cannot be attached."""
 
 
-# Signatures of common wrong uploads, each with advice.
-UNSUPPORTED_FORMATS: tuple[tuple[Callable[[bytes], bool], str], ...] = (
-    (
-        lambda b: b[4:8] == b"ftyp" and b[8:12] in {b"heic", b"heix", b"mif1", b"msf1", b"hevc"},
-        (
-            "是手机的 HEIC 照片，要先转成 JPG：在手机微信里发给“文件传输助手”（不选“原图”），"
-            "再从电脑微信另存；电脑上能打开的，也可以用“画图”另存为 JPG"
-        ),
+KINDS_OF_MEDIA = {
+    **dict.fromkeys((JPEG, PNG, "image/webp"), FileKind.PICTURE),
+    PDF: FileKind.PDF,
+}
+# Common wrong uploads by the start of their media type, each with advice.
+UNSUPPORTED_FORMATS = {
+    ("image/hei",): (
+        "是手机的 HEIC 照片，要先转成 JPG：在手机微信里发给“文件传输助手”（不选“原图”），"
+        "再从电脑微信另存；电脑上能打开的，也可以用“画图”另存为 JPG"
     ),
-    (lambda b: b[4:8] == b"ftyp" or b[:4] == b"\x1aE\xdf\xa3", "是录像，请选照片或录音"),
-    (lambda b: b[:4] in {b"II*\0", b"MM\0*"}, "是 TIFF 扫描件，请在扫描仪上改存 PDF 或 JPG"),
-    (lambda b: b[:2] == b"BM" or b[:4] == b"GIF8", "是 BMP 或 GIF 图片，请另存为 JPG 或 PNG"),
-    (
-        lambda b: b[:8] == b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1",
-        "是旧版文件，请另存为 docx、xlsx 或 PDF",
-    ),
-    (lambda b: b[:2] == b"MZ" or b[:4] == b"\x7fELF", "是程序，不是照片或文件，不能加进台账"),
-)
+    ("video/",): "是录像，请选照片或录音",
+    ("image/tiff",): "是 TIFF 扫描件，请在扫描仪上改存 PDF 或 JPG",
+    ("image/x-ms-bmp", GIF): "是 BMP 或 GIF 图片，请另存为 JPG 或 PNG",
+}
+OLD_OFFICE_MESSAGE = "是旧版文件，请另存为 docx、xlsx 或 PDF"
 UNKNOWN_FORMAT_MESSAGE = "不是照片、扫描件或文件，请选 JPG、PNG、WebP、PDF、docx 或 xlsx"
 
 
 def kind_of(content: bytes) -> FileKind:
     """Detect the file type. Raises FileRejected with a message meant to follow the file name."""
-    if content[:3] == b"\xff\xd8\xff" or content[:8] == b"\x89PNG\r\n\x1a\n":
-        return FileKind.PICTURE
-    if content[:4] == b"RIFF" and content[8:12] == b"WEBP":
-        return FileKind.PICTURE
-    if content[:5] == b"%PDF-":
-        return FileKind.PDF
-    if content[:4] == b"PK\x03\x04":
+    if content.startswith(ZIP_SIGNATURES):
         return _detect_office_kind(content)
+    if content.startswith(OLE_SIGNATURE):
+        raise FileRejected(OLD_OFFICE_MESSAGE)
+    media_type = detect_media_type(content)
+    if media_type in KINDS_OF_MEDIA:
+        return KINDS_OF_MEDIA[media_type]
     if detect_audio_format(content):
         return FileKind.VOICE
-    raise FileRejected(
-        next(
-            (message for matches, message in UNSUPPORTED_FORMATS if matches(content)),
-            UNKNOWN_FORMAT_MESSAGE,
-        )
-    )
+    advice = (text for types, text in UNSUPPORTED_FORMATS.items() if media_type.startswith(types))
+    raise FileRejected(next(advice, UNKNOWN_FORMAT_MESSAGE))
 
 
 def _detect_office_kind(content: bytes) -> FileKind:

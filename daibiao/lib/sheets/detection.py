@@ -4,23 +4,27 @@ from collections import deque
 from itertools import chain
 from pathlib import Path
 
+from daibiao.lib.file_content import (
+    ARCHIVES,
+    GIF,
+    OLE_SIGNATURE,
+    PDF,
+    RTF,
+    ZIP_SIGNATURES,
+    detect_media_type,
+)
 from daibiao.lib.sheets import archives, ocr, text_files, xls, zipped
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
 
 MAX_FILE_BYTES = 300 * 1024 * 1024
 MAX_COLUMNS = 500
-OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-UNSUPPORTED_FORMATS = (
-    (b"%PDF", "这是 PDF 文件，不是表格。请用 WPS 打开，另存为 Word 或 Excel 文件后再导入。"),
-    (b"GIF8", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
-    (b"BM", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
-    (b"Rar!", "这是 RAR 压缩包。请先解压，再导入里面的表格。"),
-    (b"7z\xbc\xaf", "这是 7z 压缩包。请先解压，再导入里面的表格。"),
-    (b"\x1f\x8b", "这是压缩包。请先解压，再导入里面的表格。"),
-    (b"{\\rtf", "这是 Word 文档（RTF），不是表格。请把表格另存为 .xlsx 后导入。"),
-    (b"MZ", "这是程序，不是表格，没有打开。"),
-    (b"SQLite format 3", "这是数据库文件，不是表格。"),
-)
+BARE_XLS_SIGNATURES = (b"\x09\x08", b"\x09\x04")  # written by old systems, without a container
+UNSUPPORTED_FORMATS = {
+    PDF: "这是 PDF 文件，不是表格。请用 WPS 打开，另存为 Word 或 Excel 文件后再导入。",
+    RTF: "这是 Word 文档（RTF），不是表格。请把表格另存为 .xlsx 后导入。",
+    GIF: "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。",
+    **dict.fromkeys(ARCHIVES, "这是压缩包。请先解压，再导入里面的表格。"),
+}
 
 
 def read(path: str | Path, called: str = "") -> Workbook:
@@ -49,7 +53,7 @@ def read_bytes(data: bytes, *, name: str = "表", allow_damage: bool = False) ->
     """
     if not data.strip(b"\x00 \r\n\t"):
         raise UnreadableFile("文件是空的，里面没有任何内容。请检查是否选错了文件。")
-    workbook = _read(data, name)
+    workbook = _read(data, name, allow_damage=allow_damage)
     if workbook.damage and not allow_damage:
         raise UnreadableFile(workbook.damage)
     for sheet in workbook.sheets:
@@ -59,11 +63,14 @@ def read_bytes(data: bytes, *, name: str = "表", allow_damage: bool = False) ->
 
 
 def is_damaged(data: bytes) -> bool:
-    """Return whether the data is a text table that can be read only in part."""
-    try:
-        return not data.startswith(ocr.PICTURES) and bool(_read(data, "").damage)
-    except UnreadableFile:
+    """Return whether a stored file can no longer be imported. A photograph is not read again."""
+    if detect_media_type(data) in ocr.PICTURES:
         return False
+    try:
+        read_bytes(data)
+    except UnreadableFile:
+        return True
+    return False
 
 
 def _clear_placeholders(sheet: Sheet) -> None:
@@ -94,16 +101,14 @@ def _check_column_count(sheet: Sheet) -> None:
         )
 
 
-def _read(data: bytes, name: str) -> Workbook:
-    if data.startswith(OLE):
+def _read(data: bytes, name: str, *, allow_damage: bool) -> Workbook:
+    if data.startswith((OLE_SIGNATURE, *BARE_XLS_SIGNATURES)):
         return xls.read(data)
-    if data.startswith((b"PK\x03\x04", b"PK\x05\x06")):
+    if data.startswith(ZIP_SIGNATURES):
         return zipped.read(data)
-    if data[:2] == b"\x09\x08" or data[:2] == b"\x09\x04":
-        return xls.read(data)
-    if data.startswith(ocr.PICTURES):
+    media_type = detect_media_type(data)
+    if media_type in ocr.PICTURES:
         return ocr.read(data, name)
-    for magic, sentence in UNSUPPORTED_FORMATS:
-        if data.startswith(magic) and not (magic in (b"BM", b"MZ") and data[:200].isascii()):
-            raise NotAWorkbook(sentence)
-    return text_files.read(data, name)
+    if media_type in UNSUPPORTED_FORMATS:
+        raise NotAWorkbook(UNSUPPORTED_FORMATS[media_type])
+    return text_files.read(data, name, allow_damage=allow_damage)

@@ -12,6 +12,7 @@ from itertools import pairwise
 from statistics import median
 from typing import Any
 
+from daibiao.lib.file_content import JPEG, PNG
 from daibiao.lib.sheets.model import (
     CellPosition,
     GridLines,
@@ -22,7 +23,7 @@ from daibiao.lib.sheets.model import (
     trim_rows,
 )
 
-PICTURES = (b"\x89PNG", b"\xff\xd8\xff")
+PICTURES = (PNG, JPEG)
 MISSING = (
     "这是照片，这台电脑没有装识别组件，读不出里面的表格。"
     "请用原来的 Excel 表格导入，或者请管理员按安装说明添加识别组件。"

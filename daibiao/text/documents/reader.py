@@ -3,6 +3,17 @@
 from dataclasses import replace
 from pathlib import Path
 
+from daibiao.lib.file_content import (
+    ARCHIVES,
+    GIF,
+    JPEG,
+    OLE_SIGNATURE,
+    PDF,
+    PNG,
+    RTF,
+    ZIP_SIGNATURES,
+    detect_media_type,
+)
 from daibiao.text.documents.blanks import mark_empty_cells
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.parsed_document import ParsedDocument, document_from_lines
@@ -20,7 +31,6 @@ from daibiao.text.documents.reader_xlsx import is_workbook, read_workbook
 
 MAX_FILE_BYTES = 30_000_000
 MAX_TEXT_CHARS = 100_000  # characters: two hundred pages
-_OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _OLE_KINDS = (
     (
         "EncryptedPackage",
@@ -29,15 +39,11 @@ _OLE_KINDS = (
     ("Workbook", "这是 Excel 表格，不是报告。台账请从“导入台账”进入；要填的表请另存为 .xlsx。"),
     ("PowerPoint Document", "这是演示文稿，不是报告。请把文字另存为 .docx 或 .txt 后再试。"),
 )
-_FOREIGN = (
-    (b"{\\rtf", "这是 RTF 文件。请用 Word 或 WPS 打开，另存为 .docx 后再试。"),
-    (b"Rar!", "这是压缩包。请先解压，再选择里面的 .docx 或 .txt 文件。"),
-    (b"7z\xbc\xaf", "这是压缩包。请先解压，再选择里面的 .docx 或 .txt 文件。"),
-    (b"\x1f\x8b", "这是压缩包。请先解压，再选择里面的 .docx 或 .txt 文件。"),
-    (b"\x89PNG", "这是图片，读不出文字。请用 .docx 或 .txt 文件再试。"),
-    (b"\xff\xd8\xff", "这是图片，读不出文字。请用 .docx 或 .txt 文件再试。"),
-    (b"GIF8", "这是图片，读不出文字。请用 .docx 或 .txt 文件再试。"),
-)
+_FOREIGN = {
+    RTF: "这是 RTF 文件。请用 Word 或 WPS 打开，另存为 .docx 后再试。",
+    **dict.fromkeys(ARCHIVES, "这是压缩包。请先解压，再选择里面的 .docx 或 .txt 文件。"),
+    **dict.fromkeys((JPEG, PNG, GIF), "这是图片，读不出文字。请用 .docx 或 .txt 文件再试。"),
+}
 
 
 def read(source: Path | bytes) -> str:
@@ -85,17 +91,17 @@ def read_bytes(path: Path) -> bytes:
 
 
 def _parse_by_signature(data: bytes, *, with_blanks: bool) -> ParsedDocument:
-    if data.startswith(b"PK"):
+    if data.startswith(ZIP_SIGNATURES):
         if with_blanks and is_workbook(data):
             return read_workbook(data)
         return _docx(data, with_blanks=with_blanks)
-    if data.startswith(_OLE):
+    if data.startswith(OLE_SIGNATURE):
         return _ole(data, with_blanks=with_blanks)
-    if data.startswith(b"%PDF-"):
+    media_type = detect_media_type(data)
+    if media_type == PDF:
         return read_pdf(data)
-    for start, message in _FOREIGN:
-        if data.startswith(start):
-            raise UnreadableDocument(message)
+    if media_type in _FOREIGN:
+        raise UnreadableDocument(_FOREIGN[media_type])
     if is_html(data):
         lines, lost = html_lines(data)
         return ParsedDocument("".join(f"{line}\n" for line in lines), lost=tuple(lost))

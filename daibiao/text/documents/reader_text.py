@@ -1,6 +1,6 @@
 """Read a text file, and refuse one that is damaged or no text."""
 
-from daibiao.lib.text_decoding import decode_text
+from daibiao.lib.file_content import decode_text
 from daibiao.text.documents.errors import UnreadableDocument
 
 _UNKNOWN = "认不出文字的编码，可能文件已损坏。请用记事本打开，另存为“UTF-8”编码的文本文件后再试。"
@@ -10,21 +10,14 @@ _SAMPLE_SIZE = 20_000
 
 def plain_text(data: bytes) -> str:
     """Return the text with LF line ends and no byte order mark. Raises UnreadableDocument."""
-    decoded = decode_text(data)
-    text, sample = decoded.text, decoded.text[:_SAMPLE_SIZE]
-    is_foreign = decoded.encoding == "gb18030" and _is_of_another_script(sample)
-    if decoded.bad_bytes or decoded.is_cut or is_foreign:
-        raise UnreadableDocument(_UNKNOWN)
+    try:
+        text = decode_text(data)
+    except UnicodeDecodeError as error:
+        raise UnreadableDocument(_UNKNOWN) from error
+    sample = text[:_SAMPLE_SIZE]
     if sum(map(_is_control, sample)) > 0.01 * len(sample):
         raise UnreadableDocument(_BINARY)
     return text.replace("\r\n", "\n").replace("\r", "\n")
-
-
-def _is_of_another_script(text: str) -> bool:
-    """GB18030 takes almost any bytes; those of another encoding give mostly unusual characters."""
-    wide = [character for character in text if not character.isascii()]
-    unusual = sum(not character.encode("gb2312", errors="ignore") for character in wide)
-    return unusual > len(wide) / 3
 
 
 def _is_control(character: str) -> bool:

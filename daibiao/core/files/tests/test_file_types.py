@@ -55,10 +55,10 @@ def test_phone_audio_formats_are_accepted(content: bytes, ending: str) -> None:
 @pytest.mark.parametrize(
     ("content", "advice"),
     [
-        (b"MZ\x90\0", "是程序"),
+        (b"MZ\x90\0", "不是照片"),
         (b"\0\0\0\x18ftypheic", "HEIC"),
         (b"\0\0\0\x18ftypisom", "录像"),
-        (A_FILM, "录像"),
+        (A_FILM, "不是照片"),
         (a_webm(VIDEO_TRACK), "录像"),
         (a_webm(AUDIO_TRACK, VIDEO_TRACK), "录像"),
         (b"II*\0", "TIFF"),

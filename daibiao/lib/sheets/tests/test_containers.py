@@ -7,8 +7,8 @@ from pathlib import Path
 import docx
 import pytest
 
+from daibiao.lib.file_content import OLE_SIGNATURE
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, archives, read, read_bytes
-from daibiao.lib.sheets.detection import OLE
 from tests.support.shared_samples import SAMPLES
 
 FORMS = SAMPLES / "registers" / "forms"
@@ -40,7 +40,7 @@ def test_a_word_table_keeps_its_title_and_merged_cells(tmp_path: Path) -> None:
 
 def test_doc_file_with_an_xls_stream_marker_in_its_text_is_still_word() -> None:
     with pytest.raises(NotAWorkbook, match="Word"):
-        read_bytes(OLE + "WordDocument\0Book Antiqua".encode("utf-16-le"))
+        read_bytes(OLE_SIGNATURE + "WordDocument\0Book Antiqua".encode("utf-16-le"))
 
 
 def test_names_in_gbk_are_decoded() -> None:

@@ -9,6 +9,7 @@ import pytest
 import xlsxwriter
 
 from daibiao.lib.sheets import UnreadableFile, read, read_bytes
+from daibiao.lib.sheets.detection import is_damaged
 
 TABLE = "序号,姓名,备注\n1,李椿,无\n2,杜松,\n"
 
@@ -69,7 +70,6 @@ def test_text_in_any_encoding_and_delimiter(encoding: str, sign: str) -> None:
 
 
 def test_a_table_of_ticks_in_gbk_is_text() -> None:
-    """charset-normalizer refuses it, unless it is tuned so that it misreads damaged files."""
     data = ("姓名,1月,2月,3月,4月\n" + "李椿,√,×,△,√\n" * 30).encode("gbk")
     assert read_bytes(data).sheets[0].rows[1] == ["李椿", "√", "×", "△", "√"]
 
@@ -86,15 +86,45 @@ def test_text_cut_inside_a_character_is_refused(encoding: str) -> None:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "gb18030"])
-def test_a_bad_byte_spoils_only_its_own_cell(encoding: str) -> None:
-    (sheet,) = read_bytes(TABLE.encode(encoding).replace(b"1", b"1\xff"))
-    assert sheet.rows[1:] == [["1\ufffd", "李椿", "无"], ["2", "杜松", ""]]
+def test_a_bad_byte_is_refused(encoding: str) -> None:
+    with pytest.raises(UnreadableFile, match="认不出的字"):
+        read_bytes(TABLE.encode(encoding).replace(b"1", b"1\xff"))
+
+
+@pytest.mark.parametrize(
+    ("data", "last_row"),
+    [
+        (TABLE.encode("gb18030").replace(b"2", b"2\xff"), ["2\ufffd", "杜松", ""]),
+        (f"{TABLE}3,王一,住院".encode()[:-1], ["3", "王一", "住\ufffd"]),
+        (f'{TABLE}3,"王"一,住院'.encode(), ["3", "王一", "住院"]),
+    ],
+    ids=["bad byte", "cut", "stray quote"],
+)
+def test_a_stored_table_is_read_despite_its_damage(data: bytes, last_row: list[str]) -> None:
+    assert is_damaged(data)
+    assert read_bytes(data, allow_damage=True).sheets[0].rows[-1] == last_row
+
+
+@pytest.mark.parametrize("first", ["BM", "MZ", "ID"])
+def test_a_heading_that_starts_like_another_format_is_text(first: str) -> None:
+    assert read_bytes(f"{first};姓名\n1;李椿\n".encode()).sheets[0].rows[1] == ["1", "李椿"]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "gb18030"])
+def test_the_first_chinese_word_may_come_late(encoding: str) -> None:
+    data = ("a,b\n" + f"{'1' * 1000},2\n" * 300 + "李椿,杜松\n").encode(encoding)
+    assert read_bytes(data).sheets[0].rows[-1] == ["李椿", "杜松"]
 
 
 @pytest.mark.parametrize("rest", ["", "\n2,杜松,\n", '\n2,杜松,"外出,务工"\n'])
 def test_an_open_quote_is_refused_with_its_row(rest: str) -> None:
     with pytest.raises(UnreadableFile, match="第 2 行有一个引号"):
         read_bytes(f'序号,姓名,备注\n1,李椿,"无{rest}'.encode())
+
+
+def test_quotes_that_a_file_did_not_double_are_refused_and_not_dropped() -> None:
+    with pytest.raises(UnreadableFile, match="第 2 行有一个引号"):
+        read_bytes('日期,反映内容\n2025-04-09,"村口"便民桥"栏杆松动"\n'.encode())
 
 
 def test_quotes_that_swallow_no_row_are_read() -> None:
@@ -179,7 +209,7 @@ def test_oversized_text_table_is_refused_before_parsing() -> None:
     with pytest.raises(UnreadableFile, match="有 16000 栏，最多 500 栏"):
         read_bytes(wide.encode())
     for endless in ("姓名," * 2_000_000, "话" * 2_000_000, '"' + "话\n" * 200_000):
-        with pytest.raises(UnreadableFile, match="不像表格"):
+        with pytest.raises(UnreadableFile, match=r"不像表格|有一格太长"):
             read_bytes(endless.encode())
 
 

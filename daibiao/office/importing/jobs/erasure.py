@@ -11,8 +11,10 @@ from django.db import transaction
 from django.db.models import Model
 
 from daibiao.core.registers.text_fields import text_fields
+from daibiao.lib.file_content import ENCODINGS, detect_media_type
 from daibiao.lib.personal_numbers import find_numbers
 from daibiao.lib.sheets import UnreadableFile, read_bytes
+from daibiao.lib.sheets.ocr import PICTURES
 from daibiao.office.importing import tasks
 from daibiao.office.importing.models import (
     BookBytes,
@@ -31,7 +33,6 @@ from daibiao.office.importing.write.retained_workbooks import BY_NAME, digest_of
 CANCELLED = "文件里有已经删除的个人信息，上传的文件随之删除。还要导入的话，请去掉这些内容再选文件。"
 _WORD = re.compile(r"[^\W\d]{2,}|\d{7,}X?")  # a name that stands alone, or a long number
 MIN_NAME_INSIDE = 3  # two characters inside running text may be any word
-_PICTURE_STARTS = (b"\xff\xd8", b"\x89PNG")
 
 
 def erase_workbooks(township: int, rows: Sequence[Model], identifiers: Iterable[str]) -> None:
@@ -92,12 +93,12 @@ def _mentions(texts: Iterable[object], words: set[str]) -> bool:
 
 def _file_names(content: bytes, words: set[str]) -> bool:
     """Return whether a cell or comment holds one of the words; a photograph is not read again."""
-    if content.startswith(_PICTURE_STARTS):
+    if detect_media_type(content) in PICTURES:
         return False
     try:
-        workbook = read_bytes(content, name="", allow_damage=True)
-    except UnreadableFile:
-        return False
+        workbook = read_bytes(content, name="")
+    except UnreadableFile:  # earlier releases kept damaged text tables
+        return any(word.encode(encoding) in content for word in words for encoding in ENCODINGS)
     return any(
         _mentions(chain([sheet.name], sheet.comments.values(), *sheet.rows), words)
         for sheet in workbook.sheets

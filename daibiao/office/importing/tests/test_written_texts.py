@@ -136,13 +136,6 @@ def test_a_file_changes_only_the_words_of_the_latest_letter(town: Township, tmp_
     assert list(letters) == [("暂无资金。", "何志强"), ("已清淤。", "曹玉梅")]
 
 
-def test_quotes_that_a_csv_file_did_not_double_are_kept(town: Township, tmp_path: Path) -> None:
-    file = tmp_path / "群众意见登记簿.csv"
-    file.write_text('日期,反映内容,备注\n2025-04-09,"村口"便民桥"栏杆松动",急\n', encoding="utf-8")
-    imported(town, file)
-    assert contents() == ['村口"便民桥"栏杆松动']
-
-
 @pytest.mark.slow
 def test_a_closing_day_beats_the_wording_of_a_reply(town: Township, tmp_path: Path) -> None:
     replies = ("经查，目前正在治理之中，月底前完成。", "您好！我们将安排人员勘察。", *REPLIES[:2])

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from daibiao.core.files.pictures import Picture, convert_document_picture
 from daibiao.core.files.rules import MAX_FILES_PER_ROW, FileRejected
+from daibiao.lib.file_content import PDF, detect_media_type
 from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS, SourceInset, SourceStructure
 from daibiao.text.documents.paper import Picture as PaperPicture
 from daibiao.text.documents.parsed_document import ParsedDocument, describe_omissions
@@ -126,7 +127,7 @@ def _format_notice(data: bytes, document: ParsedDocument) -> str:
         if is_workbook(document.package):
             return "旧版 Excel 文件已转成 .xlsx 再填，请看一看版式有没有走样。"
         return "旧版 Word 文件已转成 .docx 再填，请看一看版式有没有走样。"
-    if data.startswith(b"%PDF-"):
+    if detect_media_type(data) == PDF:
         return "PDF 不能填回原文件，只能重新排版。要保留版式，请用它的 Word 原稿。"
     return ""
 
