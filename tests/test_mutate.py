@@ -75,6 +75,7 @@ OUTCOMES = {
 def run(folder: Path, tests: str) -> subprocess.CompletedProcess[str]:
     (folder / "rules.py").write_text(RULES)
     (folder / "test_rules.py").write_text(tests)
+    (folder / "pytest.ini").write_text("[pytest]\nfilterwarnings = error\n")  # as in the project
     environment = {"PYTHONPATH": str(PROJECT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     command = [sys.executable, "-c", RUN, json.dumps([*OUTCOMES])]
     return subprocess.run(  # noqa: S603

@@ -72,6 +72,8 @@ class Surveyor:
         self.survey = Survey()
         self.test = IMPORT
         self.coverage = Coverage(data_file=None, config_file=False, include=[*map(str, files)])
+        # The default of Python 3.14, sys.monitoring, reports a line only for the first test.
+        self.coverage.set_option("run:core", "ctrace")
         self.coverage.start()
 
     @pytest.hookimpl(wrapper=True)
