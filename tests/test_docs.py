@@ -7,6 +7,7 @@ from urllib.parse import unquote
 from daibiao.core.places.parameters import PARAMETERS
 from daibiao.environment import INTERNAL, SETTINGS
 from daibiao.figures.catalogue import FIGURES
+from daibiao.lib.markdown_html import anchor_of
 from daibiao.ops.commands import COMMANDS
 from daibiao.records.catalogue import REGISTERS
 from daibiao.text.proofreading.rules import RULES
@@ -98,7 +99,7 @@ def test_every_docs_link_resolves() -> None:
 def anchors_of(page: Path) -> set[str]:
     """Return the anchors that a code host gives the page's headings."""
     headings = re.findall(r"(?m)^#+ (.*)$", FENCED.sub("", page.read_text(encoding="utf-8")))
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    return set(map(anchor_of, headings))
 
 
 def test_every_anchor_of_a_link_is_a_heading() -> None:

@@ -21,14 +21,21 @@ def render_html(text: str, resolve_link: LinkResolver, image_size: ImageSize) ->
     """Return the HTML. `resolve_link` maps a target to its URL, `image_size` to (width, height)."""
     parser = _parser()
     blocks = parser.parse(text)
-    for block in blocks:
-        if block.type == "th_open":
+    for index, block in enumerate(blocks):
+        if block.type == "heading_open" and block.tag != "h1":
+            block.attrSet("id", anchor_of(blocks[index + 1].content))
+        elif block.type == "th_open":
             block.attrSet("scope", "col")
         elif block.type == "code_block":
             block.attrSet("tabindex", "0")  # so that a keyboard can scroll it
         for token in block.children or ():
             _adapt_inline(token, resolve_link, image_size)
     return str(parser.renderer.render(blocks, parser.options, {}))
+
+
+def anchor_of(heading: str) -> str:
+    """Return the anchor that a code host gives a heading, so that a link works in both places."""
+    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
 
 
 def title_of(text: str) -> str:

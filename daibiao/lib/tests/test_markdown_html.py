@@ -22,6 +22,10 @@ def test_pictures_and_links_are_found_by_the_caller() -> None:
     assert '<a href="/x/import.md">下一页</a>' in html
 
 
+def test_a_section_has_the_anchor_that_links_give_it() -> None:
+    assert '<h2 id="填回-word表格">填回 Word、表格</h2>' in shown("## 填回 Word、表格")
+
+
 def test_a_table() -> None:
     html = shown("| 词 | 意思 |\n| --- | --- |\n| 件 | 建议 |")
     assert '<th scope="col">词</th>' in html

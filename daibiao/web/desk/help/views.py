@@ -61,8 +61,9 @@ def _resolve_link(target: str) -> str:
     name = Path(target).name
     if name.endswith(".png"):
         return static(f"guide/{name}")
-    stem = Path(name.partition("#")[0]).stem
-    return reverse("help-page", args=[stem]) if stem in PAGES else target
+    file, mark, anchor = name.partition("#")
+    stem = Path(file).stem
+    return reverse("help-page", args=[stem]) + mark + anchor if stem in PAGES else target
 
 
 def _png_size(target: str) -> tuple[int, int]:

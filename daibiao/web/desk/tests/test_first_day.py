@@ -1,3 +1,5 @@
+from urllib.parse import quote
+
 import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
@@ -92,4 +94,6 @@ def test_unknown_manual_page_gets_404() -> None:
     client = clerk_of(a_township())
     assert client.get("/help/").status_code == 200
     assert client.get("/help/first-day/").status_code == 200
+    assert f'"/help/signing/#{quote("定稿")}"' in client.get("/help/from-a-file/").text
+    assert 'id="定稿"' in client.get("/help/signing/").text
     assert client.get("/help/nix/").status_code == 404

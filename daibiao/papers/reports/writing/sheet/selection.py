@@ -20,7 +20,7 @@ from daibiao.papers.reports.writing.stories.key_words import key_words
 from daibiao.records.activities.models.activities import NamedKind
 from daibiao.records.matters.topics import propose_topic
 
-MAX_SHEET_CHARS = 13_000  # with the instructions, about what a chat box takes
+MAX_SHEET_CHARS = 13_000  # of the facts; with the instructions, about what a chat box takes
 CHARS_OF_A_NUMBER = 6
 MAX_OFFERED = 30  # of each kind of record
 TERM_FACTOR = 2
