@@ -17,7 +17,6 @@ from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
 from daibiao.papers.reports.check_results import ProblemLevel, ValueVerdict
 from daibiao.papers.reports.drafts.draft import MARKS
-from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.writing.facts.recent import recent_facts
@@ -29,6 +28,7 @@ from tests.support.chat_server import ChatServer
 from tests.support.example_town import load_example_town
 from tests.support.link_answers import answer_to
 from tests.support.paper_page import PaperPage
+from tests.support.renewal import renew_text
 from tests.support.shared_samples import SAMPLES
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]

@@ -12,13 +12,13 @@ from daibiao.core.people.models import Person, Role
 from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.queries import wanted
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from tests.support.html import unindented
+from tests.support.renewal import renew_text
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -338,8 +338,3 @@ def _log_rows(
         undo={effect: True},
     )
     log_bulk_write(actor=by.user, actor_name=by.name, notes=entry)
-
-
-# Names of earlier releases.
-closed_columns = unlogged_columns
-noted = redact_change

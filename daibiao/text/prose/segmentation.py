@@ -17,7 +17,6 @@ MAX_PHRASE_LENGTH = 6
 UNKNOWN_COST = 18.0
 _PADDING = " \t\r\u2002\u2003\u3000\xa0\ufeff"
 _CLOSING = lazy_re("[。！？]+[”’」]?$")
-_STROKE = lazy_re(r"(?<=[次条件起人户个%％元名项])[ \t]*[／/|｜](?=\s*[\u4e00-\u9fff]{2,8}\d)")
 _FREQUENCIES = Path(__file__).parent / "words" / "frequencies.txt"
 
 
@@ -31,11 +30,6 @@ def split_sentences(text: str) -> Iterator[Span]:
     """Yield the sentences without their padding and closing punctuation."""
     for match in SENTENCE.finditer(text):
         yield from _trim(match.start(), _CLOSING.sub("", match[0]))
-
-
-def strokes_to_stops(text: str) -> str:
-    """Turn a ／ between two statements into a full stop, keeping every offset."""
-    return _STROKE.sub(lambda stroke: "。".rjust(len(stroke[0])), text)
 
 
 def _trim(start: int, text: str) -> Iterator[Span]:

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from daibiao.core.places.models import County, Township
-from daibiao.lib.periods import Period
 from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
@@ -34,13 +33,6 @@ from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 Place = Township | County
 NO_FACT = "大模型认为台账里没有这个数，请核对后填写"
-
-
-def renew_text(
-    place: Place, year: int, period: Period, text: str, pictures: Sequence[int] = ()
-) -> tuple[RenewedText, ReportContext]:
-    """Renew an uploaded text on a whole town or county."""
-    return renew_for(ReportScope(place, period), year, text, pictures)
 
 
 def renew_for(

@@ -10,7 +10,6 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.serialization import from_lines
-from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -18,6 +17,7 @@ from daibiao.papers.reports.tests.drafting import signed
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_report, a_township, a_training, some_opinions
+from tests.support.renewal import renew_text
 
 pytestmark = pytest.mark.slow
 

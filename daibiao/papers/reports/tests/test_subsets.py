@@ -16,7 +16,6 @@ from daibiao.figures.subsets import SUBSETS, Among
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
-from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import apply_edits
@@ -39,6 +38,7 @@ from tests.support.builders import (
     a_village,
     some_opinions,
 )
+from tests.support.renewal import renew_text
 
 pytestmark = pytest.mark.slow
 

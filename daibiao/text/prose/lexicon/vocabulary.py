@@ -88,7 +88,6 @@ KNOWN |= {
     for word, known in KNOWN.items()
     if "镇" in word and "乡" not in word and (other := word.replace("镇", "乡")) not in KNOWN
 }
-THINGS = frozenset(means for role, means in KNOWN.values() if role is Role.THING)
 Lengths = Mapping[str, tuple[int, ...]]
 
 

@@ -9,10 +9,10 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.filling.renewal import renew_text
 from daibiao.records.matters.models import Suggestion
 from tests.support.builders import a_township, an_account
 from tests.support.desk import imported, write_workbook
+from tests.support.renewal import renew_text
 
 pytestmark = pytest.mark.django_db
 PAGE = "/registers/suggestions/fields/"

@@ -1,0 +1,14 @@
+"""Renew a text on a whole town or county from its records."""
+
+from daibiao.core.places.models import County, Township
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.filling.renewal import renew_for
+from daibiao.papers.reports.uploads.renewing.compose import RenewedText
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+
+
+def renew_text(
+    place: Township | County, year: int, period: Period, text: str
+) -> tuple[RenewedText, ReportContext]:
+    return renew_for(ReportScope(place, period), year, text)
