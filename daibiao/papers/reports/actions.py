@@ -351,10 +351,7 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
     pressed = report.pressed
     if not pressed or pressed["version"] != version or report.moved:
         raise TargetGone
-    own = None
-    if pressed.get("has_notes"):
-        own = stored_notes(pressed["before"])
-    before = from_stored(pressed["before"])
+    before, own = from_stored(pressed["before"]), stored_notes(pressed["before"])
     write_draft(report, version, before, by, None, is_verified=True, holds_numbers=True, own=own)
     return str(pressed["words"])
 

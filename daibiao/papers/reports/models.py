@@ -605,17 +605,14 @@ class FactSheet(SealingModel):
 class SecondReading(SealingModel):
     """One round of the second reader over a report's `sentences`, each by its key.
 
-    `remarks` maps some of those keys to what it said. Only earlier releases stored an unfinished
-    round: one without `remarks`, and with a `prompt` or an `error`.
+    `remarks` maps some of those keys to what it said.
     """
 
     report = models.ForeignKey(
         Report, verbose_name="报告", on_delete=models.CASCADE, related_name="second_readings"
     )
     sentences = models.JSONField("复核的句子")
-    remarks = models.JSONField("复核意见", null=True, blank=True)
-    prompt = models.TextField("发送的文字", blank=True)
-    error = models.CharField("没有办成的原因", max_length=300, blank=True)
+    remarks = models.JSONField("复核意见", default=dict, blank=True)
     begun_at = models.DateTimeField("复核时间", auto_now_add=True)
 
     class Meta:

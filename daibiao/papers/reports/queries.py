@@ -333,10 +333,9 @@ def _carried_sentences(draft: Draft, *, with_all_prose: bool) -> Iterator[DraftS
 
 def _second_readings(report: Report) -> dict[str, str]:
     """Return the remark on each sentence that was read again; empty where there was none."""
-    finished = report.second_readings.filter(remarks__isnull=False)
     readings: dict[str, str] = {}
-    for sentences, remarks in finished.values_list("sentences", "remarks"):
-        readings = dict.fromkeys(sentences, "") | readings | (remarks or {})
+    for sentences, remarks in report.second_readings.values_list("sentences", "remarks"):
+        readings = dict.fromkeys(sentences, "") | readings | remarks
     return readings
 
 

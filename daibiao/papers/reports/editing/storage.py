@@ -223,7 +223,6 @@ def _undo_record(action: UndoableAction | None, before: Report, version: int) ->
         "words": action.words,
         "changes": [asdict(change) for change in action.changes],
         "before": None if action.is_automatic else before.paragraphs,
-        "has_notes": True,  # earlier releases kept the text without them
     }
 
 

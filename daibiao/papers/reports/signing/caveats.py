@@ -133,7 +133,7 @@ def _open_approval(report: Report) -> Iterator[SigningCaveat]:
 def _unplaced_remarks(report: Report) -> Iterator[SigningCaveat]:
     """Yield what the second reader said without naming a sentence."""
     for remarks in report.second_readings.values_list("remarks", flat=True):
-        if remarks and UNPLACED in remarks:
+        if UNPLACED in remarks:
             yield SigningCaveat(f"复核的答复还要留意：{remarks[UNPLACED]}")
 
 
