@@ -80,6 +80,12 @@ def test_the_first_count_of_a_label(label: str, clause: str, earlier: str, code:
     assert "".join(link.operands[0].key for link in links[:1]) == code
 
 
+def test_a_count_of_villages_also_offers_the_one_without_communities() -> None:
+    links = links_of_label("villages.total", BlankContext("辖 村", "个", []))
+    offered = [link.operands[0].key for link in links]
+    assert offered == ["villages.total", "villages.administrative"]
+
+
 @pytest.mark.parametrize(
     ("part", "stated", "whole"),
     [

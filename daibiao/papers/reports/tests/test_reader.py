@@ -93,6 +93,10 @@ def test_only_a_plain_or_confirmed_wording_is_settled(text: str, wanted: str) ->
         ("3月和9月召开人代会XX次。", "?sessions.held"),
         ("七次会议上代表提出建议XX件。", "suggestions.in_session@of=session.7"),
         ("9月7日，八次会议作出决议XX项。", "sessions.resolutions@of=session.8"),
+        (
+            "第十八届人大第八次会议很成功。这次会议作出决议XX项。",
+            "?sessions.resolutions@of=session.8",
+        ),
         ("3月召开的人代会应到代表XX名。", "sessions.due@of=session.7"),
         ("柳湾村代表之家接待群众XX人次。", f"reception.visitors@event__home={HOME}"),
         ("田凤莲很热心。全年走访群众XX户次。", "?visits.household_visits@deputy=田凤莲"),
