@@ -68,7 +68,7 @@ def readme(tmp_path_factory: pytest.TempPathFactory) -> Walkthrough:
     """Run the block in one shell, in a stand-in for a clone that is already installed."""
     clone = tmp_path_factory.mktemp("clone")
     (clone / ".venv").symlink_to(sys.prefix)
-    for folder in ("tests", "tools"):
+    for folder in ("examples", "tests", "tools"):
         (clone / folder).symlink_to(PROJECT / folder)
     (clone / "script").mkdir()
     (clone / "script/server").symlink_to("/bin/true")  # installing takes minutes
@@ -148,6 +148,7 @@ def test_the_readme_gets_every_figure_right(readme: Walkthrough) -> None:
 def test_the_readme_writes_only_into_its_own_folder(readme: Walkthrough) -> None:
     assert {path.name for path in readme.clone.iterdir()} == {
         ".venv",
+        "examples",
         "script",
         "tests",
         "tools",

@@ -16,9 +16,11 @@ from daibiao.figures.count import count
 from daibiao.office.importing.actions import ImportRequest, confirm, preview
 from daibiao.office.importing.merge.questions import EARLIER_LINE
 from daibiao.office.importing.resolve.decisions import all_rows_place
+from daibiao.office.importing.resolve.question_keys import question_of
 from daibiao.office.importing.resolve.verdicts import RowState, Verdict
 from daibiao.office.importing.review.questions.grouping import group_questions
 from daibiao.office.importing.write.import_run import walk
+from daibiao.office.parsing.flaws import HIDDEN_ROW, HIDDEN_ROW_QUESTION
 from daibiao.office.parsing.lines import Problem, Severity
 from tests.support import truth
 
@@ -37,7 +39,11 @@ GUESSES = (
     "village_unclear",
     "deputy_name_unclear",
     "home_unknown",
+    HIDDEN_ROW,
 )
+# The sample towns' hidden rows were left behind by a filter.
+_HIDDEN = Problem(Severity.DOUBTFUL, HIDDEN_ROW, HIDDEN_ROW_QUESTION)
+HIDDEN_ROWS_COUNT = {all_rows_place(question_of("", _HIDDEN)): "有效"}
 # Two lines of jiyuan's roster give one deputy as 无党派 and as 群众.
 RECORDED_ANSWERS = {"jiyuan": ("lines_differ",)}
 
@@ -82,6 +88,7 @@ def imported(
 ) -> Verdict:
     """Import as the README does, with the answers that are recorded for the town."""
     request = ImportRequest(township=here, year=year_of(town), files=list(files), accept=accept)
+    request = replace(request, answers=HIDDEN_ROWS_COUNT if accept else {})
     return confirm_agreeing(request, RECORDED_ANSWERS.get(town, ()) if accept else ())
 
 

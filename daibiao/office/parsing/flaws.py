@@ -63,6 +63,7 @@ DATE_FLAWS = frozenset(
 ASKED_ONCE_FLAWS = frozenset({"unknown_word", "says_nothing", "category_ambiguous"})
 
 HIDDEN_ROW = "hidden_row"
+HIDDEN_ROW_QUESTION = "这一行在表里被隐藏了，还算不算数？筛选时藏起来的，仍是有效的记录。"
 TOTAL_DIFFERS = "total_differs"  # 合计 under a table is not the sum of what was read
 # The row is still imported, with this cell empty and a notice.
 EMPTIED_FLAWS = frozenset(

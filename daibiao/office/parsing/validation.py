@@ -23,6 +23,7 @@ from daibiao.office.parsing.flaws import (
     DATE_FLAWS,
     EMPTIED_FLAWS,
     HIDDEN_ROW,
+    HIDDEN_ROW_QUESTION,
     MESSAGES,
     NUMBER_FLAWS,
     WORD_FLAWS,
@@ -150,12 +151,8 @@ class LineValidator:
                 evidence="单元格的删除线",
             )
         elif line.hidden and line.standing is Standing.CONFIRMED:
-            line.doubt(
-                HIDDEN_ROW,
-                "这一行在表里被隐藏了，还算不算数？筛选时藏起来的，仍是有效的记录。",
-                suggestion=Standing.CONFIRMED,
-                evidence="没有划掉，也没有注明作废",
-            )
+            # No evidence: a row that was filtered out looks like one that was put away.
+            line.doubt(HIDDEN_ROW, HIDDEN_ROW_QUESTION, suggestion=Standing.CONFIRMED)
 
     def _apply_evidence(self, line: Line, evidence: Evidence) -> None:
         remark = evidence.remark

@@ -146,12 +146,12 @@ def test_struck_row_is_asked_about_unless_its_remark_voids_it() -> None:
     assert (void.standing, void.problems) == (Standing.VOID, [])
 
 
-def test_a_hidden_row_is_asked_about_and_offered_as_real() -> None:
+def test_a_hidden_row_is_offered_as_real_but_not_in_bulk() -> None:
     line = activity_line(
         "5月3日", "植树", "志愿服务", "松坪村", 9, 9, "", hidden_rows=frozenset({2})
     )
     assert (asked(line).kind, asked(line).code) == (Severity.DOUBTFUL, "hidden_row")
-    assert asked(line).suggestion is Standing.CONFIRMED
+    assert (asked(line).suggestion, asked(line).evidence) == (Standing.CONFIRMED, None)
 
 
 def test_several_days_on_one_line_are_several_sessions() -> None:
