@@ -138,6 +138,15 @@ WEAK_CUES = {"training": ("学习", 2)}
 # A news item about a dispute becomes a story, so only a row of a log can have this type.
 _MEDIATING = "调解|(?:化解|调处|排查).{0,8}(?:纠纷|矛盾)|(?:纠纷|矛盾).{0,6}(?:化解|调处|排查)"
 MEDIATION = _activity("纠纷排查", "联系群众", _MEDIATING, 1, "纠纷排查")
+# One case, which has a register of its own; a round of several, such as 巡回调解, is an activity.
+DISPUTE = replace(MEDIATION, name="纠纷调解", register="disputes")
+_ONE_CASE = re.compile(
+    r"(?:调解|化解|调处)(?!了?(?:群众|基层|各类)?(?:矛盾|纠纷)).*(?:纠纷|矛盾|争议)"
+    r"|.{2}(?<!矛盾)(?:纠纷|矛盾)的?(?:调解|化解|调处)$|(?:纠纷|矛盾)[1一]起$"
+)
+_SEVERAL_CASES = re.compile(
+    r"排查|巡回|集中|专[项场题]|活动|行动|工作|会议?$|等|(?:[2-9两二三四五六七八九十多数]|\d\d)余?[起件宗]"
+)
 _STUDY_TOUR = re.compile("(?:考察|参观)学习|学习考察")  # whether it is a training is left to a user
 _SESSION_TITLE = re.compile(
     r"(?:召开|举行)?(?:[我本]?[镇乡])?(?:第.{1,3}次|年[初中])?(?:人代会|人民代表大会)(?:[（(].*[）)])?"
@@ -172,4 +181,6 @@ def types_of_title(title: str) -> list[EventType]:
         return [EVENT_TYPES[SESSION]]
     cues = find_types(_STUDY_TOUR.sub("", title))
     types = [EVENT_TYPES[cue.key] for cue in cues if cue.key != OTHER]
-    return types or ([MEDIATION] if re.search(MEDIATION.cue, title) else [])
+    if types or not re.search(MEDIATION.cue, title):
+        return types
+    return [DISPUTE if _ONE_CASE.search(title) and not _SEVERAL_CASES.search(title) else MEDIATION]

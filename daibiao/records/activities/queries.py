@@ -9,7 +9,13 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.due import MAX_ITEMS_PER_KIND, Due, shorten
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
-from daibiao.records.activities.event_types import EVENT_TYPES, SESSION, types_of_title
+from daibiao.records.activities.event_types import (
+    DISPUTE,
+    EVENT_TYPES,
+    MEDIATION,
+    SESSION,
+    types_of_title,
+)
 from daibiao.records.activities.models import Activity, activities, trainings
 from daibiao.records.events.queries import ReminderSpec, find_planned_reminders
 
@@ -41,6 +47,7 @@ def find_unsorted(townships: QuerySet[Township], period: Period) -> list[Unsorte
     for row in rows.select_related("event"):
         types = types_of_title(row.get_kind_display() if row.kind else row.event.title)
         if len(types) == 1 and (named := types[0]) != EVENT_TYPES[SESSION]:
+            named = MEDIATION if named == DISPUTE else named  # a stored event stays an event
             unsorted.append(UnsortedActivity(row, named.activity_kind, named.event_register))
         else:
             unsorted.append(UnsortedActivity(row, "", activities.REGISTER.slug))

@@ -32,6 +32,7 @@ from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.subjects import registers_named_by
 from daibiao.office.parsing.values import first_of
 from daibiao.office.parsing.yes_or_no import SECRET
+from daibiao.records.activities.event_types import types_of_title
 from daibiao.records.catalogue import BY_CODE
 
 AS_GUESSED = "对，这样读"
@@ -39,6 +40,7 @@ REVERSED = "正好相反"
 TO_REMARK = "不对，记入备注"
 MAX_LISTED_WORDS = 6
 MAX_EXAMPLE_LENGTH = 20
+MAX_TITLES = 200
 MIN_UNFIT_ROWS = 2
 MIN_RIVAL_SUMS = 3
 MIN_READ_SHARE = 0.8  # the other cells raise questions of their own
@@ -94,7 +96,10 @@ def find_column_guesses(
 
 
 def _is_titled(column: _Column, table: Shaped) -> bool:
-    """Whether the table's title completes the heading: 名称 under 民生实事 is 项目名称."""
+    """Whether the title completes the heading (名称 under 民生实事), or the cells name events."""
+    titles = column.cells[:MAX_TITLES] if column.field.name == "event__title" else []
+    if sum(bool(types_of_title(as_text(cell))) for cell in titles) > MIN_READ_SHARE * len(titles):
+        return True
     is_named = registers_named_by(table.name) == {column.kind.slug}
     return is_named and column.plan.name == "名称" and column.field.heading.endswith("名称")
 

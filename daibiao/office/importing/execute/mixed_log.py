@@ -1,8 +1,12 @@
-"""Send the reception days and meetings of a mixed log of activities to their own registers."""
+"""Send the reception days, meetings and disputes of a mixed log to their own registers."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
+from typing import Any
 
+from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.match import Match
 from daibiao.office.importing.layouts.parsers.event_rows import (
@@ -11,11 +15,62 @@ from daibiao.office.importing.layouts.parsers.event_rows import (
     participants_heading,
 )
 from daibiao.office.importing.layouts.splitters.selection import Selected
-from daibiao.office.parsing.lines import Line, Page, RowKind
+from daibiao.office.parsing.lines import Line, Page, RowKind, Standing
 from daibiao.office.parsing.schemas import register_schema
+from daibiao.office.parsing.subjects import registers_named_by
+from daibiao.office.parsing.whole_cells import is_listed, undated_clauses
 from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.matters.models.disputes import Outcome
 
-_RECEPTION_FIELDS = {"event__place": "event__home", "event__hours": "hours", "opinions": "items"}
+KIND_UNKNOWN = "kind_unknown"
+_PEOPLE = "@people"  # the column of those who came
+# By register: its fields for those of an activity, where the names differ.
+_FIELDS = {
+    "receptions": {
+        "event__place": "event__home",
+        "event__hours": "hours",
+        "opinions": "items",
+        _PEOPLE: "received_by",
+    },
+    "disputes": {
+        "event__held_on": "found_on",
+        "event__title": "facts",
+        "event__place": "village",
+        "event__remark": "remark",
+        "kind": "",
+        _PEOPLE: "deputies",
+    },
+}
+_RESULT_HEADING = re.compile("结果|情况|效果|成效|备注|说明")
+
+
+@dataclass(frozen=True)
+class _Checked:
+    """The lines, of which those that count have passed `check`; can be iterated more than once."""
+
+    lines: Iterable[Line]
+    check: Callable[[Line], None]
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.lines:
+            if line.standing is Standing.CONFIRMED:
+                self.check(line)
+            yield line
+
+
+def _ask_whether_activity(rows: Collection[int], line: Line) -> None:
+    if line.row in rows and all(problem.code != KIND_UNKNOWN for problem in line.problems):
+        title = line.values.get("event__title")
+        words = f"“{title}”看不出是不是代表活动；要统计的，请照原样登记。"
+        line.doubt(KIND_UNKNOWN, words, suggestion=Standing.VOID, group=KIND_UNKNOWN)
+
+
+def _ask_for_outcome(line: Line) -> None:
+    """A log tells of work done, so a dispute without an outcome is not taken to be open."""
+    if "outcome" not in line.values and all(one.field != "outcome" for one in line.problems):
+        choices = tuple(one.label for one in (Outcome.SETTLED, Outcome.OPEN, Outcome.FAILED))
+        words = "没有写调解结果，请选一种。"
+        line.doubt("outcome_unknown", words, field="outcome", choices=choices)
 
 
 def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]:
@@ -23,45 +78,66 @@ def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]
     rule, rows = EventKindRule(own), builder.place.sheet.rows
     if not (rule.applies and len(builder.parts) == 1 and builder.rules.allows("event_kinds")):
         return
-    registers = {}
+    registers, unsorted = {}, set()
     for number in range(builder.place.header.row + 1, builder.place.end + 1):
         row = rows[number - 1]
         if page.kinds.get(number, RowKind.DATA) is RowKind.DATA and (title := rule.title_of(row)):
             types, registers[number] = rule.types_of(row), rule.register_of(row)
             name = types[0].name if len(types) == 1 else NO_KIND
             page.event_kinds[builder.table.origin(number)] = (title, name)
+            if not (types or title in own.event_kinds or "活动" in title):
+                unsorted.add(number)
 
     def belongs_to(slug: str, line: Line) -> bool:
         return registers.get(line.row, own.kind.slug) == slug
 
     others = sorted({*registers.values()} - {own.kind.slug})
     for slug in others:
-        moved = builder.page(_match_for(slug, own))
+        its_rows = [rows[number - 1] for number in registers if registers[number] == slug]
+        moved = builder.page(_match_for(slug, own, its_rows))
         moved.source = Selected(moved.source, partial(belongs_to, slug))
+        if slug == "disputes":
+            moved.source = _Checked(moved.source, _ask_for_outcome)
         moved.why = f"名称写的是{BY_SLUG[slug].label}的行，登记到“{BY_SLUG[slug].name}”"
         moved.unread = []
         yield moved
     if others:
         page.source = Selected(page.source, partial(belongs_to, own.kind.slug))
+    # Only a table that is titled as one of activities, and has nothing else, vouches for its rows.
+    is_diary = others or own.kind.slug not in registers_named_by(builder.table.name)
+    if unsorted and is_diary and "kind" not in own.columns:
+        page.source = _Checked(page.source, partial(_ask_whether_activity, unsorted))
 
 
-def _match_for(slug: str, own: Match) -> Match:
+def _match_for(slug: str, own: Match, rows: Sequence[Sequence[Any]]) -> Match:
     """Return the log's columns as another register's; those that it lacks go to the remark."""
     register = BY_SLUG[slug]
     match = Match(register_schema(register.code), rest=[*own.rest], rules=own.rules)
-    names = {"present": register.head_count_field}
+    names = {"present": register.head_count_field} | _FIELDS.get(slug, {})
     headings = dict(own.headings)
-    if slug == "receptions":
-        names |= _RECEPTION_FIELDS
-        if people := participants_heading(own):
-            headings["received_by"] = people
-            match.rest = [heading for heading in match.rest if heading != people]
+    if _PEOPLE in names and (people := participants_heading(own)):
+        headings[_PEOPLE] = people
+        match.rest = [heading for heading in match.rest if heading != people]
     for name, heading in headings.items():
         if field := match.kind.field(names.get(name, name)):
             match.assign(field, heading, 0.0)
-        elif heading != headings.get("received_by"):
+        elif heading != headings.get(_PEOPLE):
             match.rest.append(heading)
+    if slug == "disputes":
+        _assign_outcome(match, rows)
     match.constants = {
         name: value for name, value in own.constants.items() if match.kind.field(name)
     }
     return match
+
+
+def _assign_outcome(match: Match, rows: Sequence[Sequence[Any]]) -> None:
+    """Read the outcomes of disputes from the first column that names one: 已调解成功 under 备注."""
+    outcome, remark = match.kind.field("outcome"), match.headings.get("remark")
+    for heading in (*match.rest, *filter(None, [remark])):
+        clauses = (one for row in rows for one in undated_clauses(word_at(row, heading.column)))
+        is_result = _RESULT_HEADING.search(heading.text)
+        if outcome and is_result and any(is_listed(outcome.choices, one) for one in clauses):
+            match.rest.remove(match.free("remark") if heading == remark else heading)
+            match.assign(outcome, heading, 0.0)
+            return

@@ -30,6 +30,7 @@ class GuessKind(StrEnum):
     CHANGE_DAY = "change_day"
     GROUPS = "new_groups"
     DISTRICTS = "new_districts"
+    HOMES = "new_homes"
 
 
 _SEEN_ON_THE_GRID = (

@@ -34,7 +34,7 @@ STANDINGS = {
 }
 OTHER_SPELLING = "unit_spelling"
 Resolver = Callable[[Lookup, Column], None]
-_A_HOME = re.compile(r"[^、，；和及（(]{1,20}(?:之家|联络站|工作站|代表活动室|活动室)")
+A_HOME = re.compile(r"[^、，；和及（(]{1,20}(?:之家|联络站|工作站|代表活动室|活动室)")
 _A_HOME_BEGINS = re.compile(
     r"(?:支付|[为给付购]|用于)?+((?!(?:人大)?代表之家)[^、，；和及（(拨买]{1,12}?(?:之家|联络站|工作站))"
 )
@@ -217,7 +217,7 @@ def _resolve_home(lookup: Lookup, column: Column) -> None:
             return
         if column.field == "event__home":
             lookup.values.setdefault("event__place", text)  # two of them on one day are two
-            if lookup.context.has_homes and _A_HOME.fullmatch(text):
+            if lookup.context.has_homes and A_HOME.fullmatch(text):
                 message = f"“{text}”不在代表之家台账中，请核对；照原样登记的，记为站外"
                 advice = {"written": text, "suggestion": text}
                 lookup.add_problem(
@@ -235,7 +235,7 @@ def _create_home_from_place(lookup: Lookup) -> None:
 
 
 def _create_placeholder_home(lookup: Lookup, name: str, text: str) -> Home | None:
-    if lookup.context.has_homes or not _A_HOME.fullmatch(text):
+    if lookup.context.has_homes or not A_HOME.fullmatch(text):
         return None
     message = f"本乡镇还没有代表之家台账，“{text}”先按名称登记；导入台账后自动对上"
     lookup.add_problem(Severity.REPAIRED, "home_by_name", message, name)

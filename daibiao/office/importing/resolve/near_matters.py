@@ -78,6 +78,7 @@ class NearMatters:
 
     def __post_init__(self) -> None:
         self._events = NearEvents(self.context)
+        self._disputes = defaultdict[Any, list[tuple[str, _Matter]]](list)  # with parties, by day
 
     def check(self, lines: Sequence[Examined], settle: Settle) -> None:
         """Ask about the settled lines whose new record repeats one of another sheet.
@@ -150,10 +151,19 @@ class NearMatters:
             return
         self._load(table)
         known = self._known[table, day, people] if day and people else []
+        # A log tells of a dispute without its parties, and in other words than its own register.
+        of_day = self._disputes[day] if table is Dispute and known_day(day) else []
         if draft.did is Did.ADDED and len(examined.drafts) == 1:
             alike = (m for m in known if m.text == NO_SUMMARY or share_characters(m.text, text))
             near = chain(
-                alike, self._partly_known(draft.row, text), self._unmatched(draft.row, text)
+                alike,
+                self._partly_known(draft.row, text),
+                self._unmatched(draft.row, text),
+                (
+                    matter
+                    for parties, matter in of_day
+                    if bool(parties) != bool(people) and matter.text != text
+                ),
             )
             other = next((one for one in near if self._is_elsewhere(one, draft)), None)
             if other and (answer := self._ask(examined, people, text, other)) != OTHER_RECORD:
@@ -165,6 +175,7 @@ class NearMatters:
         if draft.known is not None and draft.known.pk:
             known[:] = [one for one in known if one.pk != draft.known.pk]
         known.append(_Matter(text, draft.source, None))
+        of_day.append((people, known[-1]))
 
     def _unmatched(self, row: Model, text: str) -> Iterator[_Matter]:
         """Yield the stored matters of that day which share a person, and that no row has matched.
@@ -239,6 +250,8 @@ class NearMatters:
             )
             for pk, day, people, text in stored.order_by().values_list("pk", *FIELDS[table]):
                 self._known[table, day, people].append(_Matter(text, _STORED, pk))
+                if table is Dispute:
+                    self._disputes[day].append((people, _Matter(text, _STORED, pk)))
             every = {
                 row: vars(row)[FIELDS[table][-1]] for row in stored.order_by("-pk")[:MAX_TITLES]
             }

@@ -1,4 +1,4 @@
-"""Offer to create the groups and electoral districts that a roster names."""
+"""Offer to create the groups and electoral districts that a roster names, and the groups' homes."""
 
 import re
 from collections import Counter, defaultdict
@@ -14,12 +14,14 @@ from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_nothing
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.resolve.builders.groups import BUILT_HOME_FACT
 from daibiao.office.importing.resolve.builders.roster import (
     DISTRICT_FACT,
     GROUP_FACT,
     GROUP_PART_FACT,
     NamedDistrict,
 )
+from daibiao.office.importing.resolve.names import A_HOME
 from daibiao.office.parsing.lines import Line, Page, Standing
 from daibiao.office.parsing.lookups.groups import find_group
 from daibiao.office.parsing.lookups.spelling import plain
@@ -28,6 +30,8 @@ from daibiao.records.catalogue import BY_SLUG
 
 CREATE_THEM = "建立并编入"
 LEAVE_THEM = "不建立"
+ARE_BUILT = "登记为已建"
+NAMES_ONLY = "只记名称"
 MAX_SEATS = 3  # 选举法 25
 MAX_NAMED = 3
 _VILLAGE = "person__village"
@@ -49,7 +53,11 @@ class Offer:
 
 
 def find_offers(page: Page, context: ImportContext, uploaded: Collection[Page]) -> Iterator[Offer]:
-    """Yield the offers of a roster; `uploaded` are all the pages of its import."""
+    """Yield the offers of a page; `uploaded` are all the pages of its import."""
+    if _pages_of("groups", [page]) and not (context.has_homes or _pages_of("homes", uploaded)):
+        yield from _homes(page)
+    if not _pages_of("deputies", [page]):
+        return
     lines = [line for line in page.lines if line.standing is Standing.CONFIRMED]
     groups = [line for one in _pages_of("groups", uploaded) for line in one.lines]
     if not any(line.values.get("members") or line.values.get("member") for line in groups):
@@ -60,6 +68,23 @@ def find_offers(page: Page, context: ImportContext, uploaded: Collection[Page]) 
 
 def _pages_of(slug: str, pages: Collection[Page]) -> list[Page]:
     return [page for page in pages if page.register == BY_SLUG[slug].code]
+
+
+def _homes(page: Page) -> Iterator[Offer]:
+    """Offer the homes in which the groups meet as built: a name alone counts in no figure."""
+    lines = (line for line in page.lines if line.standing is Standing.CONFIRMED)
+    named = [(line, as_text(line.values.get("home"))) for line in lines]
+    named = [(line, name) for line, name in named if A_HOME.fullmatch(name)]
+    if names := [*dict.fromkeys(name for _, name in named)]:
+        guess = Guess(
+            GuessKind.HOMES,
+            guess_key(GuessKind.HOMES, sorted(names)),
+            f"小组的活动场所写了{_listed(names)}：登记为已建的代表之家吗？只记名称的，不计入个数",
+            (ARE_BUILT, NAMES_ONLY),
+            named[0][0].cell("home"),
+            holds=False,
+        )
+        yield Offer(guess, {line.row: {BUILT_HOME_FACT: True} for line, _ in named})
 
 
 def _groups(
@@ -97,7 +122,7 @@ def _groups(
         moves = any(held[_name_of(line)] for line, _ in named if line.row in rows)
         if not (moves and new):  # a new name may be a stored group's other name
             guess.evidence = "名册里写明了各人的小组"
-        if moves and not new:
+        if not new and (moves or table):
             guess.answer, guess.settled_by = CREATE_THEM, SettledBy.DEFAULT
         facts: dict[int, dict[str, Any]] = {row: {GROUP_FACT: name} for row, name in rows.items()}
         for row, part in parts.items():

@@ -173,3 +173,42 @@ def test_a_log_without_a_title_is_no_register_of_trainings(clerk: Clerk) -> None
 
     assert (Training.objects.count(), Reception.objects.count()) == (2, 1)
     assert clerk.figures("presidium")["meetings"] == 1
+
+
+def test_a_mediated_dispute_goes_to_its_register_with_its_outcome(clerk: Clerk) -> None:
+    first, second = names()
+    file = log(
+        clerk,
+        f"5月14日,调解两户宅基地纠纷,河湾村,{first}、{second}及村民5人,,已调解成功",
+        f"6月3日,调解婚姻家庭纠纷,石桥村,{first},1,",
+        f"7月3日,矛盾纠纷集中排查,东岭村,{first}和司法所2名同志,,",
+    )
+
+    assert [(asked.row, asked.problem.field) for asked in questions(clerk.load(file))] == [
+        (4, "outcome")
+    ]
+    assert questions(clerk.load(file, answer="正在调解")) == []
+    disputes = clerk.figures("disputes")
+    assert [disputes[code] for code in ("found", "settled", "with_deputies")] == [2, 1, 2]
+    assert Activity.objects.values_list("kind", "present").get() == ("mediation", 1)
+    assert counts(clerk.load(file)) == {"same": 3}
+
+
+def test_a_logged_dispute_that_its_register_has_is_asked_about(clerk: Clerk) -> None:
+    book = ("矛盾纠纷台账", "排查时间,当事人,主要事实", "5月14日,张大山、李小河,为屋后地界争执")
+    clerk.load(clerk.file("纠纷", *book))
+    rows = ("5月14日,调解两户宅基地纠纷,河湾村,,2,已化解", "6月3日,视察防汛,石桥村,,2,")
+
+    assert len(questions(clerk.load(log(clerk, *rows)))) == 1
+    assert clerk.figures("disputes")["found"] == 1
+
+
+@pytest.mark.parametrize(("answer", "held"), [("算", 2), ("不算", 1)])
+def test_a_diarys_row_of_no_known_kind_is_held(clerk: Clerk, answer: str, held: int) -> None:
+    rows = ("3月5日,主席团第一次会议,,,3,", "6月3日,视察防汛,,,2,", "11月18日,报送年度材料,,,,")
+    verdict = clerk.load(log(clerk, *rows), accept=True)
+
+    assert [asked.problem.code for asked in questions(verdict)] == ["kind_unknown"]
+    assert clerk.figures("activities")["held"] == 1
+    clerk.load(log(clerk, *rows), answer=answer)
+    assert clerk.figures("activities")["held"] == held

@@ -67,7 +67,13 @@ def test_a_closed_household_has_ended_whoever_died() -> None:
         ("参加县人代会", []),
         ("学习人代会精神", ["学习培训"]),
         ("召开主席团会", ["主席团会议"]),
-        ("调解两户宅基地纠纷", ["纠纷排查"]),
+        ("调解两户宅基地纠纷", ["纠纷调解"]),
+        ("化解土地流转矛盾", ["纠纷调解"]),
+        ("林地纠纷调解", ["纠纷调解"]),
+        ("调解矛盾纠纷", ["纠纷排查"]),
+        ("调解邻里纠纷3起", ["纠纷排查"]),
+        ("邻里纠纷巡回调解", ["纠纷排查"]),
+        ("矛盾纠纷集中排查", ["纠纷排查"]),
         ("人民调解员培训", ["学习培训"]),
         ("到邻镇考察学习", []),
     ],
@@ -81,8 +87,8 @@ def test_named_deputies_beside_others_are_the_roll(clerk: Clerk) -> None:
     first, second = names()
     rows = (
         f"5月14日,果树培训,河湾村,{first}、{second}及村民5人,",
-        f"6月3日,调解地界纠纷,石桥村,{first}、村干部,",
-        f"7月3日,视察河道,东岭村,{first}、{second}和水利站4名同志,",
+        f"6月3日,排查地界纠纷,石桥村,{first}、村干部,",
+        f"7月3日,视察河道,东岭村,{first}、{second}和另外4人,",
     )
     verdict = clerk.load(
         clerk.file("活动", *LOG, *rows), do("set_columns", {"参加人员": "present"})

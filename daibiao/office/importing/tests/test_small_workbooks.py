@@ -173,3 +173,34 @@ def test_a_forecast_makes_a_plan_of_an_event_but_not_of_a_project(clerk: Clerk) 
     clerk.load(clerk.file("培训", "学习培训登记簿", *trainings), accept=True)
     assert LivelihoodProject.objects.get().standing == "confirmed"
     assert Training.objects.get().event.standing == "planned"
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        (
+            "阵地名称,类型,备注",
+            "镇代表之家,镇级,",
+            "沙湾联络站,联络站,",
+            "高台联络站,联络站,筹建中",
+        ),
+        (
+            "代表小组名单",
+            "小组,组长,活动场所",
+            "一组,,镇代表之家",
+            "二组,,沙湾联络站",
+            "三组,,镇代表之家",
+        ),
+    ],
+)
+def test_homes_without_a_state_count_once_they_are_confirmed(
+    clerk: Clerk, rows: tuple[str, ...]
+) -> None:
+    Home.objects.all().delete()
+    file = clerk.file("人大", *rows)
+
+    assert len({asked.question for asked in questions(clerk.load(file, accept=True))}) == 1
+    assert not clerk.figures("homes")["built"]
+    assert questions(clerk.load(file, answer="按建议")) == []
+    assert clerk.figures("homes")["built"] == 2
+    assert {*counts(clerk.load(file))} == {"same"}

@@ -242,8 +242,6 @@ def _add_guesses(piece: PageState, table: _Table, own: list[Guess], decisions: D
 def _add_offers(
     piece: PageState, context: ImportContext, uploaded: Collection[Page], decisions: Decisions
 ) -> None:
-    if piece.slug != ROSTER_SLUG:
-        return
     for offer in find_offers(piece.page, context, uploaded):
         decisions.settle(offer.guess, piece.file, piece.page.sheet)
         piece.verdict.guesses.append(offer.guess)

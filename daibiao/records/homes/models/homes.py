@@ -56,6 +56,11 @@ def _infer_state(line: ParsedLineView) -> str | None:
     return HomeState.BUILT if opened and opened <= line.until else None
 
 
+def _assume_built(line: ParsedLineView) -> str | None:
+    """A list of homes that has neither states nor days is likely one of those in use."""
+    return None if line.has("state") or line.has("opened_on") else HomeState.BUILT
+
+
 def _infer_acceptance(line: ParsedLineView) -> str | None:
     """县里验收：已通过 beside 正常使用."""
     in_use = line.value("state") == HomeState.BUILT
@@ -161,6 +166,7 @@ REGISTER = Register(
             ImportDefault(
                 "state", _infer_state, "没有写建设情况的，按挂牌时间认定", basis=Basis.CELL
             ),
+            ImportDefault("state", _assume_built, "表里没有建设情况和挂牌日期，各处按已建登记"),
             ImportDefault(
                 "state",
                 _infer_acceptance,

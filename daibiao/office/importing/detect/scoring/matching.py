@@ -70,6 +70,8 @@ _AGENDA = re.compile("议[题程定]|(?<![参与])会|计划|打算|时限|拟")
 ACTIVITIES_CODE = "G15"
 PRESIDIUM = "主席团"
 BILL = "议案"
+HOMES = "代表之家登记"
+_HOME = re.compile("(?:之家|联络[站点室]|工作[站室]|活动室)$")
 SUBJECT_BONUS = 0.4
 MAX_SUBJECTS = 3
 _MONTH_HEADING = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$")
@@ -191,9 +193,8 @@ def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: st
     bill = BILL if any(h.text.startswith(BILL) for h in headings) else _frequent_word(BILL, cells)
     name = title if registers_named_by(title) else bill
     ranked = sorted(candidates, key=lambda m: -m.score)
-    best = select_register(
-        ranked, name, _frequent_word(PRESIDIUM, cells) or _infer_presidium(ranked, name, cells)
-    )
+    hint = _frequent_word(PRESIDIUM, cells) or _infer_presidium(ranked, name, cells)
+    best = select_register(ranked, name, hint or _infer_homes(ranked[0], cells))
     fallback = None if best.match or best.even else _match_by_title(title, headings, rows)
     if best.match and "person__name" in best.match.columns:
         # Any list of deputies has a roster's headings; with a day for each, the title decides.
@@ -244,6 +245,13 @@ def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Sample
         if is_either and not registers_named_by(name) and meets_often(cells.values())
         else ""
     )
+
+
+def _infer_homes(first: Match, cells: dict[int, Samples]) -> str:
+    """Return a title of the register of homes if it leads and each row names another home."""
+    is_first = first.kind.slug == "homes" and "name" in first.columns
+    names = [*map(str, cells[first.columns["name"]].cells)] if is_first else []
+    return HOMES if names and len({*filter(_HOME.search, names)}) == len(names) else ""
 
 
 def _match_by_title(

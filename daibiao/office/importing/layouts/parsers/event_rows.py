@@ -16,7 +16,13 @@ from daibiao.office.parsing.headings import Heading
 from daibiao.office.parsing.lines import Line
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_OTHER_CELLS
 from daibiao.office.parsing.validation import Flaw
-from daibiao.records.activities.event_types import EVENT_TYPES, MEDIATION, EventType, types_of_title
+from daibiao.records.activities.event_types import (
+    DISPUTE,
+    EVENT_TYPES,
+    MEDIATION,
+    EventType,
+    types_of_title,
+)
 from daibiao.records.activities.models.activities import REGISTER as ACTIVITIES
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
@@ -27,12 +33,14 @@ RESIDENTS = "residents"  # key of a line's facts: those of a logged training who
 OTHERS = "干部|群众|[村居]民|列席|工作人员|[农植殖]户|[果菜茶]农|农民|家长"
 ALL_DEPUTIES = re.compile(r"(?:全体|全部|所有)[镇乡]?(?:人大)?代表")
 NO_KIND = "未分类"
-TYPES_BY_NAME = {kind.name: kind for kind in (*EVENT_TYPES.values(), MEDIATION)}
+TYPES_BY_NAME = {kind.name: kind for kind in (*EVENT_TYPES.values(), MEDIATION, DISPUTE)}
 KIND_NAMES = (*TYPES_BY_NAME, NO_KIND)
 _KIND = "kind"
-_OWN_REGISTERS = frozenset({"sessions", "presidium-meetings", "receptions"})
+_OWN_REGISTERS = frozenset({"sessions", "presidium-meetings", "receptions", "disputes"})
+_VAGUE_KINDS = (ActivityKind.OTHER, ActivityKind.MEDIATION)
 _COUNTED = re.compile(r"[^等]*\d\s*[余多]?[名人位]")  # 代表2名 names nobody, unlike 王一等2人
-_NO_DEPUTIES = re.compile(rf"[^（(等]*(?:{OTHERS})")  # 王一（村干部） may well be a deputy
+# 王一（村干部） may well be a deputy, unlike 水利站2人
+_NO_DEPUTIES = re.compile(rf"[^（(等]*(?:{OTHERS}|(?<!联络)[站所办局院校]\d+[名人位])")
 _PARTICIPANTS = re.compile(
     r"(?:参[加会与训]|出席|到[会场])的?(?:人大)?(?:代表|人员?)(?:名单|姓名)?"
 )
@@ -50,8 +58,8 @@ class EventKindRule:
         """Return the words under which a user's choice is kept; "" if a cell has a known kind."""
         word, title = self._word(row), word_at(row, self._match.columns[ACTIVITIES.title])
         codes = match_choice_codes("ActivityKind", word)
-        # 会议 and 接待 are no kinds of activity: the title may name their own register.
-        if codes == (ActivityKind.OTHER,) and word != ActivityKind.OTHER.label:
+        # 会议, 接待 and 调解 are no kinds of activity: the title may name their own register.
+        if any(codes == (kind,) and word != kind.label for kind in _VAGUE_KINDS):
             named = {kind.register for kind in types_of_title(title)}
             codes = () if named and named <= _OWN_REGISTERS else codes
         return "" if _KIND in self._match.constants or codes else title

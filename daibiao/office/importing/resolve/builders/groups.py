@@ -6,6 +6,7 @@ from typing import Any
 
 from daibiao.core.people.models import Group, GroupRole, Person
 from daibiao.core.people.models.groups import GroupPart
+from daibiao.core.places.models import Home, HomeState
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.draft import Draft
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, field_values
@@ -13,12 +14,16 @@ from daibiao.office.parsing.lookups.groups import find_group
 from daibiao.office.parsing.values import first_of
 
 _ABOUT_GROUP = re.compile(r"[本该此]组|小组已?(?:撤|并|解散)")
+BUILT_HOME_FACT = "built_home"  # key of a line's facts: a user has said that its home is built
 COLUMNS = (("leader", GroupPart.LEADER), ("vice", GroupPart.VICE), ("members", GroupPart.MEMBER))
 
 
 def build_groups(resolved: ResolvedLine) -> list[Draft]:
     group, draft = _draft_group(resolved)
     roles = [resolved.draft(GroupRole(group=group, **role)) for role in _roles(resolved)]
+    if BUILT_HOME_FACT in resolved.facts and (home := resolved.get("home")):
+        built = Home(township=home.township, name=home.name, state=HomeState.BUILT)
+        return [draft, *roles, resolved.draft(built, home, fills=True)]
     return [draft, *roles]
 
 
