@@ -50,8 +50,6 @@ class Draft:
     wrong_field: str = ""
     before: dict[str, Any] = field(default_factory=dict)
     may_grow: bool = False
-    new_many: bool = False
-    new_parts: bool = False
     is_valid: bool = False
     table_day: str = ""  # the column of a new row that holds the day chosen for its table
     # For the merge: fields that the line empties on purpose, fields whose file value becomes the

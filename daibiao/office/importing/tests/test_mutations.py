@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.lib.sheets import Sheet, read
-from daibiao.office.importing.detect.scoring.matching import match
+from daibiao.office.importing.detect.scoring.matching import choose
 from daibiao.office.importing.layouts.columns.match import Match
 from daibiao.office.importing.layouts.tables.boundaries import find_headers
 from daibiao.office.importing.layouts.tables.headers import Header
@@ -25,7 +25,7 @@ def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:
         for sheet in read(path):
             for header in find_headers(sheet.rows)[:1] if not sheet.hidden else ():
                 body = sheet.rows[header.row + header.height :][:200]
-                known = match(header.headings, body)
+                known = choose(header.headings, body).match
                 if known and not known.matrix:
                     read_tables.append((header, body, known))
     return read_tables
@@ -57,7 +57,7 @@ def test_synonym_headings_map_to_the_same_columns(name: str) -> None:
     wrong, tried = [], 0
     for header, body, known in tables(shared() / "registers" / "dev" / name):
         for _ in range(2):
-            again = match(other_words(header, known, dice), body)
+            again = choose(other_words(header, known, dice), body).match
             tried += 1
             if again is None or again.kind != known.kind or again.columns != known.columns:
                 wrong.append(known.kind.code)

@@ -163,13 +163,6 @@ def _has_few_distinct_values(sample: Samples) -> bool:
     )
 
 
-def match(
-    headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str = ""
-) -> Match | None:
-    """The register that explains the table best, or None when none does."""
-    return choose(headings, rows, title).match
-
-
 def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str = "") -> Choice:
     """The register that explains the table best, and those that come near."""
     if (visited := _match_monthly_visits(headings, rows, title)) is not None:
@@ -424,4 +417,4 @@ def _bonus(kind: RegisterSchema, title: str, subjects: Counter[str]) -> float:
     return named + SUBJECT_BONUS * min(subjects[kind.slug], MAX_SUBJECTS)
 
 
-__all__ = ["Choice", "Match", "choose", "match", "match_as"]
+__all__ = ["Choice", "Match", "choose", "match_as"]

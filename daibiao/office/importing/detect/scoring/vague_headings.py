@@ -15,7 +15,6 @@ _SEATS = re.compile(
     r"(?:[省市州县区镇乡]级?(?:人大代表|代表)?[、，,；;/兼和及\s]*)+(?:[两三]级)?(?:人大)?代表"
 )
 MIN_CHOICES = 3
-MIN_CELLS = 4
 MIN_CERTAIN_FIT = 0.95
 MIN_FIT = 0.6
 
