@@ -45,7 +45,8 @@ def list_choices(
         # An offer, such as that of a roster's districts, keeps nothing back and can wait.
         is_offer = may_wait and not (guess["holds_rows"] or is_about_column)
         reply = posted.get(guess["question"]) or reply_to(guess, given)
-        if is_offer and not reply:
+        # That of homes must be chosen: left alone, it would leave their number blank.
+        if is_offer and not reply and guess["code"] != GuessKind.HOMES:
             reply = guess["choices"][0] if guess["code"] == GuessKind.GROUPS else LATER
         choices[guess["question"]] = Choice(
             name=REPLY_PREFIX + guess["question"],
