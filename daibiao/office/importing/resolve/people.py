@@ -10,6 +10,7 @@ from daibiao.lib.names import read_name
 from daibiao.lib.surnames import SURNAMES, sounds_like_a_name
 from daibiao.office.importing.layouts.parsers.name_columns import is_name_shaped
 from daibiao.office.importing.resolve.builders.common import OTHERS
+from daibiao.office.importing.resolve.builders.roster import GROUP_FACT
 from daibiao.office.importing.resolve.lookup import Lookup
 from daibiao.office.importing.resolve.misspellings import is_another_name
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
@@ -109,7 +110,8 @@ def _compare_with_roster(lookup: Lookup, column: Column, name: Name) -> None:
         (context.uid(person), context.level)
     ):
         lookup.values["level"] = (context.level.value,)
-    if person.pk and (group := plain(as_text(lookup.values.get("group")))):
+    group = plain(as_text(lookup.values.get("group")))
+    if person.pk and group and GROUP_FACT not in lookup.line.facts:
         joined = person.group_roles.values_list("group__name", flat=True)
         if joined and not any(_may_be_one_group(plain(one), group) for one in joined):
             message = f"{person}已编在其他小组，“所在小组”没有写入；调整小组请到名册里修改"

@@ -31,6 +31,7 @@ def test_a_rosters_groups_are_taken_and_a_changed_one_is_a_change(indexed_clerk:
     moved = clerk.load(clerk.file("名册", *head, "韩月英,女,河西组", first[1]))
 
     assert counts(moved) == {"changed": 1, "same": 1}
+    assert "not_read" not in [one.problem.code for one in moved.files[0].sheets[0].problems]
     assert groups_on(dt.date(2025, 6, 1)) == {"韩月英": "河西组", "马成栋": "河西组"}
     assert groups_on(dt.date(2024, 6, 1))["韩月英"] == "河东组"
     undo(batch=moved.batch or 0, by=desk.BY)
