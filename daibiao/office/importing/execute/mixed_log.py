@@ -1,9 +1,10 @@
 """Send the reception days, meetings and disputes of a mixed log to their own registers."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
+from itertools import islice
 from typing import Any
 
 from daibiao.lib.rows import word_at
@@ -23,6 +24,7 @@ from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models.disputes import Outcome
 
 KIND_UNKNOWN = "kind_unknown"
+MAX_LISTED = 5
 _PEOPLE = "@people"  # the column of those who came
 # By register: its fields for those of an activity, where the names differ.
 _FIELDS = {
@@ -58,11 +60,13 @@ class _Checked:
             yield line
 
 
-def _ask_whether_activity(rows: Collection[int], line: Line) -> None:
-    if line.row in rows and all(problem.code != KIND_UNKNOWN for problem in line.problems):
-        title = line.values.get("event__title")
-        words = f"“{title}”看不出是不是代表活动；要统计的，请照原样登记。"
-        line.doubt(KIND_UNKNOWN, words, suggestion=Standing.VOID, group=KIND_UNKNOWN)
+def _ask_whether_activity(titles: dict[int, str], line: Line) -> None:
+    """Ask one question for all the rows in `titles`."""
+    if line.row in titles and all(problem.code != KIND_UNKNOWN for problem in line.problems):
+        listed = "”“".join(islice(titles.values(), MAX_LISTED))
+        more = "等" if len(titles) > MAX_LISTED else ""
+        words = f"“{listed}”{more}看不出是不是代表活动；要统计的，请照原样登记。"
+        line.doubt(KIND_UNKNOWN, words, suggestion=Standing.VOID)
 
 
 def _ask_for_outcome(line: Line) -> None:
@@ -78,7 +82,7 @@ def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]
     rule, rows = EventKindRule(own), builder.place.sheet.rows
     if not (rule.applies and len(builder.parts) == 1 and builder.rules.allows("event_kinds")):
         return
-    registers, unsorted = {}, set()
+    registers, unsorted = {}, {}
     for number in range(builder.place.header.row + 1, builder.place.end + 1):
         row = rows[number - 1]
         if page.kinds.get(number, RowKind.DATA) is RowKind.DATA and (title := rule.title_of(row)):
@@ -86,7 +90,7 @@ def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]
             name = types[0].name if len(types) == 1 else NO_KIND
             page.event_kinds[builder.table.origin(number)] = (title, name)
             if not (types or title in own.event_kinds or "活动" in title):
-                unsorted.add(number)
+                unsorted[number] = title
 
     def belongs_to(slug: str, line: Line) -> bool:
         return registers.get(line.row, own.kind.slug) == slug

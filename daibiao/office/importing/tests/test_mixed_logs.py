@@ -203,12 +203,13 @@ def test_a_logged_dispute_that_its_register_has_is_asked_about(clerk: Clerk) -> 
     assert clerk.figures("disputes")["found"] == 1
 
 
-@pytest.mark.parametrize(("answer", "held"), [("算", 2), ("不算", 1)])
+@pytest.mark.parametrize(("answer", "held"), [("算", 2), ("按建议", 1)])
 def test_a_diarys_row_of_no_known_kind_is_held(clerk: Clerk, answer: str, held: int) -> None:
     rows = ("3月5日,主席团第一次会议,,,3,", "6月3日,视察防汛,,,2,", "11月18日,报送年度材料,,,,")
     verdict = clerk.load(log(clerk, *rows), accept=True)
 
-    assert [asked.problem.code for asked in questions(verdict)] == ["kind_unknown"]
+    (asked,) = (question for question in group_questions(verdict) if question.is_open)
+    assert asked.message.startswith("“报送年度材料”看不出")
     assert clerk.figures("activities")["held"] == 1
     clerk.load(log(clerk, *rows), answer=answer)
     assert clerk.figures("activities")["held"] == held
