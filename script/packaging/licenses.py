@@ -34,8 +34,8 @@ def copy_wheel_licenses(site: Path, target: Path) -> Iterator[str]:
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 shutil.copyfile(site / file, copy)
         about = wheel.metadata
-        name = about["License-Expression"] or about["License"] or "see its folder"
-        source = about["Home-page"] or (about["Project-URL"] or "").rpartition(" ")[2]
+        name = about.get("License-Expression") or about.get("License") or "see its folder"
+        source = about.get("Home-page") or about.get("Project-URL", "").rpartition(" ")[2]
         yield "\t".join((wheel.name, wheel.version, name.strip().splitlines()[0], source))
 
 
