@@ -1,7 +1,8 @@
 """Upgrade and restore on a Citus cluster, beside a county that goes on working.
 
 TEST_CITUS_URL names a database on the coordinator, made as docs/operations/citus.md says. The tests
-make and drop schemas of their own. The old releases are taken from this clone's history.
+make and drop schemas of their own. The old releases are taken from this clone's history, and the
+libraries that they pinned from the package index.
 """
 
 import json
@@ -12,6 +13,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -77,11 +79,25 @@ def backup_of(release: str) -> str:
     return str(SAMPLES / "releases" / release / "demo.backup")
 
 
+def install_libraries(folder: Path) -> str:
+    """Return a Python with the libraries of the release in that folder, and the tests' clock."""
+    python = str(folder / ".venv/bin/python")
+    clock = f"time-machine=={version('time-machine')}"
+    for arguments in (
+        ("venv", "--python", sys.executable, ".venv"),
+        ("pip", "install", "--python", python, "--no-deps", "-r", "requirements/base.txt"),
+        ("pip", "install", "--python", python, clock),
+    ):
+        subprocess.run([sys.executable, "-m", "uv", "-q", *arguments], cwd=folder, check=True)  # noqa: S603
+    return python
+
+
 def install_release(release: str, county: County, folder: Path) -> County:
     """Have that release put its demo into the county's schema, and return its installation."""
-    source = subprocess.check_output(["git", "archive", release, "daibiao"], cwd=PROJECT)  # noqa: S603, S607
+    archive = ["git", "archive", release, "daibiao", "requirements/base.txt"]
+    source = subprocess.check_output(archive, cwd=PROJECT)  # noqa: S603
     subprocess.run(["tar", "x"], input=source, cwd=folder, check=True)  # noqa: S607
-    old = replace(county, program=folder)
+    old = replace(county, program=folder, python=install_libraries(folder))
     old.run("restore", backup_of(release))
     assert_distributed(county)
     return old

@@ -18,6 +18,7 @@ class Installation:
     data: Path
     url: str = ""
     program: Path | None = None  # the source of another release
+    python: str = sys.executable  # with the libraries of that release
 
     @property
     def environment(self) -> dict[str, str]:
@@ -29,7 +30,7 @@ class Installation:
 
     def run(self, *argv: str, ends: int = 0) -> str:
         done = subprocess.run(  # noqa: S603 - our own program
-            [sys.executable, "-m", "daibiao", *argv],
+            [self.python, "-m", "daibiao", *argv],
             env=self.environment,
             cwd=self.program,
             capture_output=True,
