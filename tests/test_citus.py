@@ -9,6 +9,7 @@ import json
 import os
 import subprocess
 import sys
+import tarfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -22,6 +23,8 @@ import psycopg
 import pytest
 
 from daibiao.ops.tests.installation import Installation
+from tests.support import unfinished_work
+from tests.support.chat_server import running_chat_server
 from tests.support.corrected_figures import expected_figures
 from tests.support.shared_samples import SAMPLES
 
@@ -77,6 +80,13 @@ def neighbour(tmp_path_factory: pytest.TempPathFactory) -> Iterator[County]:
 
 def backup_of(release: str) -> str:
     return str(SAMPLES / "releases" / release / "demo.backup")
+
+
+def recovery_code_of(release: str) -> str:
+    with tarfile.open(SAMPLES / "releases" / release / "data.tar.xz") as packed:
+        key = packed.extractfile("data/id_number_key")
+        assert key is not None
+        return key.read().decode().splitlines()[1]
 
 
 def install_libraries(folder: Path) -> str:
@@ -155,6 +165,19 @@ def test_an_upgrade_is_interrupted_and_then_repeated(
     recorded = sql(f"SELECT app, name FROM {county.schema}.django_migrations")  # noqa: S608
     assert len(recorded) == len(set(recorded))
     assert_whole(county, release)
+
+
+@pytest.mark.parametrize("release", [unfinished_work.RELEASE])
+def test_queued_tasks_and_printed_codes_outlast_an_upgrade(
+    release: str, county: County, tmp_path: Path
+) -> None:
+    old = install_release(release, county, tmp_path)
+    old.run("key", "--enter", recovery_code_of(release))  # it seals the model service's key
+    with running_chat_server() as chat:
+        work = unfinished_work.leave_work(old, chat)
+        county.run("init")
+        unfinished_work.assert_work_goes_on(county, work, chat)
+    assert_distributed(county)
 
 
 @pytest.mark.parametrize("release", RELEASES)
