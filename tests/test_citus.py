@@ -1,17 +1,20 @@
 """Upgrade and restore on a Citus cluster, beside a county that goes on working.
 
 TEST_CITUS_URL names a database on the coordinator, made as docs/operations/citus.md says. The tests
-make and drop schemas of their own. The old releases are taken from this clone's history.
+make and drop schemas of their own. The old releases are taken from this clone's history, and the
+libraries that they pinned from the package index.
 """
 
 import json
 import os
 import subprocess
 import sys
+import tarfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -20,6 +23,8 @@ import psycopg
 import pytest
 
 from daibiao.ops.tests.installation import Installation
+from tests.support import unfinished_work
+from tests.support.chat_server import running_chat_server
 from tests.support.corrected_figures import expected_figures
 from tests.support.shared_samples import SAMPLES
 
@@ -77,11 +82,32 @@ def backup_of(release: str) -> str:
     return str(SAMPLES / "releases" / release / "demo.backup")
 
 
+def recovery_code_of(release: str) -> str:
+    with tarfile.open(SAMPLES / "releases" / release / "data.tar.xz") as packed:
+        key = packed.extractfile("data/id_number_key")
+        assert key is not None
+        return key.read().decode().splitlines()[1]
+
+
+def install_libraries(folder: Path) -> str:
+    """Return a Python with the libraries of the release in that folder, and the tests' clock."""
+    python = str(folder / ".venv/bin/python")
+    clock = f"time-machine=={version('time-machine')}"
+    for arguments in (
+        ("venv", "--python", sys.executable, ".venv"),
+        ("pip", "install", "--python", python, "--no-deps", "-r", "requirements/base.txt"),
+        ("pip", "install", "--python", python, clock),
+    ):
+        subprocess.run([sys.executable, "-m", "uv", "-q", *arguments], cwd=folder, check=True)  # noqa: S603
+    return python
+
+
 def install_release(release: str, county: County, folder: Path) -> County:
     """Have that release put its demo into the county's schema, and return its installation."""
-    source = subprocess.check_output(["git", "archive", release, "daibiao"], cwd=PROJECT)  # noqa: S603, S607
+    archive = ["git", "archive", release, "daibiao", "requirements/base.txt"]
+    source = subprocess.check_output(archive, cwd=PROJECT)  # noqa: S603
     subprocess.run(["tar", "x"], input=source, cwd=folder, check=True)  # noqa: S607
-    old = replace(county, program=folder)
+    old = replace(county, program=folder, python=install_libraries(folder))
     old.run("restore", backup_of(release))
     assert_distributed(county)
     return old
@@ -139,6 +165,19 @@ def test_an_upgrade_is_interrupted_and_then_repeated(
     recorded = sql(f"SELECT app, name FROM {county.schema}.django_migrations")  # noqa: S608
     assert len(recorded) == len(set(recorded))
     assert_whole(county, release)
+
+
+@pytest.mark.parametrize("release", [unfinished_work.RELEASE])
+def test_queued_tasks_and_printed_codes_outlast_an_upgrade(
+    release: str, county: County, tmp_path: Path
+) -> None:
+    old = install_release(release, county, tmp_path)
+    old.run("key", "--enter", recovery_code_of(release))  # it seals the model service's key
+    with running_chat_server() as chat:
+        work = unfinished_work.leave_work(old, chat)
+        county.run("init")
+        unfinished_work.assert_work_goes_on(county, work, chat)
+    assert_distributed(county)
 
 
 @pytest.mark.parametrize("release", RELEASES)
