@@ -50,7 +50,7 @@ def correct(town: Township, times: int) -> list[float]:
     clerk, client = an_account(Role.CLERK, town), Client()
     client.force_login(clerk)
     uploads = [
-        lifecycle.Upload(name, path.stat().st_size, lambda path=path: [path.read_bytes()])  # type: ignore[misc]
+        lifecycle.ImportUpload(name, path.stat().st_size, lambda path=path: [path.read_bytes()])  # type: ignore[misc]
         for name, path in FILES
     ]
     job = lifecycle.start(

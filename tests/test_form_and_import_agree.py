@@ -22,7 +22,7 @@ from daibiao.office.entries.form_texts import build_form_texts
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.exports.rows import rows_of
 from daibiao.office.exports.sheet import SheetPart, export, part_of
-from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowState
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.homes.models.standards import HomeStandard, StandardItem
 from tests.support.desk import imported
@@ -79,7 +79,7 @@ def differing_figures(first: dict[str, Any], other: dict[str, Any]) -> dict[str,
     return {code: (value, other[code]) for code, value in first.items() if value != other[code]}
 
 
-def changed(verdict: Verdict) -> dict[str, list[str]]:
+def changed(verdict: ImportVerdict) -> dict[str, list[str]]:
     """Every row that is not as it was, and what is said of it."""
     return {
         f"{file.path}: {state} {row}": [a.problem.message for a in sheet.problems if a.row == row]

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.office.exports.sheet import export
-from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowState
 from daibiao.records.catalogue import REGISTERS
 from tests.support import towns, truth
 from tests.support.towns import Imported
@@ -24,7 +24,7 @@ def exported(here: Township, town: str, folder: Path) -> list[tuple[str, Path]]:
     return files
 
 
-def changed_rows(verdict: Verdict) -> dict[str, list[str]]:
+def changed_rows(verdict: ImportVerdict) -> dict[str, list[str]]:
     """Every row that is not as it was, and what is said of it."""
     return {
         f"{file.path}: {state} {row}": [a.problem.message for a in sheet.problems if a.row == row]

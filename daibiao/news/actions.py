@@ -32,7 +32,7 @@ from daibiao.office.entries.roll import presences
 from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.office.entries.sign_up_chains import ChainMatch, remember_nicknames
 from daibiao.office.entries.sign_ups import record_chain, record_replies
-from daibiao.office.parsing.lookups.homes import Homes
+from daibiao.office.parsing.lookups.homes import HomeLookup
 from daibiao.papers.reports.writing.facts.material import note_of, refuse_private_words
 from daibiao.records.activities.event_types import EVENT_TYPES, REPORT
 from daibiao.records.activities.models.activities import Activity
@@ -128,7 +128,7 @@ def record_event(event: ConfirmedEvent, known: TownLookups, today: date, by: Aut
 
 def home_at(place: str, known: TownLookups) -> Home | None:
     """Return the home that the place names, or that of its village."""
-    homes = Homes(known.homes, known.township.name)
+    homes = HomeLookup(known.homes, known.township.name)
     return homes.as_place(place) or homes.of_village(place)
 
 

@@ -10,7 +10,7 @@ from daibiao.lib.sheets.text_files import read_copied_cells
 from daibiao.office.entries.form_fields import InputType, get_form_fields
 from daibiao.office.importing.detect.columns import find_full_text
 from daibiao.office.importing.detect.scoring.matching import match_as
-from daibiao.office.importing.layouts.tables.headers import Header, is_header, read_header
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_header, read_header
 from daibiao.office.importing.layouts.tables.marked_rows import mark_rows_below
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier
 from daibiao.office.parsing.headings import is_auxiliary_heading
@@ -79,7 +79,7 @@ def remark_field(register: Register) -> str:
     return next((name for name in names if name.endswith("remark")), LEFT_OUT)
 
 
-def _find_header(lines: list[list[str]], schema: RegisterSchema) -> Header | None:
+def _find_header(lines: list[list[str]], schema: RegisterSchema) -> TableHeader | None:
     names = {name for field in schema.fields for name in field.called}
     for at, row in enumerate(lines[: MAX_LINES_ABOVE_HEADER + 1]):
         words = [plain(cell) for cell in row if cell]
@@ -89,7 +89,7 @@ def _find_header(lines: list[list[str]], schema: RegisterSchema) -> Header | Non
     return None
 
 
-def _read_below(header: Header, lines: list[list[str]], register: Register) -> Block:
+def _read_below(header: TableHeader, lines: list[list[str]], register: Register) -> Block:
     rows: list[list[str]] = []
     skipped = [row for row in lines[: header.row] if any(row)]
     classifier = RowClassifier(header)

@@ -9,7 +9,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.file_names import safe_file_name
-from daibiao.office.importing.write.job_files import Reporter
+from daibiao.office.importing.write.job_files import ProgressReporter
 from daibiao.ops import packing
 from daibiao.ops.packing import ArchiveStatus
 from daibiao.papers.binder.assembly import volume_title
@@ -56,7 +56,7 @@ def bind(town: int, year: int, home: int | None, ending: str) -> None:
     if not workdir.is_dir():
         return  # taken back before it began
     with packing.recording_failure(workdir):
-        reporter = Reporter(str(workdir))
+        reporter = ProgressReporter(str(workdir))
 
         def report_progress(done: int, total: int, message: str) -> None:
             reporter.done, reporter.total = done, total

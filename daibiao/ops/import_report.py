@@ -4,9 +4,9 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 
 from daibiao.office.importing.execute.summary import TableSummary
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess
 from daibiao.office.importing.resolve.effect import MAX_LISTED_ADDITIONS
-from daibiao.office.importing.resolve.verdicts import SheetVerdict, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, SheetVerdict
 from daibiao.office.importing.review.questions.grouping import (
     GroupedQuestion,
     GroupedQuestions,
@@ -16,7 +16,7 @@ from daibiao.office.importing.review.questions.question_workbook import with_cho
 from daibiao.office.importing.review.questions.reading_sheet import BLANK
 from daibiao.office.importing.review.questions.trial_run import YearFigures
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 from daibiao.records.catalogue import BY_CODE
 
 MAX_FIGURES = 3
@@ -38,7 +38,7 @@ STATES = {
 }
 
 
-def summary(verdict: Verdict, figures: YearFigures) -> Iterator[str]:
+def summary(verdict: ImportVerdict, figures: YearFigures) -> Iterator[str]:
     """Yield a line for each register, then what to look at, then the open questions."""
     rows = defaultdict[str, Counter[str]](Counter)
     added = defaultdict[str, Counter[str]](Counter)
@@ -74,7 +74,7 @@ def summary(verdict: Verdict, figures: YearFigures) -> Iterator[str]:
     yield from _section(f"待答复的疑问（{len(waiting)}个）", waiting)
 
 
-def details(verdict: Verdict) -> Iterator[str]:
+def details(verdict: ImportVerdict) -> Iterator[str]:
     """Yield how each table was read, and what was settled or noted in it."""
     for place, sheet in _sheets(verdict):
         counts = f"；{_format_counts(sheet.counts)}" if sheet.register else ""
@@ -82,7 +82,7 @@ def details(verdict: Verdict) -> Iterator[str]:
         yield from (f"    {line}" for line in _sheet_details(sheet))
 
 
-def table_lines(verdict: Verdict) -> Iterator[str]:
+def table_lines(verdict: ImportVerdict) -> Iterator[str]:
     """Yield one line for each table that was read."""
     for place, sheet in _sheets(verdict):
         if summary := sheet.summary:
@@ -117,7 +117,7 @@ def _format_reading(summary: TableSummary) -> Iterator[str]:
         yield from (f"表里另有：{line}" for line in summary.below)
 
 
-def _sheets(verdict: Verdict) -> Iterator[tuple[str, SheetVerdict]]:
+def _sheets(verdict: ImportVerdict) -> Iterator[tuple[str, SheetVerdict]]:
     for file in verdict.files:
         yield from ((f"{file.path} · {sheet.sheet}", sheet) for sheet in file.sheets)
     for file in verdict.along:
@@ -220,7 +220,7 @@ def _format_evidence(evidence: str) -> str:
     return f"（依据：{evidence}）" if evidence else ""
 
 
-def _format_settled(guess: Guess) -> str:
+def _format_settled(guess: TableGuess) -> str:
     how = SETTLED_BY[guess.settled_by]
     return f"{guess.sentence}{_format_evidence(guess.evidence)} {how}：{guess.answer}"
 
@@ -228,9 +228,9 @@ def _format_settled(guess: Guess) -> str:
 def _format_question(question: GroupedQuestion) -> str:
     problem, message = question.first.problem, question.message_with_own_heading
     if question.is_open:
-        word = "有错" if problem.kind is Severity.WRONG else "存疑"
+        word = "有错" if problem.kind is ProblemSeverity.WRONG else "存疑"
         message = with_choices(message, problem.choices if problem.key else ())
-    elif problem.kind is Severity.REPAIRED:
+    elif problem.kind is ProblemSeverity.REPAIRED:
         word = "请核对" if problem.code == TOTAL_DIFFERS else "提示"
     else:
         word = "已定"

@@ -23,7 +23,12 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import atomic_file, write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.write import job_files
-from daibiao.office.importing.write.job_files import Interrupted, Progress, Reporter, Stopped
+from daibiao.office.importing.write.job_files import (
+    JobInterrupted,
+    JobProgress,
+    JobStopped,
+    ProgressReporter,
+)
 from daibiao.ops.archive import write_archive
 from daibiao.records.catalogue import REGISTERS
 
@@ -40,7 +45,7 @@ FAILURE_MESSAGE = "没有装成，请看看磁盘还有没有空间，再装一�
 class ArchiveStatus:
     """An archive's state; `made_at` is None until it is ready, and `name` then its file's."""
 
-    progress: Progress
+    progress: JobProgress
     made_at: datetime | None = None
     size: int = 0
     failed: str = ""
@@ -71,12 +76,12 @@ def read_status(workdir: Path, result: str) -> ArchiveStatus | None:
     if not (workdir / BEGUN).is_file():
         return None
     if (failed := workdir / FAILED).is_file():
-        return ArchiveStatus(Progress(), failed=failed.read_text(encoding="utf-8"))
+        return ArchiveStatus(JobProgress(), failed=failed.read_text(encoding="utf-8"))
     if (file := workdir / result).is_file():
         status = file.stat()
         made = timezone.localtime(datetime.fromtimestamp(status.st_mtime, UTC))
         name = (workdir / BEGUN).read_text(encoding="utf-8")
-        return ArchiveStatus(Progress(), made, status.st_size, name=name)
+        return ArchiveStatus(JobProgress(), made, status.st_size, name=name)
     silent = min(
         job_files.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime
     )
@@ -103,9 +108,9 @@ def recording_failure(workdir: Path) -> Iterator[None]:
     """Clear a stopped job away, and leave the page a message about a failed one."""
     try:
         yield
-    except Stopped:
+    except JobStopped:
         job_files.remove(str(workdir))
-    except Interrupted:
+    except JobInterrupted:
         raise
     except Refused as error:
         write_atomically(workdir / FAILED, str(error).encode())
@@ -177,7 +182,7 @@ def pack(
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:
     """Raises Stopped, Interrupted."""
     workdir = folder(township, by)
-    reporter = Reporter(str(workdir))
+    reporter = ProgressReporter(str(workdir))
     reporter.total = _estimate_file_count(township, years, with_files=with_files)
 
     def report_progress(file: str) -> None:

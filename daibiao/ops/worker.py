@@ -20,7 +20,7 @@ from django_tasks_db.utils import is_locked_database_exception
 
 from daibiao.office.importing.jobs.crash_recovery import resume
 from daibiao.office.importing.models.jobs import OPEN, ImportJob
-from daibiao.office.importing.write.job_files import Ending
+from daibiao.office.importing.write.job_files import ShutdownFlag
 from daibiao.ops.idle import activity
 from daibiao.ops.locks import exclusive
 from daibiao.ops.model_proofreading import poll_queue
@@ -42,7 +42,7 @@ class QuietWorker(Worker):
     def shutdown(self, signum: int, frame: FrameType | None) -> None:
         del signum, frame
         self.running = False
-        Ending.now = True
+        ShutdownFlag.now = True
         if not self.running_task:
             raise SystemExit(0)
 

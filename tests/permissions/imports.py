@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from daibiao.core.people.queries import author_of
-from daibiao.office.importing.jobs.lifecycle import Upload, start, write
+from daibiao.office.importing.jobs.lifecycle import ImportUpload, start, write
 from daibiao.office.importing.models import ImportJob
 from tests.permissions.access import Example, Who
 from tests.support.desk import OPINIONS
@@ -13,7 +13,7 @@ from tests.support.office import WRITERS, TwoTowns
 def an_import(office: TwoTowns) -> ImportJob:
     """One book, looked at and not written yet; the same one whenever it is asked for."""
     content = f"{','.join(OPINIONS)}\n2025.3.4,,孙一,柳湾村,路灯不亮,镇级交办,正在办理,\n".encode()
-    upload = Upload("意见.csv", len(content), lambda: [content])
+    upload = ImportUpload("意见.csv", len(content), lambda: [content])
     by = author_of(office.user("clerk"))
     return start(township=office.town, year=2025, uploads=[upload], ticket="example", by=by)
 

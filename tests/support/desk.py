@@ -9,7 +9,7 @@ from daibiao.core.places.models import Home, Township, Village
 from daibiao.core.registers.author import Author
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.office.importing.actions import ImportRequest, confirm, preview
-from daibiao.office.importing.resolve.verdicts import RowProblem, SheetVerdict, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowProblem, SheetVerdict
 
 BY = Author.operator()
 DEPUTIES = (
@@ -55,21 +55,21 @@ def import_request(here: Township, *files: Path, accept: bool = False) -> Import
     )
 
 
-def imported(here: Township, *files: Path, accept: bool = False) -> Verdict:
+def imported(here: Township, *files: Path, accept: bool = False) -> ImportVerdict:
     return confirm(wish=import_request(here, *files, accept=accept), by=BY)
 
 
-def previewed(here: Township, *files: Path) -> Verdict:
+def previewed(here: Township, *files: Path) -> ImportVerdict:
     return preview(wish=import_request(here, *files))
 
 
-def only_sheet(verdict: Verdict) -> SheetVerdict:
+def only_sheet(verdict: ImportVerdict) -> SheetVerdict:
     return verdict.files[0].sheets[0]
 
 
-def problems(verdict: Verdict) -> list[RowProblem]:
+def problems(verdict: ImportVerdict) -> list[RowProblem]:
     return [asked for file in verdict.files for sheet in file.sheets for asked in sheet.problems]
 
 
-def codes(verdict: Verdict) -> list[str]:
+def codes(verdict: ImportVerdict) -> list[str]:
     return [asked.problem.code for asked in problems(verdict)]

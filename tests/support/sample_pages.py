@@ -8,17 +8,17 @@ from typing import Any
 from daibiao.lib.sheets import read
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.importing.tests.samples import town
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 from tests.support.single_sheets import sheet_pages
 
 
 @cache
-def pages_of(folder: Path) -> list[tuple[str, dict[str, Any], list[Page]]]:
+def pages_of(folder: Path) -> list[tuple[str, dict[str, Any], list[ImportPage]]]:
     """Return each sheet's file, truth and pages; a town is read once."""
     return list(_pages_of(folder))
 
 
-def _pages_of(folder: Path) -> Iterator[tuple[str, dict[str, Any], list[Page]]]:
+def _pages_of(folder: Path) -> Iterator[tuple[str, dict[str, Any], list[ImportPage]]]:
     book, manifest = town(folder)
     for file in manifest["files"]:
         workbook = read(folder / "registers" / file["file"])

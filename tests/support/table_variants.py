@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 
 Rows = list[list[Any]]
 GROUPS = ("基本情况", "有关情况", "登记内容", "具体情况", "主要信息", "台账内容", "其他情况")
@@ -57,7 +57,7 @@ class Table:
     """A sheet's rows; `data` are the indexes of its records, `kinds` the types of its columns."""
 
     rows: Rows
-    header: Header
+    header: TableHeader
     data: tuple[int, ...]
     kinds: dict[int, Kind]
 

@@ -17,11 +17,11 @@ from daibiao.office.importing.actions import ImportRequest, confirm, preview
 from daibiao.office.importing.merge.questions import EARLIER_LINE
 from daibiao.office.importing.resolve.decisions import all_rows_place
 from daibiao.office.importing.resolve.question_keys import question_of
-from daibiao.office.importing.resolve.verdicts import RowState, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowState
 from daibiao.office.importing.review.questions.grouping import group_questions
 from daibiao.office.importing.write.import_run import walk
 from daibiao.office.parsing.flaws import HIDDEN_ROW, HIDDEN_ROW_QUESTION
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from tests.support import truth
 
 Place = tuple[str, str, int]
@@ -42,7 +42,7 @@ GUESSES = (
     HIDDEN_ROW,
 )
 # The sample towns' hidden rows were left behind by a filter.
-_HIDDEN = Problem(Severity.DOUBTFUL, HIDDEN_ROW, HIDDEN_ROW_QUESTION)
+_HIDDEN = LineProblem(ProblemSeverity.DOUBTFUL, HIDDEN_ROW, HIDDEN_ROW_QUESTION)
 HIDDEN_ROWS_COUNT = {all_rows_place(question_of("", _HIDDEN)): "有效"}
 # Two lines of jiyuan's roster give one deputy as 无党派 and as 群众.
 RECORDED_ANSWERS = {"jiyuan": ("lines_differ",)}
@@ -53,7 +53,7 @@ class Imported:
     """A town after the first import of all its files, and how many rows that wrote."""
 
     town: str
-    verdict: Verdict
+    verdict: ImportVerdict
     written: Counter[str]
 
     @property
@@ -85,14 +85,14 @@ def files_of(town: str) -> list[tuple[str, Path]]:
 
 def imported(
     here: Township, town: str, files: Iterable[tuple[str, Path]], *, accept: bool = True
-) -> Verdict:
+) -> ImportVerdict:
     """Import as the README does, with the answers that are recorded for the town."""
     request = ImportRequest(township=here, year=year_of(town), files=list(files), accept=accept)
     request = replace(request, answers=HIDDEN_ROWS_COUNT if accept else {})
     return confirm_agreeing(request, RECORDED_ANSWERS.get(town, ()) if accept else ())
 
 
-def confirm_agreeing(request: ImportRequest, codes: Collection[str]) -> Verdict:
+def confirm_agreeing(request: ImportRequest, codes: Collection[str]) -> ImportVerdict:
     """Import as a clerk who agrees with what is asked under these codes."""
     if codes:
         asked = group_questions(preview(wish=request))
@@ -105,7 +105,7 @@ def confirm_agreeing(request: ImportRequest, codes: Collection[str]) -> Verdict:
     return confirm(wish=request, by=Author.operator())
 
 
-def _agreement(problem: Problem) -> str:
+def _agreement(problem: LineProblem) -> str:
     if EARLIER_LINE in problem.choices:
         return EARLIER_LINE
     is_choice = problem.key or problem.code in ("same_name_deputies", "village_ambiguous")
@@ -132,7 +132,7 @@ def places(entry: dict[str, Any]) -> list[Place]:
     return [(file, sheet, row) for row in (rows if isinstance(rows, list) else [rows])]
 
 
-def problems_by_place(verdict: Verdict, kind: Severity) -> dict[Place, list[str]]:
+def problems_by_place(verdict: ImportVerdict, kind: ProblemSeverity) -> dict[Place, list[str]]:
     """The codes of all problems of one kind, by place."""
     codes: dict[Place, list[str]] = defaultdict(list)
     for file in verdict.files:
@@ -143,7 +143,7 @@ def problems_by_place(verdict: Verdict, kind: Severity) -> dict[Place, list[str]
     return codes
 
 
-def states(verdict: Verdict) -> dict[Place, RowState]:
+def states(verdict: ImportVerdict) -> dict[Place, RowState]:
     return {
         (file.path, sheet.sheet, row): state
         for file in verdict.files

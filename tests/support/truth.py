@@ -13,7 +13,7 @@ import pytest
 from daibiao.core.places.models import County, ReportYear, Township, Village
 from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.dates import PartialDate
-from daibiao.office.parsing.lines import Line, Name, Standing
+from daibiao.office.parsing.lines import ImportLine, LineStanding, Name
 from daibiao.office.parsing.origins import WHOLE_CELL, LineValues
 from daibiao.records.homes.models.standards import Evidence, HomeStandard, StandardItem
 from tests.support.direct_load import ParsedTable
@@ -59,10 +59,10 @@ LEVELS = ("township", "county", "city")
 FLAGS = {"yes": True, "no": False}
 CODE_ALIASES = {"landtaking": "land_taking", "refused": "petition"}
 STANDINGS = {
-    "void": Standing.VOID,
-    "cancelled": Standing.CANCELLED,
-    "planned": Standing.PLANNED,
-    "postponed": Standing.POSTPONED,
+    "void": LineStanding.VOID,
+    "cancelled": LineStanding.CANCELLED,
+    "planned": LineStanding.PLANNED,
+    "postponed": LineStanding.POSTPONED,
 }
 
 
@@ -104,14 +104,14 @@ def piles(town: str) -> list[ParsedTable]:
     ]
 
 
-def _lines(town: str, sheet: dict[str, Any]) -> Iterator[Line]:
+def _lines(town: str, sheet: dict[str, Any]) -> Iterator[ImportLine]:
     register = sheet["register"]
     refused = {x["row"] for x in listed(town, "reject")}
     for row, ids, written in sheet["rows"]:
         if refused & set(ids):
             continue
         for values, facts in _split(town, register, ids, written):
-            line = Line(
+            line = ImportLine(
                 register,
                 row if isinstance(row, int) else row[0],
                 LineValues(values, WHOLE_CELL),
@@ -222,11 +222,11 @@ def figure(town: str, code: str) -> dict[str, Any]:
     return next(figure for figure in figures if figure["code"] == code)
 
 
-def _standing(town: str, ids: list[str]) -> Standing:
+def _standing(town: str, ids: list[str]) -> LineStanding:
     for entry in listed(town, "not_counted"):
         if entry["row"] in ids and entry["reason"] in STANDINGS:
             return STANDINGS[entry["reason"]]
-    return Standing.CONFIRMED
+    return LineStanding.CONFIRMED
 
 
 def _facts(town: str, register: str, ids: list[str]) -> dict[str, Any]:

@@ -49,7 +49,7 @@ def measure(town: str, *, show: bool) -> None:
     states = towns.states(verdict)
     asked = {
         place
-        for place in towns.problems_by_place(verdict, towns.Severity.DOUBTFUL)
+        for place in towns.problems_by_place(verdict, towns.ProblemSeverity.DOUBTFUL)
         if place not in wanted
     }
     questions = _questions(verdict)

@@ -24,7 +24,7 @@ from urllib.parse import urlencode
 if TYPE_CHECKING:
     from daibiao.core.places.models import Township
     from daibiao.office.importing.actions import ImportRequest
-    from daibiao.office.importing.resolve.verdicts import Verdict
+    from daibiao.office.importing.resolve.verdicts import ImportVerdict
 
 
 def main() -> None:
@@ -75,7 +75,7 @@ def year_of(here: Township) -> int:
     return ReportYear.objects.filter(township=here).earliest("pk").year
 
 
-def imported(here: Township, file: Path, case: dict[str, Any] | None = None) -> Verdict:
+def imported(here: Township, file: Path, case: dict[str, Any] | None = None) -> ImportVerdict:
     from daibiao.core.registers.author import Author  # noqa: PLC0415
     from daibiao.office.importing.actions import ImportRequest, confirm  # noqa: PLC0415
 
@@ -89,14 +89,14 @@ def answered(wish: ImportRequest, case: dict[str, Any]) -> ImportRequest:
     from daibiao.office.importing.resolve.decisions import all_rows_place  # noqa: PLC0415
     from daibiao.office.importing.review.editor.corrections import with_corrections  # noqa: PLC0415
     from daibiao.office.importing.review.questions.grouping import group_questions  # noqa: PLC0415
-    from daibiao.office.importing.review.questions.reading_sheet import Correction  # noqa: PLC0415
+    from daibiao.office.importing.review.questions.reading_sheet import ReadingCorrection  # noqa: PLC0415
 
     if presses := case.get("grid"):
         wish = corrected_on_grid(wish, presses)
     if lines := case.get("reading"):
         file = preview(wish=wish).files[0]
         place = (file.path, file.sheets[0].sheet, "1")
-        corrections = [Correction(*place, *line[:3], "", *line[3:]) for line in lines]
+        corrections = [ReadingCorrection(*place, *line[:3], "", *line[3:]) for line in lines]
         wish = with_corrections(wish, corrections)
     unused = dict(case.get("answers", {}))
     while unused:  # an answer may release rows that have questions of their own
@@ -116,10 +116,10 @@ def corrected_on_grid(wish: ImportRequest, presses: list[dict[str, Any]]) -> Imp
     from django.http import QueryDict  # noqa: PLC0415
 
     from daibiao.office.importing.tests.clerk import edited_plans  # noqa: PLC0415
-    from daibiao.web.desk.imports.plan_forms import FORMS, ConstantForm, StepForm, UsesForm  # noqa: PLC0415
+    from daibiao.web.desk.imports.plan_forms import FORMS, ConstantForm, ReshapingStepForm, UsesForm  # noqa: PLC0415
 
     # The page sends these three as parts of one form.
-    by_name = FORMS | {"columns": UsesForm, "constant": ConstantForm, "add_step": StepForm}
+    by_name = FORMS | {"columns": UsesForm, "constant": ConstantForm, "add_step": ReshapingStepForm}
     forms = [by_name[press["do"]](QueryDict(urlencode(press, doseq=True))) for press in presses]
     if errors := [form.errors for form in forms if not form.is_valid()]:
         raise ValueError(errors)
@@ -157,7 +157,7 @@ def plain(value: Any) -> Any:
     return float(value) if isinstance(value, Decimal) else value
 
 
-def tell(verdict: Verdict) -> None:
+def tell(verdict: ImportVerdict) -> None:
     print()
     for file in verdict.files:
         for sheet in file.sheets:

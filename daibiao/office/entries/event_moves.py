@@ -37,7 +37,7 @@ from daibiao.office.entries.row_moves import (
     resume_former_row,
 )
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.office.parsing.lookups.homes import Homes
+from daibiao.office.parsing.lookups.homes import HomeLookup
 from daibiao.records.activities.models import Activity
 from daibiao.records.activities.models.activities import REGISTER as ACTIVITIES
 from daibiao.records.activities.models.activities import ActivityKind
@@ -182,7 +182,7 @@ def _move_hours_and_home(row: Any, reception: Reception | None) -> None:
     if isinstance(row, Reception):
         row.hours, event.hours = event.hours, ""
         if event.place and not event.home:
-            homes = Homes(known.homes, known.township.name)
+            homes = HomeLookup(known.homes, known.township.name)
             event.home = homes.as_place(event.place) or homes.of_village(event.place)
     elif reception:  # its home was stated, whatever the place is called
         event.hours = event.hours or reception.hours

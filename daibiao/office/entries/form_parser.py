@@ -36,9 +36,15 @@ from daibiao.office.entries.register_row import RegisterRow
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.date_cells import DateCellReader
 from daibiao.office.parsing.flaws import ACCEPTED_FLAW_NOTICES, MESSAGES
-from daibiao.office.parsing.lines import Line, Name
+from daibiao.office.parsing.lines import ImportLine, Name
 from daibiao.office.parsing.origins import FROM_ANSWER, LineValues
-from daibiao.office.parsing.schemas import UNSURE, Field, Prose, register_schema, unsure_words
+from daibiao.office.parsing.schemas import (
+    UNSURE,
+    ImportField,
+    ProseKind,
+    register_schema,
+    unsure_words,
+)
 from daibiao.office.parsing.values import as_text, first_of
 from daibiao.office.parsing.words import plain_cell
 from daibiao.office.parsing.years import YearGuide
@@ -170,11 +176,13 @@ def _parse_cell(reading: ParseContext, form_field: FormField, text: str) -> Any:
     return cell.value
 
 
-def _schema_field(slug: str, form_field: FormField) -> Field:
+def _schema_field(slug: str, form_field: FormField) -> ImportField:
     field = register_schema(BY_SLUG[slug].code).field(form_field.name)
     if field is not None:
         return field
-    return Field(form_field.name, form_field.column.heading, form_field.column.kind, frozenset())
+    return ImportField(
+        form_field.name, form_field.column.heading, form_field.column.kind, frozenset()
+    )
 
 
 def _suggest_label(form_field: FormField, value: Any) -> tuple[str, ...]:
@@ -188,7 +196,7 @@ def _parse_text(reading: ParseContext, form_field: FormField, text: str) -> Any:
     if form_field.column.kind is Kind.PERSON:
         name = read_name(text)
         return name.text if name else None
-    if _schema_field(reading.slug, form_field).prose is not Prose.NO:
+    if _schema_field(reading.slug, form_field).prose is not ProseKind.NO:
         return as_written(text)
     return "\n".join(tidy(part) for part in text.splitlines()).strip()
 
@@ -337,7 +345,7 @@ def _parse_date_cell(
     if written.days and written.days[0].month and not (written.days[0].year or written.impossible):
         # without the other dates, from which the cell reader would guess a year of its own
         year, others = infer_year(text, written.days[0], context), {}
-    line = Line(kind.code, 1, LineValues(others, FROM_ANSWER), {})
+    line = ImportLine(kind.code, 1, LineValues(others, FROM_ANSWER), {})
     days = DateCellReader(kind.day, YearGuide.of(year, []))
     flaw = days.read(line, _schema_field(reading.slug, form_field), expanded, {})
     value = line.values.get(form_field.name)

@@ -32,7 +32,7 @@ from daibiao.office.entries.row_moves import (
     resume_former_row,
 )
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.office.parsing.lookups.homes import Homes
+from daibiao.office.parsing.lookups.homes import HomeLookup
 from daibiao.records.activities.models import Activity
 from daibiao.records.activities.models.activities import REGISTER as ACTIVITIES
 from daibiao.records.activities.models.activities import ActivityKind
@@ -139,7 +139,7 @@ def find_unlisted() -> QuerySet[Event]:
 
 def home_at_place(place: str, known: TownLookups) -> Home | None:
     """Return the home that the place names; a village's name does not name its home."""
-    return Homes(known.homes, known.township.name).as_place(place) if place else None
+    return HomeLookup(known.homes, known.township.name).as_place(place) if place else None
 
 
 # Creating the other row, and its numbers.

@@ -18,11 +18,11 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.names import Name
 from daibiao.office.parsing.lookups.events import EventLookup
 from daibiao.office.parsing.lookups.groups import find_group
-from daibiao.office.parsing.lookups.homes import Homes
-from daibiao.office.parsing.lookups.people import People, PersonHints
+from daibiao.office.parsing.lookups.homes import HomeLookup
+from daibiao.office.parsing.lookups.people import DeputyLookup, PersonHints
 from daibiao.office.parsing.lookups.spelling import SimilarNames, is_abbreviation, plain
-from daibiao.office.parsing.lookups.units import Units
-from daibiao.office.parsing.lookups.villages import Villages
+from daibiao.office.parsing.lookups.units import UnitLookup
+from daibiao.office.parsing.lookups.villages import VillageLookup
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.events.models import Event
 from daibiao.records.households.models import Household
@@ -65,7 +65,7 @@ class TownLookups:
         self.township = township
         self.year = year
         self.confirms_every_new_unit = confirms_every_new_unit
-        self._new_units = Units(town=township.name)
+        self._new_units = UnitLookup(town=township.name)
         self._other_spellings: dict[str, str] = {}  # by the name of a new unit
         self.picked_household: Household | None = None  # tells namesakes of one village apart
 
@@ -181,7 +181,7 @@ class TownLookups:
         )
 
     def _suggest_persons(self, name: Name) -> list[str]:
-        match = People(self.persons).find(name.text, PersonHints())
+        match = DeputyLookup(self.persons).find(name.text, PersonHints())
         persons = [match.person] if match.person else list(match.several)
         near = SimilarNames(person.name for person in self.persons).to(name.text)
         persons += [person for person in self.persons if person.name in near]
@@ -189,7 +189,7 @@ class TownLookups:
 
     def village(self, text: str) -> Village:
         """Return the village, which its committee or a group may also name. Raises UnknownName."""
-        match = Villages(self.villages, self.township.name).find(text)
+        match = VillageLookup(self.villages, self.township.name).find(text)
         if match.village is not None and not match.repaired:
             return match.village
         near = [match.village] if match.village else match.several
@@ -200,16 +200,16 @@ class TownLookups:
     def home(self, text: str) -> Home:
         """Return the home by its full name or its distinctive part. Raises UnknownName."""
         exact = [home for home in self.homes if home.name == text]
-        match = exact[0] if exact else Homes(self.homes, self.township.name).named(text)
+        match = exact[0] if exact else HomeLookup(self.homes, self.township.name).named(text)
         if match is not None:
             return match
-        near = Homes(self.homes, self.township.name).find(text)
+        near = HomeLookup(self.homes, self.township.name).find(text)
         message = f"没有登记过“{text}”这个代表之家"
         raise UnknownName(message, [near.name] if near else _overlapping_names(text, self.homes))
 
     def unit(self, text: str) -> HandlingUnit:
         """Return the named unit, or an unsaved new one; see `ask_about_unit`."""
-        match = Units(self.units, self.township.name).find(text)
+        match = UnitLookup(self.units, self.township.name).find(text)
         if match is None and self._new_units.find(text) is None:
             self._new_units.add(HandlingUnit(name=text))
         # One form may name a new unit twice, as 水利站 and as 镇水利站.

@@ -26,7 +26,7 @@ from daibiao.office.entries.form_parser import FieldError, ParsedForm
 from daibiao.office.entries.general_register import event_kind_of, home_at_place
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.register_row import RegisterRow, build_unsaved_row
-from daibiao.office.parsing.lookups.people import People
+from daibiao.office.parsing.lookups.people import DeputyLookup
 from daibiao.office.parsing.values import as_month_only, as_text, converter, last_of
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Suggestion
@@ -253,7 +253,7 @@ def _reuse_person(entry: RegisterRow, typed: ParsedForm, known: TownLookups) -> 
         for n, v in typed.values.items()
         if n.startswith(PERSON_PREFIX)
     }
-    person = People(known.persons).same(
+    person = DeputyLookup(known.persons).same(
         details.get("name") or "",
         details.get("village"),
         details.get("phone") or "",

@@ -10,7 +10,7 @@ from django.db import IntegrityError, transaction
 from daibiao.core.audit.queries import newest_entry
 from daibiao.core.registers.author import Author
 from daibiao.lib.gc_tuning import reduced_gc
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.questions.trial_run import (
     YearFigures,
     count_year_after,
@@ -34,25 +34,25 @@ MAX_UNLOCKED_ATTEMPTS = 2  # after that the import is evaluated under the write 
 
 
 @reduced_gc()
-def preview(*, wish: ImportRequest) -> Verdict:
+def preview(*, wish: ImportRequest) -> ImportVerdict:
     """Return what an import would do, without writing. Raises UnreadableFile."""
     with TemporaryDirectory(prefix="daibiao-") as folder:
         return preview_import(replace(wish, files=expand_archives(wish.files, Path(folder))))
 
 
 @reduced_gc()
-def preview_with_figures(*, wish: ImportRequest) -> tuple[Verdict, YearFigures]:
+def preview_with_figures(*, wish: ImportRequest) -> tuple[ImportVerdict, YearFigures]:
     """Return what an import would do, and the year's figures after it. Raises UnreadableFile."""
     with TemporaryDirectory(prefix="daibiao-") as folder:
-        judged = evaluate_import(wish, expand_archives(wish.files, Path(folder)))
-        return judged.verdict, count_year_after(judged)
+        evaluated = evaluate_import(wish, expand_archives(wish.files, Path(folder)))
+        return evaluated.verdict, count_year_after(evaluated)
 
 
 @reduced_gc()
-def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None) -> Verdict:
+def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None) -> ImportVerdict:
     """Write what is new or changed, all or nothing; ``also`` is done in the same transaction.
 
-    Everything is read and judged before the database is asked for its lock: others go on working.
+    Everything is read and evaluated before the lock is taken, so that others go on working.
     Raises UnreadableFile, NotAllowed.
     """
     by.must_write(wish.township.pk)
@@ -63,13 +63,13 @@ def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None
 
 def _confirm(
     request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: OnWritten
-) -> Verdict:
+) -> ImportVerdict:
     for _ in range(MAX_UNLOCKED_ATTEMPTS):
-        judged = evaluate_import(request, files)
-        if is_first_roster(judged.context, request.year):
+        evaluated = evaluate_import(request, files)
+        if is_first_roster(evaluated.context, request.year):
             return _write_with_first_roster(request, files, by, also)
         try:
-            return _write(judged, request, by, also)
+            return _write(evaluated, request, by, also)
         except ConcurrentWrite:
             continue
     with transaction.atomic():  # concurrent writes keep winning, so block them
@@ -78,7 +78,7 @@ def _confirm(
 
 def _write_with_first_roster(
     request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: OnWritten
-) -> Verdict:
+) -> ImportVerdict:
     """Write the first roster and rewrite the imports that preceded it."""
     file_names = {name for name, _ in files}
     with transaction.atomic(), TemporaryDirectory(prefix="daibiao-") as folder:
@@ -89,18 +89,20 @@ def _write_with_first_roster(
         return write_batch(evaluate_import(request, [*files, *earlier.files]), request, by, also)
 
 
-def _write(judged: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten) -> Verdict:
+def _write(
+    evaluated: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
+) -> ImportVerdict:
     """Raises ConcurrentWrite; then nothing is written."""
 
-    def write() -> Verdict:
-        check_no_conflict(judged.prepared, request.township, judged.since)
-        with watching_earlier_years(judged):
-            return write_batch(judged, request, by, also)
+    def write() -> ImportVerdict:
+        check_no_conflict(evaluated.prepared, request.township, evaluated.since)
+        with watching_earlier_years(evaluated):
+            return write_batch(evaluated, request, by, also)
 
     try:
         return run_with_lock_retry(write)
     except (ValidationError, IntegrityError) as error:
         # a person or a home that the lines name may have been removed meanwhile
-        if newest_entry() > judged.since:
+        if newest_entry() > evaluated.since:
             raise ConcurrentWrite from error
         raise

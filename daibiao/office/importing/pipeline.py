@@ -18,7 +18,7 @@ from daibiao.office.importing.execute.rewrites import (
     expand_legends,
     prepare_sheet,
 )
-from daibiao.office.importing.execute.table_shape import Shaped, shape
+from daibiao.office.importing.execute.table_shape import ShapedTable, shape
 from daibiao.office.importing.execute.tables import execute, unread_page
 from daibiao.office.importing.layouts.tables.repeated_forms import (
     find_form_labels,
@@ -26,8 +26,8 @@ from daibiao.office.importing.layouts.tables.repeated_forms import (
 )
 from daibiao.office.importing.layouts.tables.same_headings import collect_sibling_rows
 from daibiao.office.importing.plan.model import PlanError, SheetPlan, TablePlan
-from daibiao.office.importing.plan.reuse import Fit, PlanLibrary, Reused, take_fingerprint
-from daibiao.office.parsing.lines import Page, UnreadColumn, WorkbookContext
+from daibiao.office.importing.plan.reuse import PlanFit, PlanLibrary, ReusedPlan, take_fingerprint
+from daibiao.office.parsing.lines import ImportPage, UnreadColumn, WorkbookContext
 from daibiao.office.parsing.subjects import registers_named_by
 
 log = logging.getLogger(__name__)
@@ -52,11 +52,11 @@ class SheetReading:
     plan: SheetPlan
     is_own: bool = True
     is_revised: bool = False
-    pages: list[list[Page]] = field(default_factory=list)
+    pages: list[list[ImportPage]] = field(default_factory=list)
     read_by: dict[int, TablePlan] = field(default_factory=dict)
-    _shapes: dict[int, Shaped] = field(default_factory=dict)
+    _shapes: dict[int, ShapedTable] = field(default_factory=dict)
 
-    def shaped(self, at: int) -> Shaped | None:
+    def shaped(self, at: int) -> ShapedTable | None:
         """Return a table as its plan reshapes it; None if it is not read by its columns."""
         plan = self.plan.tables[at]
         is_read = plan.status == "read" and any(page.register for page in self.pages[at])
@@ -93,9 +93,9 @@ def read_workbook(  # noqa: PLR0913 - the last four are optional
         original, sheet, plan, found = workbook.sheets[at], sheets[at], plans[at], reused[at]
         own = replace(workbook_context, others=others.get(sheet.name, {}))
         source = prepare_sheet(sheet, plan, own, sheet.name if workbook.named else "")
-        is_revised = found is not None and found.given and found.fit is Fit.EXACT
+        is_revised = found is not None and found.given and found.fit is PlanFit.EXACT
         reading = SheetReading(
-            original, source, plan, not found or found.fit >= Fit.ROWS, is_revised
+            original, source, plan, not found or found.fit >= PlanFit.ROWS, is_revised
         )
         try:
             if not found and is_table_of_contents(sheet, sheets):
@@ -122,7 +122,7 @@ def _find_papers(sheets: list[Sheet]) -> dict[str, frozenset[tuple[int, int]]]:
     return find_form_labels(sheets) | down
 
 
-def _start_plan(sheet: Sheet, found: Reused | None, file: str, digest: str) -> SheetPlan:
+def _start_plan(sheet: Sheet, found: ReusedPlan | None, file: str, digest: str) -> SheetPlan:
     plan = found.plan if found else SheetPlan("")
     return replace(plan, sheet=sheet.name, file=file, digest=digest, rewrites=[])
 
@@ -138,13 +138,13 @@ def _or_continued(
 
 
 def _plan_tables(
-    source: PreparedSheet, reused: Reused | None, detector: Detector
+    source: PreparedSheet, reused: ReusedPlan | None, detector: Detector
 ) -> list[TablePlan]:
     """Return the reused tables, and detected ones for the rest of the sheet."""
-    if reused and reused.fit is Fit.EXACT and reused.plan.tables:
+    if reused and reused.fit is PlanFit.EXACT and reused.plan.tables:
         return reused.plan.tables
     detected, saved = detector(source), reused.plan.tables if reused else []
-    if reused and reused.fit < Fit.ROWS:
+    if reused and reused.fit < PlanFit.ROWS:
         saved = [
             t
             for t in saved
@@ -163,11 +163,13 @@ def _overlap(one: TablePlan, other: TablePlan) -> bool:
     return one.covers(other.first_row) or other.covers(one.first_row)
 
 
-def _may_replace(saved: TablePlan, detected: TablePlan, source: PreparedSheet, fit: Fit) -> bool:
+def _may_replace(
+    saved: TablePlan, detected: TablePlan, source: PreparedSheet, fit: PlanFit
+) -> bool:
     """Return whether a plan made for other rows applies. Two registers may share a header."""
     if detected.status == "skip" or source.foreign:
         return False
-    if fit is Fit.TITLE or detected.register in (None, saved.register):
+    if fit is PlanFit.TITLE or detected.register in (None, saved.register):
         return True
     title = take_fingerprint(detected, source.sheet).title
     return registers_named_by(title) == registers_named_by(saved.fingerprint.title) and bool(
@@ -175,7 +177,7 @@ def _may_replace(saved: TablePlan, detected: TablePlan, source: PreparedSheet, f
     )
 
 
-def _execute(reading: SheetReading, at: int) -> list[Page]:
+def _execute(reading: SheetReading, at: int) -> list[ImportPage]:
     source, plan = reading.source, reading.plan.tables[at]
     plan.fingerprint = take_fingerprint(plan, reading.original)
     try:
@@ -221,7 +223,7 @@ def _cells_outside(reading: SheetReading) -> Iterator[int]:
         yield len(rest) - rest.count("") - rest.count(None)
 
 
-def pages(workbook: Workbook, workbook_context: WorkbookContext) -> Iterator[Page]:
+def pages(workbook: Workbook, workbook_context: WorkbookContext) -> Iterator[ImportPage]:
     """Yield every page of a workbook as detection alone reads it."""
     for reading in read_workbook(workbook, workbook_context, PlanLibrary()):
         for table_pages in reading.pages:

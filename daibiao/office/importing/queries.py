@@ -24,7 +24,7 @@ def find_source_lines(rows: Iterable[tuple[str, int]]) -> list[ImportedRow]:
 
 
 @dataclass(frozen=True)
-class Left:
+class UnwrittenWork:
     """The unwritten rows and sheets of one township and year."""
 
     year: int
@@ -63,9 +63,9 @@ class Left:
         return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
 
 
-def left_in(township: Township, year: int) -> Left:
+def left_in(township: Township, year: int) -> UnwrittenWork:
     open_workbooks = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
-    return Left(year, list(open_workbooks.select_related("batch")))
+    return UnwrittenWork(year, list(open_workbooks.select_related("batch")))
 
 
 @dataclass(frozen=True)
@@ -100,7 +100,7 @@ def waiting_rows_by_town(
     return by_town
 
 
-def left_by_year(township: Township) -> list[Left]:
+def left_by_year(township: Township) -> list[UnwrittenWork]:
     """What is open of each year, the newest first."""
     by_year: dict[int, list[LeftBook]] = {}
     open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
@@ -108,4 +108,4 @@ def left_by_year(township: Township) -> list[Left]:
     )
     for workbook in open_workbooks.order_by("-batch__year", "pk"):
         by_year.setdefault(workbook.batch.year, []).append(workbook)
-    return [Left(year, workbooks) for year, workbooks in by_year.items()]
+    return [UnwrittenWork(year, workbooks) for year, workbooks in by_year.items()]

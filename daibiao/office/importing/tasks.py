@@ -25,14 +25,19 @@ from daibiao.office.importing.models.jobs import (
 )
 from daibiao.office.importing.plan.files import dump_plans, load_plans
 from daibiao.office.importing.resolve.page_state import PageState
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.editor.related_files import files_to_preview
-from daibiao.office.importing.review.questions.preview_store import Recorder
+from daibiao.office.importing.review.questions.preview_store import PreviewRecorder
 from daibiao.office.importing.review.questions.trial_run import previewed_values, record_figures
 from daibiao.office.importing.write import job_files
 from daibiao.office.importing.write.commit import summarise_batch
 from daibiao.office.importing.write.evaluation import evaluate_import
-from daibiao.office.importing.write.job_files import Correction, Interrupted, Reporter, Stopped
+from daibiao.office.importing.write.job_files import (
+    CorrectedFile,
+    JobInterrupted,
+    JobStopped,
+    ProgressReporter,
+)
 from daibiao.office.importing.write.report_years import find_main_years, sets_year, year_named
 from daibiao.office.parsing.similarity import is_due
 from daibiao.records.catalogue import REGISTERS
@@ -56,7 +61,7 @@ def look(job: int) -> None:
 def preview_file(job: int, file: str) -> None:
     """Preview one corrected file for the grid; the whole upload stays to be checked."""
     import_job = ImportJob.objects.get(pk=job)
-    done = job_files.read_correction(import_job.folder) == Correction(file, import_job.answered)
+    done = job_files.read_correction(import_job.folder) == CorrectedFile(file, import_job.answered)
     if import_job.state in SHOWN and import_job.is_stale and not done:
         _run_guarded(import_job, partial(_preview_file, file=file))
 
@@ -72,9 +77,9 @@ def write(job: int) -> None:
 def _run_guarded(job: ImportJob, work: Callable[[ImportJob], None]) -> None:
     try:
         work(job)
-    except Interrupted:
+    except JobInterrupted:
         raise
-    except Stopped:
+    except JobStopped:
         stopped(job)
     except (Refused, NotAllowed) as error:
         _end_job(job, JobState.FAILED, str(error))
@@ -111,7 +116,9 @@ def delete_preview(job: ImportJob) -> None:
     JobQuestion.objects.filter(job=job).delete()
 
 
-def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None) -> ImportRequest:
+def wish_of(
+    job: ImportJob, reporter: ProgressReporter, recorder: PreviewRecorder | None = None
+) -> ImportRequest:
     def count(piece: PageState, done: Sequence[object], states: object) -> None:
         reporter.done += len(done)
         reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
@@ -134,14 +141,14 @@ def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None
 
 def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
     """Build the preview; it restarts at most once, with a corrected year."""
-    reporter = Reporter(job.folder)
-    recorder = Recorder(job, reporter)
+    reporter = ProgressReporter(job.folder)
+    recorder = PreviewRecorder(job, reporter)
     request = wish_of(job, reporter, recorder)
     cache = DetectionCache(load_plans(job_files.read_detected(job.folder)))
     with reduced_gc():
-        judged = evaluate_import(request, list(request.files), cache.detect)
+        evaluated = evaluate_import(request, list(request.files), cache.detect)
     job_files.write_detected(job.folder, dump_plans(cache.used))
-    verdict = judged.verdict
+    verdict = evaluated.verdict
     if not year_corrected and (year := _year_of_first_import(job, verdict, recorder.round)):
         ImportJob.objects.filter(pk=job.pk).update(year=year)
         job.refresh_from_db()
@@ -149,7 +156,7 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
         return
     recorder.finish(verdict)
     with reduced_gc():
-        record_figures(job, recorder.round, judged)
+        record_figures(job, recorder.round, evaluated)
     _publish_round(job, recorder.round, verdict, reporter.total)
     job_files.forget_correction(job.folder)
     forget_before(job, recorder.round)
@@ -160,27 +167,27 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
 
 def _preview_file(job: ImportJob, file: str) -> None:
     earlier = previewed_values(job, job.round) | previewed_values(job, FILE_ROUND)
-    reporter = Reporter(job.folder)
-    recorder = Recorder(job, reporter, only_file=file)
+    reporter = ProgressReporter(job.folder)
+    recorder = PreviewRecorder(job, reporter, only_file=file)
     request = wish_of(job, reporter, recorder)
     needed = files_to_preview(job, file)
     files = [(name, path) for name, path in request.files if name in needed]
     cache = DetectionCache(load_plans(job_files.read_detected(job.folder)))
     with reduced_gc():
-        judged = evaluate_import(request, files, cache.detect)
-        recorder.finish(judged.verdict)
-        record_figures(job, FILE_ROUND, judged, earlier)
-    job_files.write_correction(job.folder, Correction(file, job.answered))
+        evaluated = evaluate_import(request, files, cache.detect)
+        recorder.finish(evaluated.verdict)
+        record_figures(job, FILE_ROUND, evaluated, earlier)
+    job_files.write_correction(job.folder, CorrectedFile(file, job.answered))
 
 
-def _year_of_first_import(job: ImportJob, verdict: Verdict, number: int) -> int | None:
+def _year_of_first_import(job: ImportJob, verdict: ImportVerdict, number: int) -> int | None:
     """Return the workbooks' year if it differs and the office has never imported."""
     if job.round or ImportBatch.objects.filter(township=job.township_id, undone_at=None).exists():
         return None
     return _other_year(job, verdict, number)
 
 
-def _other_year(job: ImportJob, verdict: Verdict, number: int) -> int | None:
+def _other_year(job: ImportJob, verdict: ImportVerdict, number: int) -> int | None:
     """Return the year that the workbooks' dates or titles name, if it is not the job's."""
     years = find_main_years(verdict.years, job.year)
     if job.year not in years:
@@ -208,7 +215,7 @@ def forget_before(job: ImportJob, number: int) -> None:
     )
 
 
-def _publish_round(job: ImportJob, number: int, verdict: Verdict, total: int) -> None:
+def _publish_round(job: ImportJob, number: int, verdict: ImportVerdict, total: int) -> None:
     unsure = JobSheet.objects.filter(job=job, round=number, unsure=True)
     left_out = {(file, sheet) for file, sheet in job.left_out}
     asks = any((s.file, s.sheet) not in left_out for s in unsure)
@@ -234,7 +241,7 @@ def _write(job: ImportJob) -> None:
         raise NotAllowed("写入的人账号已停用，没有写入。")
     user.acting_as = job.confirmed_as  # no session here says under which identity
 
-    def done(verdict: Verdict) -> None:
+    def done(verdict: ImportVerdict) -> None:
         counts = summarise_batch(verdict)["counts"]
         written = counts.get("new", 0) + counts.get("changed", 0)
         ImportJob.objects.filter(pk=job.pk).update(
@@ -242,5 +249,5 @@ def _write(job: ImportJob) -> None:
         )
 
     # the rows and the job's state commit together
-    confirm(wish=wish_of(job, Reporter(job.folder)), by=author_of(user), also=done)
+    confirm(wish=wish_of(job, ProgressReporter(job.folder)), by=author_of(user), also=done)
     clear(job)

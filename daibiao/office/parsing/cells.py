@@ -23,7 +23,7 @@ from daibiao.office.parsing.identifiers import (
     parse_last_four,
     parse_phone_cell,
 )
-from daibiao.office.parsing.schemas import Field, Prose
+from daibiao.office.parsing.schemas import ImportField, ProseKind
 from daibiao.office.parsing.village_names import normalize_village_name
 from daibiao.office.parsing.whole_cells import is_qualified, says_only_unfinished, undated_clauses
 from daibiao.office.parsing.yes_or_no import yes_no_parser
@@ -141,7 +141,7 @@ def _parse_results(parts: tuple[str, ...]) -> Iterator[str]:
             yield part
 
 
-def cell_parser_for(field: Field, heading: str = "", unit: str = "") -> CellParser:
+def cell_parser_for(field: ImportField, heading: str = "", unit: str = "") -> CellParser:
     """Return a column's parser; `unit` is the bracketed unit of its heading."""
     if special := _SPECIAL_PARSERS.get((field.name, field.heading)):
         return special
@@ -156,12 +156,12 @@ def cell_parser_for(field: Field, heading: str = "", unit: str = "") -> CellPars
             return yes_no_parser(heading, field.name)
         case Kind.TEXT if field.heading in _LISTED_NAMES:
             return _parse_listed_name
-        case Kind.TEXT if field.prose is not Prose.NO:
-            return _parse_prose if field.prose is Prose.LINES else _parse_prose_line
+        case Kind.TEXT if field.prose is not ProseKind.NO:
+            return _parse_prose if field.prose is ProseKind.LINES else _parse_prose_line
     needs_content = field.kind is Kind.ITEMS and field.required  # an opinion is no mere number
     parser = _PARSERS.get(field.kind, _parse_text)
     if needs_content:
-        parser = _parse_opinions if field.prose is Prose.LINES else _parse_matters
+        parser = _parse_opinions if field.prose is ProseKind.LINES else _parse_matters
     if field.kind is Kind.NUMBER and field.name != "quantity":
         return _parse_head_count if field.of_people else _parse_count
     return parser
@@ -173,12 +173,12 @@ def are_people(raw: Any) -> bool:
     return may_be_names([name.text for name in names])
 
 
-def accepts_words(field: Field) -> bool:
+def accepts_words(field: ImportField) -> bool:
     """Return whether the field has a special parser: 已完工 is a progress of 100."""
     return (field.name, field.heading) in _SPECIAL_PARSERS
 
 
-def counts_items(field: Field) -> bool:
+def counts_items(field: ImportField) -> bool:
     """Return whether a list of items may be written in place of their number."""
     return _SPECIAL_PARSERS.get((field.name, field.heading)) is _parse_item_count
 

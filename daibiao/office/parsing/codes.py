@@ -13,7 +13,7 @@ _QUALIFIED_NAME = re.compile(r"(.+)（(.+)）")
 
 
 @dataclass
-class Codes:
+class CodeTables:
     """Code tables by heading; `titles` says what each table names.
 
     `anywhere` has the codes with a letter, which are unambiguous in any column.

@@ -70,7 +70,7 @@ LEVEL_LABELS = {"county": "县级部门", "township": "镇里的站所", "villag
 LEVELS = (("county", "县区局"), ("township", "镇乡站所"), ("village", "村社"))
 
 
-class Guess(NamedTuple):
+class CellGuess(NamedTuple):
     """A possible meaning. Without `evidence` it is only displayed, never applied.
 
     `sure` means that the spelling clearly favours it and the other columns do not contradict it.
@@ -81,7 +81,7 @@ class Guess(NamedTuple):
     sure: bool = False
 
 
-NO_GUESS = Guess(None)
+NO_GUESS = CellGuess(None)
 
 
 @dataclass
@@ -93,15 +93,15 @@ class ContextGuesser:
     kind: RegisterSchema
     cells: Cells
     _rows: dict[str, list[tuple[str, Features]]] = field(default_factory=dict)
-    _guessed: dict[tuple[str, str], Guess] = field(default_factory=dict)
+    _guessed: dict[tuple[str, str], CellGuess] = field(default_factory=dict)
 
-    def guess(self, name: str, word: str) -> Guess:
+    def guess(self, name: str, word: str) -> CellGuess:
         """Return the likeliest meaning of an unknown word in that column."""
         if (name, word) not in self._guessed:
             self._guessed[name, word] = self._guess(name, word)
         return self._guessed[name, word]
 
-    def _guess(self, name: str, word: str) -> Guess:
+    def _guess(self, name: str, word: str) -> CellGuess:
         field = self.kind.field(name)
         if field is None:
             return NO_GUESS
@@ -117,21 +117,21 @@ class ContextGuesser:
             or self._choice(name, field.choices, word)
         )
 
-    def _opposite(self, name: str, word: str) -> Guess:
+    def _opposite(self, name: str, word: str) -> CellGuess:
         """Guess the opposite answer if all other words of the column give the same one."""
         others = {str(raw).strip() for _, raw in self.cells(name) if raw not in ("", None)} - {word}
         answers = {parse_yes_no(other) for other in others}
         if len(answers) == 1 and (answer := answers.pop()) is not None:
             written = "、".join(f"“{other}”" for other in sorted(others)[:MAX_NAMED_WORDS])
-            return Guess(not answer, f"这一栏除了“{word}”，只有{written}")
+            return CellGuess(not answer, f"这一栏除了“{word}”，只有{written}")
         # Opposites share characters (闭会, 大会), so similarity is displayed but never applied.
         similar = leading_code(rank_choices(YES_NO, word))
-        return Guess(similar == "yes") if similar else NO_GUESS
+        return CellGuess(similar == "yes") if similar else NO_GUESS
 
-    def _choice(self, name: str, choices: str, word: str) -> Guess:
+    def _choice(self, name: str, choices: str, word: str) -> CellGuess:
         if meaning := unsure_words(choices).get(plain_cell(word)):
             if likely := meaning.removesuffix(UNSURE):
-                return Guess(likely)
+                return CellGuess(likely)
             return self._by_deciding_column(name, word)
         excluded = excluded_codes(choices, word)
         ranks = {
@@ -151,7 +151,7 @@ class ContextGuesser:
                 _agrees(similar, fits) and min(fits.values(), default=1.0) < MIN_RELATIVE_FIT
             )
             why = f"写“{word}”的行，其他各栏与“{preferred_label(choices, similar)}”的行一样"
-            return Guess(similar, why if is_backed else "", agree)
+            return CellGuess(similar, why if is_backed else "", agree)
         scores = {
             code: (ranks.get(code, 0.0) + BASE_SCORE) * fit for code, fit in fits.items()
         } or ranks
@@ -160,9 +160,9 @@ class ContextGuesser:
             return NO_GUESS
         alone = fits and scores[best] >= MIN_SCORE_SHARE * sum(scores.values())
         why = f"写“{word}”的行，其他各栏与“{preferred_label(choices, best)}”的行一样"
-        return Guess(best, why) if alone else NO_GUESS
+        return CellGuess(best, why) if alone else NO_GUESS
 
-    def _by_related_word(self, name: str, choices: str, word: str) -> Guess | None:
+    def _by_related_word(self, name: str, choices: str, word: str) -> CellGuess | None:
         """Guess from a word in the column that shares characters: 技艺传授 beside 种养技艺."""
         others = {str(raw).strip() for _, raw in islice(self.cells(name), MAX_SAMPLE_ROWS)} - {
             word,
@@ -182,9 +182,9 @@ class ContextGuesser:
         ):
             return None
         other = min(word for word, codes in related_codes.items() if codes)
-        return Guess(code[0], f"同一栏的“{other}”是{preferred_label(choices, code[0])}")
+        return CellGuess(code[0], f"同一栏的“{other}”是{preferred_label(choices, code[0])}")
 
-    def _by_subject(self, name: str, choices: str, word: str) -> Guess | None:
+    def _by_subject(self, name: str, choices: str, word: str) -> CellGuess | None:
         """Guess from the content of the word's rows: 牲畜和收入 beside loans and machines."""
         content_field = CONTENT_COLUMNS.get((self.kind.code, name))
         clear = has_confident_lead(rank_choices(choices, word)) or plain_cell(word) in unsure_words(
@@ -202,9 +202,9 @@ class ContextGuesser:
         (best, most), *_ = votes.most_common(1) or [("", 0)]
         if not most or most < MIN_VOTE_SHARE * votes.total():
             return None
-        return Guess(best, f"写“{word}”的行，内容说的是{preferred_label(choices, best)}")
+        return CellGuess(best, f"写“{word}”的行，内容说的是{preferred_label(choices, best)}")
 
-    def _by_deciding_column(self, name: str, word: str) -> Guess:
+    def _by_deciding_column(self, name: str, word: str) -> CellGuess:
         """Guess from a deciding column that has one value in all the word's rows."""
         by, meanings = DECIDING_COLUMNS.get((self.kind.code, name), ("", {}))
         features = {
@@ -220,7 +220,7 @@ class ContextGuesser:
             preferred_label(field.choices, feature) if field.choices else LEVEL_LABELS[feature]
         )
         why = f"写“{word}”的行，“{field.heading}”都是{meaning}"
-        return Guess(meanings[feature], why)
+        return CellGuess(meanings[feature], why)
 
     def _fits(self, name: str, choices: str, word: str) -> Ranks:
         """Score each choice against the other columns of the word's rows."""

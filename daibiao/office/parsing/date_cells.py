@@ -16,11 +16,11 @@ from daibiao.lib.dates import ParsedDates, PartialDate
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import parse_yes_no
 from daibiao.office.parsing.deadlines import resolve_deadline
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.values import first_of
 from daibiao.office.parsing.whole_cells import is_qualified
 from daibiao.office.parsing.years import (
@@ -85,18 +85,20 @@ class DateCellReader:
     bare: dict[Any, PartialDate] = field(default_factory=dict)  # cache of cells without one
     orders: dict[str, bool | None] = field(default_factory=dict)  # is 1/8/2021 in January here?
 
-    def read(self, line: Line, column: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
+    def read(
+        self, line: ImportLine, column: ImportField, raw: Any, section: dict[str, Any]
+    ) -> ValueFlaw | None:
         """Store a cell's date in the line; return its flaw, or None."""
-        flaws: list[Flaw] = []
+        flaws: list[ValueFlaw] = []
         if not section and raw in self.whole and self.again(line, column.name, raw, flaws):
             return flaws[0] if flaws else None
         if self._is_deadline(column, raw):
-            return Flaw(column.name, "still_to_come", raw)
+            return ValueFlaw(column.name, "still_to_come", raw)
         return self._parse_uncached(line, column, raw, section)
 
     def _parse_uncached(
-        self, line: Line, column: Field, raw: Any, section: dict[str, Any]
-    ) -> Flaw | None:
+        self, line: ImportLine, column: ImportField, raw: Any, section: dict[str, Any]
+    ) -> ValueFlaw | None:
         written = self._parse_cell(column.name, raw, section)
         if not written.days or written.days[0].month is None:
             return self._handle_non_date(line, column, raw, written)
@@ -123,7 +125,7 @@ class DateCellReader:
         """Whether any field may have a date of that year."""
         return self.guide.year - MAX_YEARS_BACK <= year <= self.guide.year + MAX_YEARS_AHEAD
 
-    def _implausible_date_flaw(self, column: Field, raw: Any, value: Any) -> Flaw | None:
+    def _implausible_date_flaw(self, column: ImportField, raw: Any, value: Any) -> ValueFlaw | None:
         day = first_of(value)
         if day is None or self._is_near(day.year):
             return None
@@ -131,13 +133,15 @@ class DateCellReader:
         earliest = self.guide.year - MAX_AGE if is_birth else FIRST_HISTORIC_YEAR
         if is_historic_field(column.name) and earliest <= day.year <= self.guide.year:
             return None
-        flaw = Flaw(column.name, "implausible_date", raw if type(raw) is str else format_day(day))
+        flaw = ValueFlaw(
+            column.name, "implausible_date", raw if type(raw) is str else format_day(day)
+        )
         typed = (day - SPREADSHEET_EPOCH).days  # 2025 in a date cell shows as 17 July 1905
         if column.kind is Kind.DATE and FIRST_HISTORIC_YEAR <= typed <= self.guide.year:
             flaw.likely = YearOnly.of(typed)
         return flaw
 
-    def _is_deadline(self, column: Field, raw: Any) -> bool:
+    def _is_deadline(self, column: ImportField, raw: Any) -> bool:
         """Return whether an action's date cell holds a deadline, meaning that it is not done."""
         own = column.name == self.day or column.kind is not Kind.DATE or is_due(column.heading)
         return (
@@ -159,7 +163,7 @@ class DateCellReader:
         elif self._is_near(day.year) and (whole := to_calendar_date(day, day.year)):
             self.whole[raw] = whole
 
-    def again(self, line: Line, name: str, raw: Any, flaws: list[Flaw]) -> bool:
+    def again(self, line: ImportLine, name: str, raw: Any, flaws: list[ValueFlaw]) -> bool:
         """Store a cached cell's date in the line; return False if it is not cached.
 
         Only for lines whose section does not set a month.
@@ -174,24 +178,31 @@ class DateCellReader:
         return day is not None
 
     def _impossible_date_flaw(
-        self, line: Line, column: Field, raw: Any, written: ParsedDates, section: dict[str, Any]
-    ) -> Flaw:
+        self,
+        line: ImportLine,
+        column: ImportField,
+        raw: Any,
+        written: ParsedDates,
+        section: dict[str, Any],
+    ) -> ValueFlaw:
         """Return the flaw, suggesting the month's end for 9月31日 and the neighbours' month for
         13月6日.
         """
         note, day = cells.as_text(raw), written.days[0]
         if written.turned:
-            return Flaw(column.name, "day_or_month", note)
+            return ValueFlaw(column.name, "day_or_month", note)
         if is_historic_field(column.name) and not day.year:
-            return Flaw(column.name, "impossible_date", note)  # the import's year is no guess here
+            return ValueFlaw(
+                column.name, "impossible_date", note
+            )  # the import's year is no guess here
         if (month := day.month) and 1 <= month <= MONTHS_PER_YEAR:
             last = Month(self._year(line, column.name, day._replace(day=1), section), month).last
-            return Flaw(
+            return ValueFlaw(
                 column.name, "impossible_date", note, last, f"{month}月最后一天是{last.day}日"
             )
-        return self.add_line_context(line, Flaw(column.name, "impossible_date", note))
+        return self.add_line_context(line, ValueFlaw(column.name, "impossible_date", note))
 
-    def add_line_context(self, line: Line, flaw: Flaw) -> Flaw:
+    def add_line_context(self, line: ImportLine, flaw: ValueFlaw) -> ValueFlaw:
         """For the line's main date, add the month of the adjacent rows as the flaw's suggestion."""
         near = self.guide.near(line.row - 1) if flaw.field == self.day else None
         if near is not None:
@@ -236,8 +247,13 @@ class DateCellReader:
         return replace(written, turned=False) if order else dates.day_first(written)
 
     def _find_flaw(
-        self, line: Line, column: Field, raw: Any, written: ParsedDates, section: dict[str, Any]
-    ) -> Flaw | None:
+        self,
+        line: ImportLine,
+        column: ImportField,
+        raw: Any,
+        written: ParsedDates,
+        section: dict[str, Any],
+    ) -> ValueFlaw | None:
         name = column.name
         value, year = line.values[name], written.days[0].year
         own = name == self.day and isinstance(value, dt.date) and year
@@ -248,16 +264,16 @@ class DateCellReader:
             return None
         text, first = cells.as_text(raw), written.days[0]
         if first.day is not None:
-            return Flaw(name, "date_as_number", text, value, "两种读法都在同一个月里")
+            return ValueFlaw(name, "date_as_number", text, value, "两种读法都在同一个月里")
         if first.month != 1:  # there is no month 20
             return None
         if column.kind is Kind.MONTH and is_historic_field(name):
             line.values.set(name, str(year), WHOLE_CELL)
             line.values.set(name, Month(year or 0, 10), part_of(text))  # a sheet drops the last 0
             return None
-        return Flaw(name, "date_as_number", text)
+        return ValueFlaw(name, "date_as_number", text)
 
-    def typo(self, line: Line, raw: Any, day: dt.date) -> Flaw | None:
+    def typo(self, line: ImportLine, raw: Any, day: dt.date) -> ValueFlaw | None:
         """Return a flaw if the main date's year differs from its neighbours', else None."""
         likely = self.guide.typo(day, line.row - 1)
         if likely is None or (
@@ -266,11 +282,11 @@ class DateCellReader:
             return None
         self.likely[line.row - 1] = likely
         note = cells.as_text(raw) if isinstance(raw, str) else format_day(day)
-        return Flaw(self.day, "year_typo", note, likely, f"上下各行都是{likely.year}年")
+        return ValueFlaw(self.day, "year_typo", note, likely, f"上下各行都是{likely.year}年")
 
     def _handle_non_date(
-        self, line: Line, column: Field, raw: Any, written: ParsedDates
-    ) -> Flaw | None:
+        self, line: ImportLine, column: ImportField, raw: Any, written: ParsedDates
+    ) -> ValueFlaw | None:
         if is_nothing(str(raw)) or _NOT_YET.match(str(raw)):
             return None
         if not (written.rest or written.days):
@@ -285,26 +301,26 @@ class DateCellReader:
             line.values.set(column.name, text, WHOLE_CELL)
         elif len(written.rest) > 1:
             if _OPEN_ENDED.search(str(raw)) or _begins_long_ago(column, str(raw)):
-                return Flaw(column.name, "no_fixed_day", cells.as_text(raw))
+                return ValueFlaw(column.name, "no_fixed_day", cells.as_text(raw))
             return self.add_line_context(
-                line, Flaw(column.name, "unreadable_date", cells.as_text(raw))
+                line, ValueFlaw(column.name, "unreadable_date", cells.as_text(raw))
             )
         else:
             return self._unread_flaw(column, raw)
         return None
 
-    def _unread_flaw(self, column: Field, raw: Any) -> Flaw | None:
+    def _unread_flaw(self, column: ImportField, raw: Any) -> ValueFlaw | None:
         """Mark a filled cell that gives no day; a line's own day is asked about as missing."""
         if column.name == self.day or cells.says_nothing(raw):
             return None
-        return Flaw(column.name, "not_read", cells.as_text(raw))
+        return ValueFlaw(column.name, "not_read", cells.as_text(raw))
 
-    def _month(self, column: Field, text: str) -> str:
+    def _month(self, column: ImportField, text: str) -> str:
         """Read 1 under 计划月份 as January of the workbook's year; a birth gets no default year."""
         is_month = _MONTH.fullmatch(text) and not is_historic_field(column.name)
         return f"{self.guide.year}-{int(text):02}" if is_month else text
 
-    def _year(self, line: Line, name: str, day: PartialDate, section: dict[str, Any]) -> int:
+    def _year(self, line: ImportLine, name: str, day: PartialDate, section: dict[str, Any]) -> int:
         if day.year:
             return day.year
         if name == self.day:
@@ -320,7 +336,7 @@ class DateCellReader:
         )
 
 
-def _begins_long_ago(column: Field, text: str) -> bool:
+def _begins_long_ago(column: ImportField, text: str) -> bool:
     """Return whether a start date only means "long ago": 2021年换届 under 任职时间."""
     return (
         column.name in _HISTORIC_FIELDS
@@ -329,7 +345,7 @@ def _begins_long_ago(column: Field, text: str) -> bool:
     )
 
 
-def _is_tick(column: Field, text: str) -> bool:
+def _is_tick(column: ImportField, text: str) -> bool:
     """Return whether a date cell only confirms the action: √, 已面商, or 见 under 见面没有."""
     if column.kind is Kind.MONTH or len(text) > MAX_ACTION_LENGTH or _NOT_DONE.search(text):
         return False

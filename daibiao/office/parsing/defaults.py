@@ -13,13 +13,13 @@ from daibiao.core.registers.register import Register
 from daibiao.lib.date_ranges import Month, Span
 from daibiao.office.parsing.choice_guesses import guess_choice
 from daibiao.office.parsing.choice_matching import level_of, match_choice_codes
-from daibiao.office.parsing.lines import FILLED_DOWN, Line, Standing, WorkbookContext
+from daibiao.office.parsing.lines import FILLED_DOWN, ImportLine, LineStanding, WorkbookContext
 from daibiao.office.parsing.origins import (
     FROM_ANSWER,
     FROM_OTHER_CELLS,
     WHOLE_CELL,
     LineValues,
-    Origin,
+    ValueOrigin,
 )
 from daibiao.office.parsing.schemas import choice_words, schemas_by_code
 from daibiao.office.parsing.values import as_text
@@ -37,7 +37,7 @@ _NEGATION = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
 class LineView:
     """A line as read by default rules; implements the protocol in `registers.import_defaults`."""
 
-    line: Line
+    line: ImportLine
     workbook: WorkbookContext
     table_words: str = ""
 
@@ -97,7 +97,7 @@ class LineView:
 
 def propose_values(register: Register, texts: Mapping[str, str]) -> dict[str, str]:
     """Return what the register's columns propose for a row with these texts, by field."""
-    line = Line(
+    line = ImportLine(
         register.code,
         row=0,
         values=LineValues(dict(texts), FROM_ANSWER),
@@ -126,9 +126,9 @@ class DefaultFiller:
             for usual in BY_CODE[self.code].import_hints.defaults
         ]
 
-    def fill(self, line: Line) -> None:
+    def fill(self, line: ImportLine) -> None:
         """Fill a confirmed line's defaults, except for fields with an open question."""
-        if line.standing is not Standing.CONFIRMED:
+        if line.standing is not LineStanding.CONFIRMED:
             return
         values = line.values
         if remark := values.get("remark"):
@@ -148,15 +148,15 @@ class DefaultFiller:
                 if self.notice_rows.setdefault(usual.field, line.row) == line.row:
                     line.repair("usual", f"{usual.explanation}。", field=usual.field)
 
-    def _origin(self, usual: ImportDefault, line: Line) -> Origin:
+    def _origin(self, usual: ImportDefault, line: ImportLine) -> ValueOrigin:
         if usual.basis is Basis.CELL:
             return FROM_OTHER_CELLS
         quotes = (self._quote(line, name) for name in usual.evidence)
         evidence = next(filter(None, quotes), "")
         is_weak = usual.field in (*_STATES, "chosen") and is_tentative(evidence)
-        return Origin(usual.basis, usual.explanation, "" if is_weak else evidence)
+        return ValueOrigin(usual.basis, usual.explanation, "" if is_weak else evidence)
 
-    def _quote(self, line: Line, name: str) -> str:
+    def _quote(self, line: ImportLine, name: str) -> str:
         """Return a cell with its heading, or "" if it is empty."""
         if name == OTHER_COLUMNS:
             return "；".join(line.unmapped_cells)[:MAX_QUOTED_LENGTH]
@@ -165,7 +165,7 @@ class DefaultFiller:
         heading = BY_CODE[self.code].column(name).heading
         return f"{heading}：{as_text(line.values[name])}"[:MAX_QUOTED_LENGTH]
 
-    def _fill_state_from_remark(self, line: Line, raw: Any) -> None:
+    def _fill_state_from_remark(self, line: ImportLine, raw: Any) -> None:
         """Take 已完成 under 备注 as the state if the table has no state column."""
         remark = plain_cell(str(raw))
         if not remark:
@@ -184,7 +184,7 @@ class DefaultFiller:
 _STATES = frozenset({"state", "outcome", "result"})
 
 
-def cell_defaults(line: Line, workbook: WorkbookContext) -> dict[str, Any]:
+def cell_defaults(line: ImportLine, workbook: WorkbookContext) -> dict[str, Any]:
     """Return the values that follow from a line's own cells for its empty fields."""
     view, found = LineView(line, workbook), dict[str, Any]()
     for usual in BY_CODE[line.register].import_hints.defaults:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from daibiao.lib.names import Name
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 DIED = "已故|去世|病[故逝]|过世|离世|辞世|亡故|死亡|逝世|[得因]病走了?|不在了"
 _DEPARTED = re.compile(
@@ -17,7 +17,7 @@ _PREDECESSOR = re.compile(
 )
 
 
-def drop_departed(line: Line, fields: Iterable[str]) -> None:
+def drop_departed(line: ImportLine, fields: Iterable[str]) -> None:
     """Move the departed from the name lists in `fields` to the fact `former`."""
     for name in fields:
         value = line.values.get(name)
@@ -34,7 +34,7 @@ def drop_departed(line: Line, fields: Iterable[str]) -> None:
             line.values.set(name, present, line.values.origin(name))
 
 
-def has_value_of_type(line: Line, kind: type) -> bool:
+def has_value_of_type(line: ImportLine, kind: type) -> bool:
     """Return whether any value has exactly this type; a quick test that most lines fail."""
     return kind in map(type, line.values.values())
 

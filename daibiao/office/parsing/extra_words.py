@@ -7,7 +7,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, dates
 from daibiao.office.parsing.cells import accepts_words, says_nothing
 from daibiao.office.parsing.choice_matching import parse_congress_levels, parse_yes_no
-from daibiao.office.parsing.schemas import YES_NO, Field, choice_words
+from daibiao.office.parsing.schemas import YES_NO, ImportField, choice_words
 from daibiao.office.parsing.whole_cells import is_listed, undated_clauses
 from daibiao.office.parsing.words import plain_cell
 
@@ -22,7 +22,7 @@ _SECOND_CLAUSE = re.compile(r"[，,；;。].|.[（(].*[）)]$")  # 村（社区�
 _RELATIVE_TIME = re.compile(r"[去上次明]年|\d+个?(?:月|工作日|[天日周])以?内?")
 
 
-def has_extra_words(field: Field, raw: Any) -> bool:
+def has_extra_words(field: ImportField, raw: Any) -> bool:
     """Whether the cell says more than a day, a number or a choice. Texts are stored whole."""
     is_parsed = field.kind in _PARSED_KINDS or field.name == _SERIAL
     if not (is_parsed and isinstance(raw, str) and _WORD.search(raw)):
@@ -32,7 +32,7 @@ def has_extra_words(field: Field, raw: Any) -> bool:
     return any(map(_WORD.search, _unread_parts(field, raw)))
 
 
-def _unread_parts(field: Field, text: str) -> list[str]:
+def _unread_parts(field: ImportField, text: str) -> list[str]:
     if field.kind in _CHOICES:
         choices = field.choices or YES_NO
         if not _SECOND_CLAUSE.search(text):

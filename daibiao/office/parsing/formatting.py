@@ -9,18 +9,18 @@ from typing import Any
 from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.names import Name
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 from daibiao.records.catalogue import BY_CODE
 
 STANDINGS = {
-    Standing.CONFIRMED: "有效",
-    Standing.PLANNED: "计划",
-    Standing.POSTPONED: "延期",
-    Standing.CANCELLED: "取消",
-    Standing.VOID: "作废",
-    Standing.RETURNED: "退回",
-    Standing.ENDED: "终止",
-    Standing.DRAFT: "草案",
+    LineStanding.CONFIRMED: "有效",
+    LineStanding.PLANNED: "计划",
+    LineStanding.POSTPONED: "延期",
+    LineStanding.CANCELLED: "取消",
+    LineStanding.VOID: "作废",
+    LineStanding.RETURNED: "退回",
+    LineStanding.ENDED: "终止",
+    LineStanding.DRAFT: "草案",
 }
 _MONEY_UNITS = ((100_000_000, "亿元"), (10_000, "万元"))
 FLAGS = {"in_session": ("闭会期间", "会议期间")}  # its heading is no question
@@ -28,7 +28,7 @@ FLAGS = {"in_session": ("闭会期间", "会议期间")}  # its heading is no qu
 
 def format_suggestion(register: str, field: str, value: Any) -> str:
     """Format a value of a field as a person would write it; `register` is a register code."""
-    if isinstance(value, Standing):
+    if isinstance(value, LineStanding):
         return STANDINGS[value]
     if isinstance(value, bool):
         return FLAGS.get(field, ("否", "是"))[value]

@@ -38,7 +38,7 @@ def corner_words(text: str) -> tuple[str, ...]:
 
 
 @dataclass(frozen=True, slots=True)
-class Heading:
+class ColumnHeading:
     """One column's heading; `parent` is the spanning heading in the row above."""
 
     column: int
@@ -136,7 +136,7 @@ def is_auxiliary_heading(word: str) -> bool:
     return word in SEQ or bool(_AUXILIARY.search(word))
 
 
-def is_share(heading: Heading) -> bool:
+def is_share(heading: ColumnHeading) -> bool:
     """Return whether the heading asks for a share (占比, 满意率), which counts nothing."""
     return bool(_SHARE.search(heading.spellings[-1]))
 

@@ -9,9 +9,9 @@ from daibiao.core.registers.register import Register
 from daibiao.core.registers.rules import ProposedValues, Sum
 from daibiao.lib import numbered_items
 from daibiao.lib.date_ranges import is_before, is_consecutive
-from daibiao.office.parsing.evidence import Evidence
+from daibiao.office.parsing.evidence import LineEvidence
 from daibiao.office.parsing.formatting import format_for_message
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 OPINIONS = "G13"
 _ALLOWANCE = re.compile(r"(?:交通|车|路|伙食|食宿|住宿|误?餐)[费补][^：]*：(\d+(?:\.\d+)?)元?")
@@ -21,7 +21,7 @@ _ALLOWANCE = re.compile(r"(?:交通|车|路|伙食|食宿|住宿|误?餐)[费补
 # start.
 
 
-def check_contradictions(register: Register, line: Line, names: dict[str, str]) -> None:
+def check_contradictions(register: Register, line: ImportLine, names: dict[str, str]) -> None:
     """Add a question for each contradiction, suggesting the value that the other cells imply."""
     doubted = {problem.field for problem in line.problems}
     if register.import_hints.product_fields and doubted.isdisjoint(
@@ -34,7 +34,9 @@ def check_contradictions(register: Register, line: Line, names: dict[str, str]) 
         _check_date_order(line, names, *register.import_hints.ordered_dates)
 
 
-def _check_product(line: Line, names: dict[str, str], total: str, quantity: str, each: str) -> None:
+def _check_product(
+    line: ImportLine, names: dict[str, str], total: str, quantity: str, each: str
+) -> None:
     amount, number, rate = (line.values.get(name) for name in (total, quantity, each))
     if amount is None or number is None or rate is None:
         return
@@ -60,7 +62,7 @@ def _check_product(line: Line, names: dict[str, str], total: str, quantity: str,
         )
 
 
-def _check_date_order(line: Line, names: dict[str, str], first: str, later: str) -> None:
+def _check_date_order(line: ImportLine, names: dict[str, str], first: str, later: str) -> None:
     begun, ended = line.values.get(first), line.values.get(later)
     if isinstance(begun, dt.date) and isinstance(ended, dt.date) and is_before(ended, begun):
         line.doubt(
@@ -73,7 +75,7 @@ def _check_date_order(line: Line, names: dict[str, str], first: str, later: str)
 # Check the numbers of a line that must add up, and suggest a correction.
 
 
-def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
+def check_sums(line: ImportLine, sums: list[Sum], evidence: LineEvidence) -> None:
     """Ask about each sum that does not hold, unless one of its numbers is asked about already."""
     doubted = {problem.field for problem in line.problems}
     row = ProposedValues(line.values.as_dict())
@@ -89,7 +91,7 @@ def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
             )
 
 
-def _find_correction(rule: Sum, evidence: Evidence) -> tuple[Any, str]:
+def _find_correction(rule: Sum, evidence: LineEvidence) -> tuple[Any, str]:
     for remark, source in evidence.on(rule.fields[0]):
         if remark.number is not None:
             return remark.number, f"{source}：{remark.text}"
@@ -110,7 +112,7 @@ class ListedOpinions(NamedTuple):
     items: tuple[str, ...]
 
 
-def check_multiple_entries(line: Line, day: str, register: Register, remark: str) -> None:
+def check_multiple_entries(line: ImportLine, day: str, register: Register, remark: str) -> None:
     """Flag several dates or opinions in one line; `day` is the field of its main date."""
     days, content = line.values.get(day), line.values.get("content")
     if type(days) is dt.date and (type(content) is not tuple or len(content) == 1):
@@ -124,7 +126,7 @@ def check_multiple_entries(line: Line, day: str, register: Register, remark: str
         _ask_about_several_opinions(line, len(content))
 
 
-def _ask_about_several_opinions(line: Line, count: int) -> None:
+def _ask_about_several_opinions(line: ImportLine, count: int) -> None:
     """A letter numbers its reasons too; then a single reply shows that it is one opinion."""
     answer = line.values.get("answer")
     has_one_reply = isinstance(answer, str) and len(numbered_items.numbered(answer)) != count
@@ -146,7 +148,9 @@ def _ask_about_several_opinions(line: Line, count: int) -> None:
     )
 
 
-def _report_several_days(line: Line, day: str, times: int, register: Register, remark: str) -> None:
+def _report_several_days(
+    line: ImportLine, day: str, times: int, register: Register, remark: str
+) -> None:
     without_numbers = day == "event__held_on" and int not in map(type, line.values.values())
     if without_numbers or register.import_hints.row_per_date:
         line.repair("several_days", f"一行写了{times}个日期，按{times}次分别登记", field=day)

@@ -1,9 +1,9 @@
 """The parsed contents of a workbook, line by line, before any name is resolved.
 
-A ``Page`` is one register's table in one sheet. A sheet with two registers gives two pages, and an
-unused sheet gives one with ``register=None`` and ``why``.
+An `ImportPage` is one register's table in one sheet. A sheet with two registers gives two pages;
+an unused sheet gives one with ``register=None`` and ``why``.
 
-A ``Line`` is one fact as written (or, where a cell holds several, the line they stand on).
+An `ImportLine` is one fact as written (or, where a cell holds several, the line they stand on).
 ``line.values[field]`` is the clean value, ``line.cell(field)`` the cell (``"C5"``), field names are
 those of the register's columns. An empty cell has no entry. Every value has an origin (see
 ``origins.py``). Clean values by kind of column:
@@ -39,29 +39,29 @@ from typing import Any
 
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.names import Name
-from daibiao.office.parsing.codes import Codes
+from daibiao.office.parsing.codes import CodeTables
 from daibiao.office.parsing.origins import LineValues
 
 __all__ = [
-    "Line",
+    "ImportLine",
+    "ImportPage",
+    "LineProblem",
+    "LineStanding",
     "Name",
-    "Page",
-    "Problem",
+    "ProblemSeverity",
     "RowKind",
-    "Severity",
-    "Standing",
     "WorkbookContext",
     "cell_name",
 ]
 
 
-class Severity(StrEnum):
+class ProblemSeverity(StrEnum):
     DOUBTFUL = "doubtful"
     WRONG = "wrong"
     REPAIRED = "repaired"
 
 
-class Standing(StrEnum):
+class LineStanding(StrEnum):
     """A line's status. Any but CONFIRMED is stored but not counted.
 
     The first five are those of `registers.standing`. RETURNED (a refund), ENDED (a mandate, group
@@ -96,7 +96,7 @@ class RowKind(StrEnum):
 
 
 @dataclass(slots=True)
-class Problem:
+class LineProblem:
     """Something doubtful, wrong or repaired in a line.
 
     `written` is set to the cell's word if one answer applies to every row that has it; problems
@@ -104,7 +104,7 @@ class Problem:
     the cell's content either way.
     """
 
-    kind: Severity
+    kind: ProblemSeverity
     code: str
     message: str
     field: str = ""
@@ -140,7 +140,7 @@ class WorkbookContext:
     cutoff: dt.date | None = None
     called: str = ""
     furniture: tuple[str, ...] = ()
-    codes: Codes = field(default_factory=Codes, compare=False)
+    codes: CodeTables = field(default_factory=CodeTables, compare=False)
     others: dict[tuple[str, ...], list[list[Any]]] = field(default_factory=dict, compare=False)
     papers: dict[str, frozenset[tuple[int, int]]] = field(default_factory=dict, compare=False)
 
@@ -153,7 +153,7 @@ ITEM_INDEX_FACT = "nth"  # which of its cell's items the line is
 
 
 @dataclass(slots=True)
-class Line:
+class ImportLine:
     """One record as written; `unmapped_cells` stand under headings that match no field.
 
     `stored_elsewhere` are those of them that another register takes from the same row.
@@ -166,8 +166,8 @@ class Line:
     values: LineValues
     columns: dict[str, int]
     kind: RowKind = RowKind.DATA
-    problems: list[Problem] = field(default_factory=list)
-    standing: Standing = Standing.CONFIRMED
+    problems: list[LineProblem] = field(default_factory=list)
+    standing: LineStanding = LineStanding.CONFIRMED
     facts: dict[str, Any] = field(default_factory=dict)
     cells: dict[str, str] | None = None
     hidden: bool = False
@@ -193,17 +193,17 @@ class Line:
         return cell_name(self.row, self.columns.get(name, 0))
 
     def doubt(self, code: str, message: str, **more: Any) -> None:
-        self._add(Severity.DOUBTFUL, code, message, more)
+        self._add(ProblemSeverity.DOUBTFUL, code, message, more)
 
     def repair(self, code: str, message: str, **more: Any) -> None:
-        self._add(Severity.REPAIRED, code, message, more)
+        self._add(ProblemSeverity.REPAIRED, code, message, more)
 
     def refuse(self, code: str, message: str, **more: Any) -> None:
-        self._add(Severity.WRONG, code, message, more)
+        self._add(ProblemSeverity.WRONG, code, message, more)
 
-    def _add(self, kind: Severity, code: str, message: str, more: dict[str, Any]) -> None:
+    def _add(self, kind: ProblemSeverity, code: str, message: str, more: dict[str, Any]) -> None:
         more.setdefault("cell", self.cell(more.get("field", "")))
-        self.problems.append(Problem(kind, code, message, **more))
+        self.problems.append(LineProblem(kind, code, message, **more))
 
 
 @dataclass(frozen=True, slots=True)
@@ -251,7 +251,7 @@ class SheetOverview:
 
 
 @dataclass
-class Page:
+class ImportPage:
     """One register's table in one sheet, with its rows classified; `lines` can be iterated again.
 
     A page without a register lists the `nearest` register codes for the user to choose from.
@@ -270,7 +270,7 @@ class Page:
     layout: str = "table"
     headings: dict[str, str] = field(default_factory=dict)
     kinds: dict[int, RowKind] = field(default_factory=dict)
-    source: Iterable[Line] = ()
+    source: Iterable[ImportLine] = ()
     unread: list[UnreadColumn] = field(default_factory=list)
     places: dict[str, int] = field(default_factory=dict)
     header: int | None = None
@@ -289,5 +289,5 @@ class Page:
         )
 
     @property
-    def lines(self) -> Iterator[Line]:
+    def lines(self) -> Iterator[ImportLine]:
         return iter(self.source)

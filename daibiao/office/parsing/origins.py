@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from daibiao.core.registers.import_defaults import Basis
 
 
-class Origin(NamedTuple):
+class ValueOrigin(NamedTuple):
     """Where a value comes from.
 
     `words` are the text of which a part was read, or the assumption as a sentence. `evidence`
@@ -22,22 +22,22 @@ class Origin(NamedTuple):
         return self.basis is Basis.PART or self.basis is Basis.ASSUMPTION
 
 
-WHOLE_CELL = Origin(Basis.CELL)
-FROM_STATE = Origin(Basis.CELL, "state")  # follows from the state, so it is no evidence for it
-FROM_OTHER_CELLS = Origin(Basis.CELL, "default")  # as the route follows from the unit
-FROM_TITLE = Origin(Basis.TITLE)
-FROM_ANSWER = Origin(Basis.ANSWER)
-FROM_UPLOAD = Origin(Basis.ANSWER, "year")  # the year that was chosen for the import
+WHOLE_CELL = ValueOrigin(Basis.CELL)
+FROM_STATE = ValueOrigin(Basis.CELL, "state")  # follows from the state, so it is no evidence for it
+FROM_OTHER_CELLS = ValueOrigin(Basis.CELL, "default")  # as the route follows from the unit
+FROM_TITLE = ValueOrigin(Basis.TITLE)
+FROM_ANSWER = ValueOrigin(Basis.ANSWER)
+FROM_UPLOAD = ValueOrigin(Basis.ANSWER, "year")  # the year that was chosen for the import
 
 
-def part_of(text: str, evidence: str = "") -> Origin:
+def part_of(text: str, evidence: str = "") -> ValueOrigin:
     """Return the origin of a value that some words of `text` give, while others are not read."""
-    return Origin(Basis.PART, text, evidence)
+    return ValueOrigin(Basis.PART, text, evidence)
 
 
-def assumed(sentence: str, evidence: str = "") -> Origin:
+def assumed(sentence: str, evidence: str = "") -> ValueOrigin:
     """Return the origin of a value that nothing states; a user reads `sentence`."""
-    return Origin(Basis.ASSUMPTION, sentence, evidence)
+    return ValueOrigin(Basis.ASSUMPTION, sentence, evidence)
 
 
 class LineValues(Mapping[str, Any]):
@@ -45,14 +45,14 @@ class LineValues(Mapping[str, Any]):
 
     __slots__ = ("_displaced", "_origins", "_values")
 
-    def __init__(self, values: dict[str, Any], origin: Origin) -> None:
+    def __init__(self, values: dict[str, Any], origin: ValueOrigin) -> None:
         self._values = values
-        self._origins: dict[str, Origin] = {}
+        self._origins: dict[str, ValueOrigin] = {}
         self._displaced: dict[str, Any] = {}
         if origin is not WHOLE_CELL:
             self._origins = dict.fromkeys(values, origin)
 
-    def set(self, name: str, value: Any, origin: Origin) -> None:
+    def set(self, name: str, value: Any, origin: ValueOrigin) -> None:
         """Give a field its value. With None it is empty, which may be a guess like any other."""
         if origin.is_guess and not self.origin(name).is_guess:
             self._displaced[name] = self._values.get(name)
@@ -62,11 +62,11 @@ class LineValues(Mapping[str, Any]):
             self._values[name] = value
         self._origins[name] = origin
 
-    def set_if_empty(self, name: str, value: Any, origin: Origin) -> None:
+    def set_if_empty(self, name: str, value: Any, origin: ValueOrigin) -> None:
         if name not in self._values:
             self.set(name, value, origin)
 
-    def set_all(self, values: Mapping[str, Any], origin: Origin) -> None:
+    def set_all(self, values: Mapping[str, Any], origin: ValueOrigin) -> None:
         for name, value in values.items():
             self.set(name, value, origin)
 
@@ -78,10 +78,10 @@ class LineValues(Mapping[str, Any]):
         """Undo a guess: the field is again what it was before."""
         self.set(name, self._displaced.get(name), FROM_ANSWER)
 
-    def origin(self, name: str) -> Origin:
+    def origin(self, name: str) -> ValueOrigin:
         return self._origins.get(name, WHOLE_CELL)
 
-    def guesses(self) -> list[tuple[str, Origin]]:
+    def guesses(self) -> list[tuple[str, ValueOrigin]]:
         """Return the fields that rest on part of a cell or on an assumption."""
         return [(name, origin) for name, origin in self._origins.items() if origin.is_guess]
 
@@ -90,7 +90,7 @@ class LineValues(Mapping[str, Any]):
         other._origins, other._displaced = self._origins.copy(), self._displaced.copy()
         return other
 
-    def changed(self, values: Mapping[str, Any], origin: Origin) -> LineValues:
+    def changed(self, values: Mapping[str, Any], origin: ValueOrigin) -> LineValues:
         """Return a copy that has these values too."""
         other = self.copy()
         other.set_all(values, origin)

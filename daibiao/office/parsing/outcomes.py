@@ -6,7 +6,7 @@ from typing import Any
 from daibiao.core.registers.import_hints import ChoiceEvidence
 from daibiao.office.parsing.choice_guesses import rank_choices
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import FROM_STATE
 from daibiao.office.parsing.schemas import UNSURE, unsure_words
 from daibiao.office.parsing.values import as_text
@@ -24,7 +24,9 @@ OUTCOME_PROOFS: dict[tuple[str, str], ChoiceEvidence] = {
 }
 
 
-def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -> tuple[Any, str]:
+def infer_from_line(
+    code: str, name: str, word: str, line: ImportLine, choices: str
+) -> tuple[Any, str]:
     """Return (value, reason) for an unknown word, or (None, "") if the line has no evidence."""
     proof = OUTCOME_PROOFS.get((code, name), ChoiceEvidence())
     final_codes = [str(choice) for choice in proof.final_values]
@@ -51,7 +53,7 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
     return _ending_of(word, choices, proof)
 
 
-def find_state_evidence(line: Line, name: str, value: Any, words: str) -> str:
+def find_state_evidence(line: ImportLine, name: str, value: Any, words: str) -> str:
     """Return how the end date's cell backs a state that was guessed from `words`, or ""."""
     register = BY_CODE[line.register]
     column = next((column for column in register.columns if column.field == name), None)

@@ -4,8 +4,8 @@ import re
 from enum import Enum
 
 from daibiao.core.registers.columns import Kind
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due
 from daibiao.office.parsing.spelling import plain
 
@@ -21,7 +21,7 @@ class _Qualifier(Enum):
     REMAINING = "remaining"
 
 
-def contradicts_field(heading: Heading, field: Field) -> bool:
+def contradicts_field(heading: ColumnHeading, field: ImportField) -> bool:
     """Return whether the heading qualifies a number or a day otherwise than the field does.
 
     A field without a qualifier holds what happened. The field's own words never contradict it,

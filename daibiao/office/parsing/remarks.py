@@ -11,7 +11,7 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.dates import PartialDate
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.office.parsing.departed_people import DIED
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 
 _DAY = (
     r"(?:\d{4}\s*[年./-])?\s*\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?"
@@ -147,11 +147,11 @@ _DISSOLVED = re.compile(r"撤(?![换回])|并入|解散|散了|停用|不再设"
 
 
 @dataclass(frozen=True)
-class Remark:
+class ParsedRemark:
     """A parsed remark. `year`, `day`, `heads`, `amount` and `category` are its corrections."""
 
     text: str = ""
-    standing: Standing | None = None
+    standing: LineStanding | None = None
     held_after_all: bool = False
     year: int | None = None
     day: PartialDate | None = None
@@ -166,17 +166,17 @@ class Remark:
         return self.amount[0] if self.amount else None
 
     @property
-    def of_a_plan(self) -> Standing | None:
+    def of_a_plan(self) -> LineStanding | None:
         """The standing for a planned item, which 还没有开展 and 预计12月 do not change."""
-        undone = self.standing is Standing.CANCELLED and not _CALLED_OFF.search(self.text)
-        return None if undone or self.standing is Standing.PLANNED else self.standing
+        undone = self.standing is LineStanding.CANCELLED and not _CALLED_OFF.search(self.text)
+        return None if undone or self.standing is LineStanding.PLANNED else self.standing
 
 
-EMPTY_REMARK = Remark()
+EMPTY_REMARK = ParsedRemark()
 
 
 @lru_cache(maxsize=16384)
-def parse_remark(text: str) -> Remark:
+def parse_remark(text: str) -> ParsedRemark:
     """Parse one remark or comment; a blank or very long one gives `EMPTY_REMARK`."""
     bare = remove_spaces(text)
     if not bare or len(bare) > 300:
@@ -187,7 +187,7 @@ def parse_remark(text: str) -> Remark:
     facts = _facts(bare)
     if standing is None and not moved and not _HELD.search(bare) and _NOT_DONE.search(bare):
         facts["not_done"] = True
-    return Remark(
+    return ParsedRemark(
         text=text.strip(),
         standing=standing,
         held_after_all=moved and standing is None,
@@ -200,19 +200,19 @@ def parse_remark(text: str) -> Remark:
     )
 
 
-def _standing(bare: str, *, moved: bool) -> Standing | None:
+def _standing(bare: str, *, moved: bool) -> LineStanding | None:
     bare = _PARTIAL_EXCEPTION.sub("", bare)
     if _VOID.search(bare) and not (_NOT_DELETE.search(bare) or _BOTH_COUNT.search(bare)):
-        return Standing.VOID
+        return LineStanding.VOID
     held = bool(_HELD.search(bare))
     if moved:
-        return None if held else Standing.POSTPONED
+        return None if held else LineStanding.POSTPONED
     if _CANCELLED.search(bare) and not held:
-        return Standing.CANCELLED
+        return LineStanding.CANCELLED
     if _PLANNED.search(bare) and not held:
-        return Standing.PLANNED
+        return LineStanding.PLANNED
     if _DRAFT.search(bare):
-        return Standing.DRAFT
+        return LineStanding.DRAFT
     return None
 
 

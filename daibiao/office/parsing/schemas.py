@@ -36,7 +36,7 @@ EXAMPLES = words_of(COMMON, "example")
 MIN_PROSE_LENGTH = 100  # a field that takes this many characters holds people's own words
 
 
-class Prose(Enum):
+class ProseKind(Enum):
     """Names and codes are tidied. Running text is not, and takes one line or several."""
 
     NO = auto()
@@ -45,7 +45,7 @@ class Prose(Enum):
 
 
 @dataclass(frozen=True)
-class Field:
+class ImportField:
     """A register column with every heading (`words`) that may name it.
 
     `called` are the names that the register itself declares. `of_people` marks a head count, which
@@ -61,7 +61,7 @@ class Field:
     of_people: bool = False
     called: frozenset[str] = frozenset()
     needs_heading: bool = False
-    prose: Prose = Prose.NO
+    prose: ProseKind = ProseKind.NO
     publishes: bool = False
 
 
@@ -78,24 +78,24 @@ class RegisterSchema:
     name: str
     day: str
     titles: frozenset[str]
-    fields: tuple[Field, ...]
+    fields: tuple[ImportField, ...]
     noted: frozenset[str] = frozenset()
 
-    def field(self, name: str) -> Field | None:
+    def field(self, name: str) -> ImportField | None:
         return self._by_name.get(name)
 
     @cached_property
-    def inferable(self) -> tuple[Field, ...]:
+    def inferable(self) -> tuple[ImportField, ...]:
         """The fields that may be filled without a heading that names them."""
         return tuple(field for field in self.fields if not field.needs_heading)
 
     @cached_property
-    def step_days(self) -> tuple[Field, ...]:
+    def step_days(self) -> tuple[ImportField, ...]:
         """The date fields that another column may fill, by saying that the step was taken."""
         return tuple(f for f in self.fields if f.kind is Kind.DATE and not f.publishes)
 
     @cached_property
-    def _by_name(self) -> dict[str, Field]:
+    def _by_name(self) -> dict[str, ImportField]:
         return {field.name: field for field in self.fields}
 
 
@@ -153,12 +153,12 @@ def all_known_headings() -> frozenset[str]:
     return frozenset(heading_frequencies()).union(SEQ, REMARK, NEEDLESS)
 
 
-def _build_field(register: Register, column: Column, words: frozenset[str]) -> Field:
+def _build_field(register: Register, column: Column, words: frozenset[str]) -> ImportField:
     choices = column.choices.__name__ if column.choices else ""
     counts_people = column.kind is Kind.NUMBER and column.unit in ("人", "人次")
     name, heading, kind = column.field, column.heading, column.kind
     words = words | REMARK if name.endswith("remark") else words  # not cached per register
-    return Field(
+    return ImportField(
         name,
         heading,
         kind,
@@ -173,12 +173,12 @@ def _build_field(register: Register, column: Column, words: frozenset[str]) -> F
     )
 
 
-def _prose_of(register: Register, column: Column) -> Prose:
+def _prose_of(register: Register, column: Column) -> ProseKind:
     if column.is_prose:
-        return Prose.LINES
+        return ProseKind.LINES
     # Figures group rows by what a text names, so two spellings of one name must not differ.
     if column.kind not in (Kind.TEXT, Kind.ITEMS) or column.name_of not in ("", "matter"):
-        return Prose.NO
+        return ProseKind.NO
     table: Any = register.model
     stored: Any = None
     try:
@@ -186,11 +186,11 @@ def _prose_of(register: Register, column: Column) -> Prose:
             stored = table._meta.get_field(name)
             table = stored.related_model
     except FieldDoesNotExist:
-        return Prose.NO
+        return ProseKind.NO
     if isinstance(stored, TextField):
-        return Prose.LINES
+        return ProseKind.LINES
     is_long = (getattr(stored, "max_length", None) or 0) >= MIN_PROSE_LENGTH
-    return Prose.LINE if is_long else Prose.NO
+    return ProseKind.LINE if is_long else ProseKind.NO
 
 
 def _declared_names(column: Column) -> frozenset[str]:

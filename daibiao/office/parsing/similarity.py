@@ -13,7 +13,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.office.parsing.cache import load_or_build
 from daibiao.office.parsing.colloquial import formalize_heading, is_colloquial
 from daibiao.office.parsing.schemas import (
-    Field,
+    ImportField,
     all_known_headings,
     declarations_key,
     schemas_by_code,
@@ -111,7 +111,7 @@ def _fields_by_skeleton(code: str) -> tuple[dict[str, list[str]], dict[str, list
     return actual, planned
 
 
-def is_deadline(field: Field) -> bool:
+def is_deadline(field: ImportField) -> bool:
     """Return whether the field is a deadline, however its heading is worded: 定的回音日子."""
     return field.kind is Kind.DATE and is_due(field.heading)
 

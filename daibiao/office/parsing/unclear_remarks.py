@@ -7,8 +7,8 @@ import re
 
 from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.register import Register
-from daibiao.office.parsing.lines import Line, Severity, Standing
-from daibiao.office.parsing.remarks import Remark, parse_remark
+from daibiao.office.parsing.lines import ImportLine, LineStanding, ProblemSeverity
+from daibiao.office.parsing.remarks import ParsedRemark, parse_remark
 
 UNCLEAR = "remark_unclear"
 CONTRADICTED = "remark_contradicts"
@@ -32,20 +32,25 @@ _NOT_PAID = re.compile(
     r"|(?:未|待|暂不)[付拨发支报](?=$|[，,。；;])"
 )
 _BRACKETED = re.compile(r"[（(]([^（()）]+)[）)]")
-_NOT_HELD = (Standing.PLANNED, Standing.POSTPONED, Standing.CANCELLED, Standing.VOID)
+_NOT_HELD = (
+    LineStanding.PLANNED,
+    LineStanding.POSTPONED,
+    LineStanding.CANCELLED,
+    LineStanding.VOID,
+)
 MAX_REMARK_LENGTH = 30
 _OUTCOME_FACTS = ("fate", "returned", "see_suggestion")
 
 
-def check_unclear_remark(line: Line, remark: Remark, register: Register) -> None:
+def check_unclear_remark(line: ImportLine, remark: ParsedRemark, register: Register) -> None:
     """Ask whether the line is void (in dated registers) or ended (in lists of people and
     things).
     """
     text = remark.text
     if _may_end(remark, register):
-        ask_whether_it_counts(line, text, Standing.ENDED)
+        ask_whether_it_counts(line, text, LineStanding.ENDED)
     if text and _may_be_still_to_come(text, register):
-        ask_whether_it_counts(line, text, Standing.PLANNED)
+        ask_whether_it_counts(line, text, LineStanding.PLANNED)
     if (
         not register.day
         or register.import_hints.ignore_other_remarks
@@ -55,16 +60,18 @@ def check_unclear_remark(line: Line, remark: Remark, register: Register) -> None
     if remark.day or remark.year or remark.number or any(map(remark.facts.get, _OUTCOME_FACTS)):
         return  # it corrects a cell or gives the matter's outcome
     if _is_retraction(text) or (not register.state and _DID_NOT_HAPPEN.match(text)):
-        ask_whether_it_counts(line, text, Standing.VOID)
+        ask_whether_it_counts(line, text, LineStanding.VOID)
 
 
-def check_attendance_remark(line: Line, remark: Remark, register: Register) -> None:
+def check_attendance_remark(line: ImportLine, remark: ParsedRemark, register: Register) -> None:
     """Ask if the remark contradicts who came: 实到8人 beside 10, or the leave of somebody named."""
     name, text = register.import_hints.attendees_field, remark.text
     if name and remark.heads is not None and "实到" in text:
         counts = {one: line.values.get(one) for one in (name, "attended")}
         stated = [one for one, count in counts.items() if isinstance(count, int)]
-        is_asked = any(p.field in counts and p.kind is Severity.DOUBTFUL for p in line.problems)
+        is_asked = any(
+            p.field in counts and p.kind is ProblemSeverity.DOUBTFUL for p in line.problems
+        )
         if stated and not is_asked and remark.heads not in counts.values():
             words = f"备注写“{text}”，与表里的人数{counts[stated[0]]}不同。"
             details = {"suggestion": remark.heads, "evidence": f"备注：{text}"}
@@ -74,12 +81,12 @@ def check_attendance_remark(line: Line, remark: Remark, register: Register) -> N
         line.doubt(CONTRADICTED, words, field="received_by")
 
 
-def check_unclear_title(line: Line, title: str) -> None:
+def check_unclear_title(line: ImportLine, title: str) -> None:
     """Ask about an event whose title hints that it was not held: 监督法学习（延期，未举办）."""
     standings = (parse_remark(note).standing for note in _BRACKETED.findall(title))
     standing = next((one for one in standings if one in _NOT_HELD), None)
     if standing is None and _INTENDED.match(title):
-        standing = Standing.PLANNED
+        standing = LineStanding.PLANNED
     if standing is not None:
         ask_whether_it_counts(line, title, standing, where="名称")
 
@@ -93,7 +100,7 @@ def _may_be_still_to_come(text: str, register: Register) -> bool:
     return bool(_NOT_PAID.search(text)) and any(c.kind is Kind.MONEY for c in register.columns)
 
 
-def _may_end(remark: Remark, register: Register) -> bool:
+def _may_end(remark: ParsedRemark, register: Register) -> bool:
     """Return whether the remark hints that someone has left: 人已外出定居，停联."""
     has_cue = len(remark.text) <= MAX_REMARK_LENGTH and _NO_LONGER.search(remark.text)
     return (
@@ -108,7 +115,7 @@ def _is_retraction(text: str) -> bool:
 
 
 def ask_whether_it_counts(
-    line: Line, remark: str, otherwise: Standing, where: str = "备注"
+    line: ImportLine, remark: str, otherwise: LineStanding, where: str = "备注"
 ) -> None:
     """Add one question for all lines with this remark.
 

@@ -3,8 +3,8 @@
 from functools import cache
 
 from daibiao.lib.date_ranges import YearOnly, is_year_only
-from daibiao.office.parsing.lines import Line, Severity
-from daibiao.office.parsing.origins import FROM_ANSWER, FROM_STATE, WHOLE_CELL, Origin, assumed
+from daibiao.office.parsing.lines import ImportLine, ProblemSeverity
+from daibiao.office.parsing.origins import FROM_ANSWER, FROM_STATE, WHOLE_CELL, ValueOrigin, assumed
 from daibiao.office.parsing.values import first_of
 from daibiao.records.catalogue import BY_CODE
 
@@ -13,7 +13,9 @@ AWAITS_LATER_STEP = "awaits_later_step"  # line fact: a cell says 未答复 or �
 STATES_ITS_STAGE = "states_its_stage"  # line fact: a column of states has a word for the row
 
 
-def mark_step_done(line: Line, name: str, year: int, origin: Origin = WHOLE_CELL) -> None:
+def mark_step_done(
+    line: ImportLine, name: str, year: int, origin: ValueOrigin = WHOLE_CELL
+) -> None:
     """Date the step `name` by a year: the title's, else the line's own, else `year`."""
     register = BY_CODE[line.register]
     own = first_of(line.values.get(register.day))
@@ -25,7 +27,7 @@ def mark_step_done(line: Line, name: str, year: int, origin: Origin = WHOLE_CELL
     line.repair("ticked", f"没有写“{heading}”是哪一天，记为已办，日期不详", field=name)
 
 
-def undated_steps(line: Line) -> list[str]:
+def undated_steps(line: ImportLine) -> list[str]:
     """Return the date fields of the steps that are done on a day unknown."""
     ticked = [problem.field for problem in line.problems if problem.code == "ticked"]
     steps = (step.field for step in BY_CODE[line.register].import_hints.steps)
@@ -37,7 +39,7 @@ def step_named(code: str, word: str) -> str:
     return next((step.field for step in BY_CODE[code].import_hints.steps if word in step.words), "")
 
 
-def states_last_step(line: Line) -> bool:
+def states_last_step(line: ImportLine) -> bool:
     """Return whether a column, a word for its state or a user says if the last step is done."""
     steps = BY_CODE[line.register].import_hints.steps[-1:]
     return STATES_ITS_STAGE in line.facts or any(
@@ -46,7 +48,7 @@ def states_last_step(line: Line) -> bool:
     )
 
 
-def imply_earlier_steps(line: Line, year: int) -> bool:
+def imply_earlier_steps(line: ImportLine, year: int) -> bool:
     """Mark the steps as done that a later one presupposes, unless a cell or a user denies it.
 
     Returns whether there was any.
@@ -67,7 +69,7 @@ def imply_earlier_steps(line: Line, year: int) -> bool:
     return len(values) > filled
 
 
-def _mark_implied(line: Line, name: str, later: list[str], year: int) -> None:
+def _mark_implied(line: ImportLine, name: str, later: list[str], year: int) -> None:
     """Date the step by the year of the first later one, if that has a day."""
     register = BY_CODE[line.register]
     years = [day.year for other in later if (day := first_of(line.values[other]))]
@@ -76,10 +78,10 @@ def _mark_implied(line: Line, name: str, later: list[str], year: int) -> None:
     line.values.set(name, YearOnly.of(done), FROM_STATE)
 
 
-def date_final_state(line: Line, year: int) -> None:
+def date_final_state(line: ImportLine, year: int) -> None:
     """Mark the last step as done if the state says so and no cell gives its day."""
     for state, final_values, end in _final_steps(line.register):
-        is_asked = any(p.field == end and p.kind is Severity.DOUBTFUL for p in line.problems)
+        is_asked = any(p.field == end and p.kind is ProblemSeverity.DOUBTFUL for p in line.problems)
         if line.values.get(state) not in final_values or end in line.values or is_asked:
             continue
         origin = line.values.origin(state)
@@ -89,7 +91,7 @@ def date_final_state(line: Line, year: int) -> None:
             mark_step_done(line, end, year, FROM_STATE)
 
 
-def undate_open_state(line: Line, state: str) -> None:
+def undate_open_state(line: ImportLine, state: str) -> None:
     """Take back what `date_final_state` did, for an answer has changed the field `state`."""
     for name, final_values, end in _final_steps(line.register):
         is_open = name == state and line.values.get(name) not in final_values

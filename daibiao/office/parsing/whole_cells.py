@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 
 from daibiao.office.parsing.choice_matching import match_choice_codes, without_incidentals
-from daibiao.office.parsing.origins import WHOLE_CELL, Origin, part_of
+from daibiao.office.parsing.origins import WHOLE_CELL, ValueOrigin, part_of
 from daibiao.office.parsing.schemas import choice_words, unsure_words
 from daibiao.office.parsing.synonyms import find_known_variant
 from daibiao.office.parsing.words import plain_cell
@@ -53,12 +53,12 @@ def says_only_unfinished(text: str) -> bool:
     return bool(clauses) and all(map(_UNFINISHED.fullmatch, clauses))
 
 
-def origin_of_words(text: str) -> Origin:
+def origin_of_words(text: str) -> ValueOrigin:
     """Return the origin of a day or number that stands in a text beside its label."""
     return part_of(text) if is_qualified(text) else WHOLE_CELL
 
 
-def origin_of_choice(choices: str, text: str) -> Origin:
+def origin_of_choice(choices: str, text: str) -> ValueOrigin:
     """Return the origin of a choice that was read from this text."""
     return WHOLE_CELL if is_understood(choices, text) else part_of(text)
 

@@ -12,7 +12,7 @@ from daibiao.figures.count import Counts, FigureResult, Value, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.office.importing.queries import Left, left_in
+from daibiao.office.importing.queries import UnwrittenWork, left_in
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.text_table import align_columns
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
@@ -55,7 +55,7 @@ def run(args: argparse.Namespace) -> int:
     return 0
 
 
-def warn_of_unwritten(unwritten: Left) -> None:
+def warn_of_unwritten(unwritten: UnwrittenWork) -> None:
     """Print how many imported rows and sheets the figures lack; nothing if there are none."""
     if unwritten:
         print_line(f"导入的台账还有 {unwritten.words}没有写入（{unwritten.files}），数字可能少了")

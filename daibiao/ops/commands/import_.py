@@ -11,7 +11,7 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.actions import ImportRequest, confirm, preview, preview_with_figures
 from daibiao.office.importing.plan.files import read_plan_file, write_plan_file
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.editor.corrections import with_corrections
 from daibiao.office.importing.review.questions.grouping import (
     GroupedQuestion,
@@ -24,7 +24,7 @@ from daibiao.office.importing.review.questions.question_workbook import (
 from daibiao.office.importing.review.questions.reading_sheet import read_corrections
 from daibiao.office.importing.review.questions.trial_run import YearFigures, count_year
 from daibiao.office.importing.write.import_run import walk
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 from daibiao.ops.import_report import details, summary, table_lines
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.parser import parse_year
@@ -80,7 +80,7 @@ def run(args: argparse.Namespace) -> int:
     if args.answers:
         request = with_corrections(request, read_corrections(args.answers))
 
-    def save_plan(verdict: Verdict) -> None:
+    def save_plan(verdict: ImportVerdict) -> None:
         if args.save_plan:
             write_plan_file((plan for file in verdict.files for plan in file.plans), args.save_plan)
 
@@ -131,7 +131,7 @@ def throttled_progress() -> Callable[[str], None]:
     return print_progress
 
 
-def print_outcome(verdict: Verdict, args: argparse.Namespace) -> None:
+def print_outcome(verdict: ImportVerdict, args: argparse.Namespace) -> None:
     """Say whether anything was written, and which command comes next."""
     print_line(_describe_writing(verdict) if verdict.committed else "只是预览，没有写入。")
     advice, command = _next_step(verdict, args)
@@ -141,7 +141,7 @@ def print_outcome(verdict: Verdict, args: argparse.Namespace) -> None:
         print_line("要看每张表的读法和已定的疑问，加 --details。")
 
 
-def _describe_writing(verdict: Verdict) -> str:
+def _describe_writing(verdict: ImportVerdict) -> str:
     """A batch is made also when all of its rows wait for answers, or were stored before."""
     sheets = [sheet for file in (*verdict.files, *verdict.along) for sheet in file.sheets]
     is_stored = any(
@@ -154,13 +154,13 @@ def _describe_writing(verdict: Verdict) -> str:
     return f"没有写入：{left} 行还有疑问。" if left else "没有写入：没有新增或更改的行。"
 
 
-def _next_step(verdict: Verdict, args: argparse.Namespace) -> tuple[str, list[object]]:
+def _next_step(verdict: ImportVerdict, args: argparse.Namespace) -> tuple[str, list[object]]:
     town_and_year = ["--town", args.town, "--year", args.year]
     again = ["import", *args.paths, *town_and_year, *_kept_options(args)]
     waiting = [
         question
         for question in group_questions(verdict)
-        if question.is_open and question.first.problem.kind is Severity.DOUBTFUL
+        if question.is_open and question.first.problem.kind is ProblemSeverity.DOUBTFUL
     ]
     if waiting:
         if args.problems:
@@ -183,7 +183,7 @@ def _next_step(verdict: Verdict, args: argparse.Namespace) -> tuple[str, list[ob
 
 
 def _flags_that_settle(
-    waiting: list[GroupedQuestion], verdict: Verdict, args: argparse.Namespace
+    waiting: list[GroupedQuestion], verdict: ImportVerdict, args: argparse.Namespace
 ) -> list[str]:
     """Return the options that answer all these questions; none if one needs its own answer."""
     doubted = {(file.path, one.sheet) for file in verdict.files for one in file.sheets if one.doubt}

@@ -19,12 +19,12 @@ from daibiao.lib import dates
 from daibiao.lib.refusal import Refused
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet, read_bytes
-from daibiao.office.importing.layouts.tables.headers import Header, read_header
+from daibiao.office.importing.layouts.tables.headers import TableHeader, read_header
 from daibiao.office.importing.layouts.tables.marked_rows import MarkedRow, mark_rows
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.flaws import MESSAGES
 from daibiao.office.parsing.lines import RowKind
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import same_head_similarity
 from daibiao.office.parsing.spelling import plain
 from daibiao.papers.elections.import_preview import SKIP, ListQuestion
@@ -92,7 +92,7 @@ class Layout:
     def readers(self) -> Mapping[str, Callable[[Any], cells.ParsedCell]]:
         return {
             name: cells.cell_parser_for(
-                Field(
+                ImportField(
                     name,
                     heading.aliases[0],
                     heading.kind,
@@ -104,7 +104,7 @@ class Layout:
             if heading.kind not in {Kind.DATE, Kind.MONTH}
         }
 
-    def columns(self, header: Header, chosen: ChosenColumns = NONE_CHOSEN) -> dict[str, int]:
+    def columns(self, header: TableHeader, chosen: ChosenColumns = NONE_CHOSEN) -> dict[str, int]:
         """Return each field's column: the chosen one, one of its headings, or a similar one."""
         columns = {chosen[h.text]: h.column for h in header.headings[::-1] if chosen.get(h.text)}
         if len(columns) < sum(bool(chosen.get(text)) for text in {h.text for h in header.headings}):
@@ -142,7 +142,7 @@ class Layout:
 
     def _tables(
         self, data: bytes, name: str, chosen: ChosenColumns
-    ) -> Iterator[tuple[Sheet, Header, list[MarkedRow]]]:
+    ) -> Iterator[tuple[Sheet, TableHeader, list[MarkedRow]]]:
         """Yield each header with its rows. Without known headings, the first line of words is."""
         known = {*chosen, *(plain(a) for one in self.headings.values() for a in one.aliases)}
 
@@ -160,7 +160,7 @@ class Layout:
                 yield sheet, headers[top], marked[top + headers[top].height : end]
 
     def _lines(
-        self, sheet: Sheet, header: Header, rows: list[MarkedRow], columns: Mapping[str, int]
+        self, sheet: Sheet, header: TableHeader, rows: list[MarkedRow], columns: Mapping[str, int]
     ) -> Iterator[ListLine]:
         keys = [columns[name] for name in self.required if name in columns]
         unknown = [h for h in header.headings if h.column not in columns.values()]

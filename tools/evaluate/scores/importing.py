@@ -14,7 +14,7 @@ from daibiao.lib.date_ranges import Month, Span
 from daibiao.office.importing.tests.samples import NAMES, TOWNS
 from daibiao.office.parsing import words
 from daibiao.office.parsing.choice_guesses import leading_code, rank_choices
-from daibiao.office.parsing.lines import Line, Name, Severity
+from daibiao.office.parsing.lines import ImportLine, Name, ProblemSeverity
 from daibiao.ops.schema_setup import make_tables
 from tests.support import towns
 from tests.support.databases import in_the_sample_towns
@@ -62,7 +62,7 @@ def _guesses() -> Share:
 
 def _questions(town: towns.Imported) -> Iterator[Share]:
     name, verdict = town.town, town.verdict
-    asked = towns.problems_by_place(verdict, Severity.DOUBTFUL).keys()
+    asked = towns.problems_by_place(verdict, ProblemSeverity.DOUBTFUL).keys()
     entries = list(towns.truth_entries(name, "ask"))
     missed = [entry for entry in entries if asked.isdisjoint(towns.places(entry))]
     yield Share(
@@ -94,7 +94,7 @@ def _values(folder: Path) -> Share:
     return Share(name, right, right + len(wrong), at_least=0.995, details=wrong)
 
 
-def says(line: Line, name: str, meant: Any) -> bool:
+def says(line: ImportLine, name: str, meant: Any) -> bool:
     """Does the line say this, or suggest it? Places are looked up later."""
     if name == "composite":
         return bool([line.values.get("deputies"), line.values.get("residents")] == meant)

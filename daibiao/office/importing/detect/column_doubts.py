@@ -12,16 +12,16 @@ from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.execute.choices import cell_text
 from daibiao.office.importing.execute.money_columns import is_bare_number
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.layouts.tables.column_fit import is_date
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess, guess_key
 from daibiao.office.importing.plan.model import EXTRA, IGNORE, TablePlan
 from daibiao.office.importing.plan.plausible_ranges import plausible_ranges
 from daibiao.office.importing.plan.weighty_fields import decisive_fields, may_stay_unknown
 from daibiao.office.parsing.formatting import format_yuan
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line, Page, UnreadColumn
-from daibiao.office.parsing.schemas import Field, RegisterSchema, register_schema
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine, ImportPage, UnreadColumn
+from daibiao.office.parsing.schemas import ImportField, RegisterSchema, register_schema
 from daibiao.records.catalogue import BY_CODE
 
 KEEP_IN_REMARK = "记入备注"
@@ -37,19 +37,19 @@ _STATE_KINDS = (Kind.CHOICE, Kind.YES_NO, Kind.DATE)
 _PROGRESS = "progress"
 
 
-def fields_for_words(kind: RegisterSchema) -> list[Field]:
+def fields_for_words(kind: RegisterSchema) -> list[ImportField]:
     """Return the fields that a word can set: a choice, or a step that is done."""
     fields = (field for field in kind.fields if field.name != kind.day)
     return [field for field in fields if field.kind in _STATE_KINDS or field.name == _PROGRESS]
 
 
-def fields_for_numbers(kind: RegisterSchema) -> list[Field]:
+def fields_for_numbers(kind: RegisterSchema) -> list[ImportField]:
     return [field for field in kind.fields if field.kind in _NUMBER_KINDS]
 
 
 def find_undecided_columns(
-    table: Shaped, plan: TablePlan, pages: Sequence[Page], lines: Sequence[Line]
-) -> Iterator[Guess]:
+    table: ShapedTable, plan: TablePlan, pages: Sequence[ImportPage], lines: Sequence[ImportLine]
+) -> Iterator[TableGuess]:
     """Yield a question for each unread column of numbers, days or a few repeated words."""
     unread = {column.heading: column for page in pages for column in page.unread}
     kind = register_schema(plan.register or "")
@@ -67,8 +67,12 @@ def find_undecided_columns(
 
 
 def _about_numbers(
-    table: Shaped, kind: RegisterSchema, name: str, heading: Heading, lines: Sequence[Line]
-) -> Guess | None:
+    table: ShapedTable,
+    kind: RegisterSchema,
+    name: str,
+    heading: ColumnHeading,
+    lines: Sequence[ImportLine],
+) -> TableGuess | None:
     start = table.place.header.row + table.place.header.height
     rows = enumerate(table.place.sheet.rows[start : table.place.end], start + 1)
     texts = {number: text for number, row in rows if (text := cell_text(row, heading.column))}
@@ -98,7 +102,7 @@ def _is_quantity(text: str) -> bool:
     return is_number and not (is_code or has_more or ":" in text or "月" in text or "年" in text)
 
 
-def _about_words(kind: RegisterSchema, name: str, column: UnreadColumn) -> Guess | None:
+def _about_words(kind: RegisterSchema, name: str, column: UnreadColumn) -> TableGuess | None:
     fields = fields_for_words(kind)
     is_repeated = 0 < len(column.words) < column.cells
     if not (fields and is_repeated) or all(may_be_a_name(word) for word, _ in column.words):
@@ -107,7 +111,9 @@ def _about_words(kind: RegisterSchema, name: str, column: UnreadColumn) -> Guess
     return _undecided(kind, name, words, fields)
 
 
-def _about_days(table: Shaped, plan: TablePlan, name: str, heading: Heading) -> Guess | None:
+def _about_days(
+    table: ShapedTable, plan: TablePlan, name: str, heading: ColumnHeading
+) -> TableGuess | None:
     """A column of days may say that a step is done, if a decisive one has no column."""
     kind, used = register_schema(plan.register or ""), {column.use for column in plan.columns}
     free = [f for f in kind.fields if f.kind is Kind.DATE and f.name not in used]
@@ -120,9 +126,11 @@ def _about_days(table: Shaped, plan: TablePlan, name: str, heading: Heading) -> 
     return _undecided(kind, name, "日期", free)
 
 
-def _undecided(kind: RegisterSchema, name: str, content: str, fields: list[Field]) -> Guess:
+def _undecided(
+    kind: RegisterSchema, name: str, content: str, fields: list[ImportField]
+) -> TableGuess:
     uses = {KEEP_IN_REMARK: EXTRA, LEAVE_OUT: IGNORE} | {f.heading: f.name for f in fields}
-    return Guess(
+    return TableGuess(
         GuessKind.UNDECIDED_COLUMN,
         guess_key(GuessKind.UNDECIDED_COLUMN, kind.code, name),
         f"“{name}”一列写的是{content}，还没有读入。这一列是什么？",
@@ -134,7 +142,9 @@ def _undecided(kind: RegisterSchema, name: str, content: str, fields: list[Field
     )
 
 
-def find_unclear_units(table: Shaped, plan: TablePlan, lines: Sequence[Line]) -> Iterator[Guess]:
+def find_unclear_units(
+    table: ShapedTable, plan: TablePlan, lines: Sequence[ImportLine]
+) -> Iterator[TableGuess]:
     """Yield a question for each column of amounts that may be 10,000 times too large or small.
 
     `lines` are the first that the plan gives.
@@ -159,8 +169,13 @@ def find_unclear_units(table: Shaped, plan: TablePlan, lines: Sequence[Line]) ->
 
 
 def _about_unit(
-    kind: RegisterSchema, field: Field, name: str, pairs: list[tuple[Any, Any]], *, is_scaled: bool
-) -> Guess | None:
+    kind: RegisterSchema,
+    field: ImportField,
+    name: str,
+    pairs: list[tuple[Any, Any]],
+    *,
+    is_scaled: bool,
+) -> TableGuess | None:
     """`pairs` are cells with the amounts that they are read as."""
     least, most = plausible_ranges(kind.code)[field.name]
     typical = median(abs(Decimal(str(value))) for _, value in pairs)
@@ -178,7 +193,7 @@ def _about_unit(
         return None
     is_yuan_likelier = is_scaled or in_myriads
     may_be_unknown = may_stay_unknown(kind.code, field.name)
-    return Guess(
+    return TableGuess(
         GuessKind.UNIT,
         guess_key(GuessKind.UNIT, kind.code, name, is_scaled, in_myriads),
         f"{sentence}。格里的数以什么为单位？",

@@ -15,19 +15,19 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.detect.column_doubts import fields_for_numbers, fields_for_words
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess, guess_key
 from daibiao.office.importing.plan.model import ColumnPlan, TablePlan
 from daibiao.office.importing.plan.weighty_fields import may_stay_unknown, weighty_fields
 from daibiao.office.parsing.cells import as_text, cell_parser_for
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.identifiers import ParsedCell
-from daibiao.office.parsing.lines import Line, Severity, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, ProblemSeverity, WorkbookContext
 from daibiao.office.parsing.lookups.villages import core
 from daibiao.office.parsing.qualifiers import contradicts_field
-from daibiao.office.parsing.schemas import Field, RegisterSchema, register_schema
+from daibiao.office.parsing.schemas import ImportField, RegisterSchema, register_schema
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.subjects import registers_named_by
 from daibiao.office.parsing.values import first_of
@@ -57,10 +57,10 @@ class _Column:
 
     plan: ColumnPlan
     kind: RegisterSchema
-    field: Field
-    heading: Heading
+    field: ImportField
+    heading: ColumnHeading
     cells: list[Any]
-    lines: Sequence[Line]
+    lines: Sequence[ImportLine]
 
     def parse(self, cell: Any) -> ParsedCell:
         return cell_parser_for(self.field, self.heading.text, self.heading.unit)(cell)
@@ -71,8 +71,8 @@ class _Column:
 
 
 def find_column_guesses(
-    source: PreparedSheet, plan: TablePlan, table: Shaped, lines: Sequence[Line]
-) -> Iterator[Guess]:
+    source: PreparedSheet, plan: TablePlan, table: ShapedTable, lines: Sequence[ImportLine]
+) -> Iterator[TableGuess]:
     """Yield a guess for each such column; `lines` are the first that the plan gives."""
     kind = register_schema(plan.register or "")
     doubted = [
@@ -95,7 +95,7 @@ def find_column_guesses(
             yield _guessed_column(column, address, source.workbook)
 
 
-def _is_titled(column: _Column, table: Shaped) -> bool:
+def _is_titled(column: _Column, table: ShapedTable) -> bool:
     """Whether the title completes the heading (名称 under 民生实事), or the cells name events."""
     titles = column.cells[:MAX_TITLES] if column.field.name == "event__title" else []
     if sum(bool(types_of_title(as_text(cell))) for cell in titles) > MIN_READ_SHARE * len(titles):
@@ -104,17 +104,17 @@ def _is_titled(column: _Column, table: Shaped) -> bool:
     return is_named and column.plan.name == "名称" and column.field.heading.endswith("名称")
 
 
-def _is_worth_asking(kind: RegisterSchema, field: Field) -> bool:
+def _is_worth_asking(kind: RegisterSchema, field: ImportField) -> bool:
     return field.kind is not Kind.TEXT or _is_essential(kind, field)
 
 
-def _is_essential(kind: RegisterSchema, field: Field) -> bool:
+def _is_essential(kind: RegisterSchema, field: ImportField) -> bool:
     """Return whether a row would be counted wrongly, or as another record, without the field."""
     names = (*weighty_fields(kind.code), *BY_CODE[kind.code].import_hints.identity)
     return field.required or field.name in names
 
 
-def _is_unfit(column: ColumnPlan, field: Field, lines: Sequence[Line]) -> bool:
+def _is_unfit(column: ColumnPlan, field: ImportField, lines: Sequence[ImportLine]) -> bool:
     """Whether the cells speak against the heading.
 
     They do if a percentage passes 100, or if no word of a choice is known or even likely.
@@ -126,13 +126,13 @@ def _is_unfit(column: ColumnPlan, field: Field, lines: Sequence[Line]) -> bool:
     if field.kind is not Kind.CHOICE or plain(column.name) in field.called:
         return False
     problems = (problem for line in lines for problem in line.problems)
-    unknown = [p for p in problems if p.field == field.name and p.kind is Severity.DOUBTFUL]
+    unknown = [p for p in problems if p.field == field.name and p.kind is ProblemSeverity.DOUBTFUL]
     is_any_read = any(field.name in line.values for line in lines)
     is_any_likely = any(p.suggestion is not None or p.code != "unknown_word" for p in unknown)
     return len(unknown) >= MIN_UNFIT_ROWS and not (is_any_read or is_any_likely)
 
 
-def _unfit_column(column: _Column, address: str) -> Guess:
+def _unfit_column(column: _Column, address: str) -> TableGuess:
     words = "、".join(f"{w}（{rows}行）" for w, rows in column.words.most_common(MAX_LISTED_WORDS))
     name, heading = column.plan.name, column.field.heading
     is_progress = column.field.name == _PROGRESS
@@ -140,7 +140,7 @@ def _unfit_column(column: _Column, address: str) -> Guess:
     uses = {other.heading: other.name for other in others if other is not column.field}
     doubt = "有的超过了百分之百" if is_progress else f"都不像“{heading}”"
     may_be_unknown = may_stay_unknown(column.kind.code, column.field.name)
-    return Guess(
+    return TableGuess(
         GuessKind.UNFIT_COLUMN,
         guess_key(GuessKind.UNFIT_COLUMN, column.kind.code, name, column.field.name),
         f"“{name}”一列写的是{words}，{doubt}。这一列是“{heading}”吗？",
@@ -153,10 +153,10 @@ def _unfit_column(column: _Column, address: str) -> Guess:
     )
 
 
-def _guessed_column(column: _Column, address: str, workbook: WorkbookContext) -> Guess:
+def _guessed_column(column: _Column, address: str, workbook: WorkbookContext) -> TableGuess:
     kind, field, name = column.kind, column.field, column.plan.name
     named = any(other.heading == name and other is not field for other in kind.fields)
-    guess = Guess(
+    guess = TableGuess(
         GuessKind.COLUMN,
         guess_key(GuessKind.COLUMN, kind.code, name, field.name),
         f"“{name}”一列读作“{field.heading}”{_describe_cells(column)}",
@@ -256,7 +256,7 @@ def _are_most(findings: list[bool]) -> bool:
     return bool(findings) and sum(findings) >= MIN_READ_SHARE * len(findings)
 
 
-def _follows_balance(lines: Sequence[Line]) -> bool:
+def _follows_balance(lines: Sequence[ImportLine]) -> bool:
     rows = [line.values for line in lines if "balance" in line.values]
     return len(rows) > 1 and all(
         before["balance"] + row.get("income", 0) - row.get("expense", 0) == row["balance"]

@@ -10,7 +10,7 @@ from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.detect.logs import free_false_counts
 from daibiao.office.importing.detect.related import detect_related, words_under
 from daibiao.office.importing.detect.schedules import assign_rota
-from daibiao.office.importing.detect.scoring.matching import Choice, choose, match_as
+from daibiao.office.importing.detect.scoring.matching import RegisterChoice, choose, match_as
 from daibiao.office.importing.detect.scoring.remaining_columns import assign_villages
 from daibiao.office.importing.detect.sentences import detect_splits
 from daibiao.office.importing.detect.totals import is_event_tally
@@ -22,15 +22,15 @@ from daibiao.office.importing.execute.presets import PRESET_LABELS, SPLIT_CLAUSE
 from daibiao.office.importing.execute.related import build_pages
 from daibiao.office.importing.execute.rewrites import PreparedSheet
 from daibiao.office.importing.execute.table_shape import (
-    Shaped,
+    ShapedTable,
     cut_table,
     reshape,
     shape,
     split_sentences,
 )
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.columns.period_columns import is_dated
-from daibiao.office.importing.layouts.columns.rules import RuleSet
+from daibiao.office.importing.layouts.columns.rules import ColumnRuleSet
 from daibiao.office.importing.layouts.columns.step_columns import find_named_step
 from daibiao.office.importing.layouts.parsers.dated_steps import describes_step
 from daibiao.office.importing.layouts.tables.same_headings import sibling_rows
@@ -41,15 +41,15 @@ from daibiao.office.importing.plan.model import (
     USES,
     ColumnPlan,
     PlanError,
-    Step,
+    ReshapingStep,
     TablePlan,
 )
 from daibiao.office.parsing.choice_cells import parse_choice_cell
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import WorkbookContext
 from daibiao.office.parsing.qualifiers import contradicts_field
-from daibiao.office.parsing.schemas import SEQ, Field, RegisterSchema, schemas_by_code
+from daibiao.office.parsing.schemas import SEQ, ImportField, RegisterSchema, schemas_by_code
 from daibiao.office.parsing.similarity import fields_like
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.yes_or_no import SECRET, speaks_of_secrecy
@@ -112,9 +112,9 @@ def _merge_columns(plan: TablePlan, guesses: list[ColumnPlan]) -> Iterator[Colum
         yield replace(column, name=guess.name, block=guess.block)
 
 
-def _detect_rules(source: PreparedSheet, plan: TablePlan, table: Shaped) -> TablePlan:
+def _detect_rules(source: PreparedSheet, plan: TablePlan, table: ShapedTable) -> TablePlan:
     """Try every row rule and related register; return the plan with those that apply."""
-    plan, rules = replace(plan, feeds=[]), RuleSet(disabled=plan.disabled)
+    plan, rules = replace(plan, feeds=[]), ColumnRuleSet(disabled=plan.disabled)
     builder = PageBuilder(source, plan, table, rules)
     if plan.related and not table.forms:
         for feed, match in detect_related(builder):
@@ -128,7 +128,7 @@ def _detect_rules(source: PreparedSheet, plan: TablePlan, table: Shaped) -> Tabl
 
 def _detect_presets(
     source: PreparedSheet, plan: TablePlan
-) -> tuple[TablePlan, Shaped, RegisterSchema | None]:
+) -> tuple[TablePlan, ShapedTable, RegisterSchema | None]:
     """Return the plan with its presets, the reshaped table, and the register of its splits."""
     table = cut_table(source, plan)
     headings = table.place.header.headings
@@ -149,17 +149,17 @@ def _detect_presets(
 
 
 def _choose_register(
-    table: Shaped, kind: RegisterSchema | None, workbook: WorkbookContext
-) -> tuple[Blocks, Choice]:
+    table: ShapedTable, kind: RegisterSchema | None, workbook: WorkbookContext
+) -> tuple[Blocks, RegisterChoice]:
     written = table.before_presets
     unchanged = written.headings == table.place.header.headings
     rows = table.place.body + (sibling_rows(written, workbook) if unchanged else [])
 
-    def choose_for(how: Blocks) -> Choice:
+    def choose_for(how: Blocks) -> RegisterChoice:
         headings = table.parts(how)[0].headings
         if kind is None:
             return choose(headings, rows, table.name)
-        return Choice(match_as(kind, headings, rows))
+        return RegisterChoice(match_as(kind, headings, rows))
 
     if len(table.parts("beside")) > 1:
         return "beside", choose_for("beside")
@@ -170,7 +170,7 @@ def _choose_register(
 
 
 def _column_plans(
-    table: Shaped, plan: TablePlan, first: Match, workbook: WorkbookContext
+    table: ShapedTable, plan: TablePlan, first: RegisterMatch, workbook: WorkbookContext
 ) -> Iterator[ColumnPlan]:
     """Yield the use of every column; `first` is the match of the first block."""
     parts, rows = table.parts(plan.blocks), table.place.body
@@ -189,7 +189,9 @@ def _column_plans(
         yield ColumnPlan(name, use, _origin(match, use, heading), block=block or 0)
 
 
-def _origin(match: Match, use: str, heading: Heading) -> Literal["heading", "content", "similar"]:
+def _origin(
+    match: RegisterMatch, use: str, heading: ColumnHeading
+) -> Literal["heading", "content", "similar"]:
     field = match.kind.field(use)
     if use in match.guessed:
         return "content"
@@ -202,13 +204,13 @@ def _origin(match: Match, use: str, heading: Heading) -> Literal["heading", "con
     return "heading" if max(alike) > MIN_STATING_LIKENESS else "similar"
 
 
-def _other_use(match: Match, heading: Heading) -> str:
+def _other_use(match: RegisterMatch, heading: ColumnHeading) -> str:
     if heading in match.rest:
         return CROSS if match.matrix else EXTRA
     return IGNORE if plain(heading.text) in SEQ else EXTRA
 
 
-def find_full_text(match: Match) -> None:
+def find_full_text(match: RegisterMatch) -> None:
     """Of two columns that could be the title (建议标题, 建议内容), the second is the full text."""
     title, content = match.kind.field("title"), match.kind.field("content")
     if title is not None and content is not None and content in match.open:
@@ -218,7 +220,7 @@ def find_full_text(match: Match) -> None:
                 return
 
 
-def _free_misread_choices(match: Match, rows: Sequence[Sequence[Any]]) -> None:
+def _free_misread_choices(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
     """Free a choice whose heading names a step, or has another meaning that its words fit."""
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
@@ -240,7 +242,7 @@ def _free_misread_choices(match: Match, rows: Sequence[Sequence[Any]]) -> None:
 
 
 def _tells_of_a_step(
-    match: Match, field: Field, heading: Heading, rows: Sequence[Sequence[Any]]
+    match: RegisterMatch, field: ImportField, heading: ColumnHeading, rows: Sequence[Sequence[Any]]
 ) -> bool:
     """Whether a heading describes a step, and each of its words is known to name no choice."""
     if not any(describes_step(heading, step) for step in match.open):
@@ -251,13 +253,13 @@ def _tells_of_a_step(
     return {cell.flaw for cell in cells} == {"says_nothing"}
 
 
-def _find_secrecy(match: Match, rows: Sequence[Sequence[Any]]) -> None:
+def _find_secrecy(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
     """Take a column for the wish for secrecy if, and only if, its heading or words speak of it."""
     field = match.kind.field(SECRET)
     if field is None:
         return
 
-    def is_about_secrecy(heading: Heading) -> bool:
+    def is_about_secrecy(heading: ColumnHeading) -> bool:
         words = {*words_under(rows, heading.column)}
         spoken = sum(map(speaks_of_secrecy, words))
         return speaks_of_secrecy(heading.text) or spoken * 2 >= len(words) > 0
@@ -268,7 +270,7 @@ def _find_secrecy(match: Match, rows: Sequence[Sequence[Any]]) -> None:
         match.find(field, found[0])
 
 
-def _group_participants(table: Shaped, plan: TablePlan, match: Match) -> bool:
+def _group_participants(table: ShapedTable, plan: TablePlan, match: RegisterMatch) -> bool:
     """Add a step if each event has one row per deputy and no head count; return whether so."""
     register, names = BY_CODE[match.kind.code], table.columns(plan.blocks)
     keys = [c.name for c in plan.columns if c.use in (register.day, register.title)]
@@ -284,7 +286,7 @@ def _group_participants(table: Shaped, plan: TablePlan, match: Match) -> bool:
     if not single_names or all(len({*group}) == 1 for group in groups.values()):
         return False
     keys += [c.name for c in plan.columns if c.use in ("event__place", "kind")]
-    plan.steps = [Step("group_rows", keys)]
+    plan.steps = [ReshapingStep("group_rows", keys)]
     people[0].use, people[0].origin = "present", "heading"
     plan.columns.append(ColumnPlan(COUNT_COLUMN, IGNORE, "heading"))
     return True

@@ -16,7 +16,7 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.office.importing.execute.rewrites import PreparedSheet
 from daibiao.office.importing.layouts.columns.surroundings import before_labels
 from daibiao.office.importing.plan.model import TablePlan
-from daibiao.office.parsing.lines import Line, Name, Page
+from daibiao.office.parsing.lines import ImportLine, ImportPage, Name
 from daibiao.office.parsing.lookups.villages import core
 from daibiao.office.parsing.schemas import choice_words, register_schema
 from daibiao.office.parsing.spelling import plain
@@ -61,7 +61,7 @@ _TOWN_PREFIX = re.compile(r"^[一-鿿]{2,8}?(?:[镇乡]|街道)")
 _WORDS = re.compile(r"[一-鿿]{2,}")
 
 
-class Support(IntEnum):
+class TableSupport(IntEnum):
     """How far a table speaks for itself."""
 
     AGAINST = 0  # only a user can vouch for it
@@ -70,13 +70,13 @@ class Support(IntEnum):
     OWN = 3
 
 
-class Evidence(NamedTuple):
-    support: Support
+class TableEvidence(NamedTuple):
+    support: TableSupport
     doubt: str = ""
 
 
 @dataclass(frozen=True)
-class Roster:
+class DeputyNames:
     """Recognises deputies' names, stored or in the same upload."""
 
     knows: Callable[[str], bool]
@@ -84,20 +84,22 @@ class Roster:
 
 
 def weigh_evidence(
-    source: PreparedSheet, plan: TablePlan, pages: Sequence[Page], roster: Roster
-) -> Evidence:
+    source: PreparedSheet, plan: TablePlan, pages: Sequence[ImportPage], roster: DeputyNames
+) -> TableEvidence:
     """Return what the table itself says about whose it is, and why that is not enough."""
     if plan.confirmed or not plan.register or not any(page.register for page in pages):
-        return Evidence(Support.OWN)
+        return TableEvidence(TableSupport.OWN)
     lines = [line for page in pages for line in islice(page.lines, SAMPLE_LINES)]
     if not lines:
-        return Evidence(Support.OWN)
+        return TableEvidence(TableSupport.OWN)
     if impossible := "；".join(_impossible_values(lines, source.workbook.year)):
-        return Evidence(Support.AGAINST, impossible)
+        return TableEvidence(TableSupport.AGAINST, impossible)
     return _ownership(source, plan, deputy_names(lines), roster)
 
 
-def _ownership(source: PreparedSheet, plan: TablePlan, names: set[str], roster: Roster) -> Evidence:
+def _ownership(
+    source: PreparedSheet, plan: TablePlan, names: set[str], roster: DeputyNames
+) -> TableEvidence:
     rows, slug = source.sheet.rows, BY_CODE[plan.register or ""].slug
     top = max(plan.first_row - 1, 0 if plan.layout in ("table", "sideways") else 2)
     file_and_tab = f"{source.workbook.called} {source.tab}"
@@ -105,15 +107,15 @@ def _ownership(source: PreparedSheet, plan: TablePlan, names: set[str], roster: 
     headings = " ".join(column.name for column in plan.columns)
     known = sum(map(roster.knows, names))
     if _names_congress(f"{around} {headings}") or known * 2 > len(names):
-        return Evidence(Support.OWN)
+        return TableEvidence(TableSupport.OWN)
     body = [row for row in rows[plan.first_row : plan.last_row][:SAMPLE_LINES] if any(row)]
     texts = [" ".join(cell for cell in row if isinstance(cell, str)) for row in body]
     mentions = sum(_names_congress(t) or any(map(roster.knows, re.split(r"\W+", t))) for t in texts)
     if roster.exists and slug != "deputies" and len(names) >= MIN_NAMES and not known:
         listed = "、".join(sorted(names)[:MIN_NAMES])
-        return Evidence(Support.AGAINST, f"{listed}等人都不在代表名册中")
+        return TableEvidence(TableSupport.AGAINST, f"{listed}等人都不在代表名册中")
     if not names and mentions * 2 > len(texts):
-        return Evidence(Support.OWN)
+        return TableEvidence(TableSupport.OWN)
     title = before_labels(plan.fingerprint.title)
     # A file may be called anything: only what it puts before the register's name counts.
     called = (source.workbook.called, source.tab)
@@ -121,19 +123,21 @@ def _ownership(source: PreparedSheet, plan: TablePlan, names: set[str], roster: 
     if other := _other_subject(title, source, plan.register or "", roster):
         doubt = f"表名里的“{other}”看不出与人大或代表有关"
         is_of_people = slug == "deputies" or (roster.exists and bool(names))
-        return Evidence(Support.AGAINST if is_of_people else Support.OTHER_SUBJECT, doubt)
+        return TableEvidence(
+            TableSupport.AGAINST if is_of_people else TableSupport.OTHER_SUBJECT, doubt
+        )
     if (
         mentions
         or slug in registers_mentioned_in(f"{title} {file_and_tab}")
         or _has_own_headings(plan)
     ):
-        return Evidence(Support.OWN)
+        return TableEvidence(TableSupport.OWN)
     # A roster vouches for every other table, so no folder vouches for a list of people.
-    support = Support.AGAINST if slug == "deputies" else Support.NONE
-    return Evidence(support, "表名、列名和内容都看不出与人大或代表有关")
+    support = TableSupport.AGAINST if slug == "deputies" else TableSupport.NONE
+    return TableEvidence(support, "表名、列名和内容都看不出与人大或代表有关")
 
 
-def _other_subject(title: str, source: PreparedSheet, code: str, roster: Roster) -> str:
+def _other_subject(title: str, source: PreparedSheet, code: str, roster: DeputyNames) -> str:
     """Return what a title puts before the register, besides places and times: 安全生产."""
     if delegates := _OTHER_DELEGATES.search(title):
         return delegates[0]
@@ -182,7 +186,7 @@ def _names_congress(text: str) -> bool:
     return bool(_CONGRESS.search(_OTHER_DELEGATES.sub("", remove_spaces(text))))
 
 
-def deputy_names(lines: Sequence[Line]) -> set[str]:
+def deputy_names(lines: Sequence[ImportLine]) -> set[str]:
     """Return the names in the columns that should hold deputies."""
     names = set()
     for line in lines:
@@ -194,7 +198,7 @@ def deputy_names(lines: Sequence[Line]) -> set[str]:
     return names
 
 
-def _impossible_values(lines: list[Line], year: int) -> Iterator[str]:
+def _impossible_values(lines: list[ImportLine], year: int) -> Iterator[str]:
     if sum(is_minor(line, year) for line in lines) * 2 > len(lines):
         yield f"多数人不满 {MIN_AGE} 周岁，不能担任代表"
     sizes = [size for line in lines if isinstance(size := line.values.get("members"), int)]
@@ -202,7 +206,7 @@ def _impossible_values(lines: list[Line], year: int) -> Iterator[str]:
         yield f"读出的一户人口多达 {max(sizes)} 人"
 
 
-def is_minor(line: Line, year: int) -> bool:
+def is_minor(line: ImportLine, year: int) -> bool:
     birth = line.values.get("person__birth")
     born = str(getattr(birth, "year", birth))[:4]
     return born.isdecimal() and year - int(born) < MIN_AGE

@@ -9,13 +9,13 @@ from daibiao.office.importing.detect.column_guesses import AS_GUESSED, find_colu
 from daibiao.office.importing.detect.schedules import RECEPTION_COUNTS, WHAT_HAPPENED, schedule_word
 from daibiao.office.importing.execute.choices import cell_text
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.layouts.columns.surroundings import days_above
 from daibiao.office.importing.layouts.splitters.logbook import OPINIONS
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess, guess_key
 from daibiao.office.importing.plan.model import RelatedPlan, TablePlan
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from daibiao.office.parsing.origins import FROM_TITLE
 from daibiao.office.parsing.schemas import RegisterSchema, register_schema
 from daibiao.office.parsing.similarity import is_due
@@ -35,8 +35,8 @@ _OPINION_FIELDS = ("speaker", "content")
 
 
 def find_guesses(
-    source: PreparedSheet, plan: TablePlan, table: Shaped, pages: Sequence[Page]
-) -> Iterator[Guess]:
+    source: PreparedSheet, plan: TablePlan, table: ShapedTable, pages: Sequence[ImportPage]
+) -> Iterator[TableGuess]:
     """Yield the guesses of a table that is read; `table` and `pages` are what its plan gives."""
     kind = register_schema(plan.register or "")
     if plan.continues:
@@ -52,8 +52,8 @@ def find_guesses(
     yield from _held_guess(source, plan, table, kind)
 
 
-def _continuation(source: PreparedSheet, plan: TablePlan) -> Guess:
-    return Guess(
+def _continuation(source: PreparedSheet, plan: TablePlan) -> TableGuess:
+    return TableGuess(
         GuessKind.CONTINUED,
         guess_key(GuessKind.CONTINUED, source.workbook.called, source.sheet.name, plan.continues),
         f"这张表没有表头，像是“{plan.continues}”的续表",
@@ -63,7 +63,7 @@ def _continuation(source: PreparedSheet, plan: TablePlan) -> Guess:
     )
 
 
-def _related_guesses(plan: TablePlan, kind: RegisterSchema) -> Iterator[Guess]:
+def _related_guesses(plan: TablePlan, kind: RegisterSchema) -> Iterator[TableGuess]:
     """Yield a guess for each second register whose records rest on guessed columns."""
     stated = {(column.name, column.use) for column in plan.columns if not column.is_guessed}
     for feed in plan.feeds:
@@ -78,7 +78,7 @@ def _related_guesses(plan: TablePlan, kind: RegisterSchema) -> Iterator[Guess]:
         if feed.rows == "named" and other.code == OPINIONS:
             yield _raised_problems(plan, feed)
         elif guessed and feed.rows not in ("moved", "by_title"):
-            yield Guess(
+            yield TableGuess(
                 GuessKind.RELATED,
                 guess_key(GuessKind.RELATED, kind.code, other.code, guessed),
                 f"{'、'.join(guessed)}，同时登记到“{other.name}”",
@@ -89,10 +89,10 @@ def _related_guesses(plan: TablePlan, kind: RegisterSchema) -> Iterator[Guess]:
             )
 
 
-def _raised_problems(plan: TablePlan, feed: RelatedPlan) -> Guess:
+def _raised_problems(plan: TablePlan, feed: RelatedPlan) -> TableGuess:
     names = {column.use: column.name for column in feed.columns}
     problems, handling = names.get("content", ""), names.get("result", "")
-    return Guess(
+    return TableGuess(
         GuessKind.RELATED,
         guess_key(GuessKind.RELATED, plan.register, feed.register, problems),
         f"“{problems}”里写的事，同时登记为群众意见",
@@ -105,8 +105,8 @@ def _raised_problems(plan: TablePlan, feed: RelatedPlan) -> Guess:
 
 
 def _day_guess(
-    source: PreparedSheet, plan: TablePlan, kind: RegisterSchema, lines: list[Line]
-) -> Iterator[Guess]:
+    source: PreparedSheet, plan: TablePlan, kind: RegisterSchema, lines: list[ImportLine]
+) -> Iterator[TableGuess]:
     """Ask for the rows' day if several stand above the header, or the rows contradict the one."""
     field, year = kind.field(kind.day), source.workbook.year
     rules, values = plan.rules or (), {line.values.get(kind.day) for line in lines}
@@ -134,7 +134,7 @@ def _day_guess(
         evidence = "" if days[0] == taken else evidence
         words += [format_suggestion("", "", min(later))]
         sentence += f"，表里却有{words[-1]}已经办理的"
-    yield Guess(
+    yield TableGuess(
         GuessKind.DAY,
         guess_key(GuessKind.DAY, kind.code, plan.fingerprint.title, sorted(words)),
         f"{sentence}，各行的“{field.heading}”是哪一天？",
@@ -146,15 +146,15 @@ def _day_guess(
 
 
 def _held_guess(
-    source: PreparedSheet, plan: TablePlan, table: Shaped, kind: RegisterSchema
-) -> Iterator[Guess]:
+    source: PreparedSheet, plan: TablePlan, table: ShapedTable, kind: RegisterSchema
+) -> Iterator[TableGuess]:
     """Ask whether the events of a plan took place, unless a column tells what happened."""
     title = plan.fingerprint.title or source.tab or source.workbook.called
     named = schedule_word(title)
     if not named or not BY_CODE[kind.code].event_kind:
         return
     if not _tells_what_happened(table, plan, kind):
-        yield Guess(
+        yield TableGuess(
             GuessKind.HELD,
             guess_key(GuessKind.HELD, kind.code, title, plan.fingerprint.rows),
             f"表名写的是“{named}”，这些活动已经举行了吗？",
@@ -163,7 +163,7 @@ def _held_guess(
         )
 
 
-def _tells_what_happened(table: Shaped, plan: TablePlan, kind: RegisterSchema) -> bool:
+def _tells_what_happened(table: ShapedTable, plan: TablePlan, kind: RegisterSchema) -> bool:
     """Whether a cell is filled under a heading that only an event that was held can fill."""
     headings = table.columns(plan.blocks)
     is_reception = kind.slug == "receptions"

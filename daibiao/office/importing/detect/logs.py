@@ -7,7 +7,7 @@ from typing import Any, Literal
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.detect.scoring.matching import match_as
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.splitters.logbook import (
     ON_DUTY,
     OPINIONS,
@@ -16,7 +16,7 @@ from daibiao.office.importing.layouts.splitters.logbook import (
 )
 from daibiao.office.importing.layouts.tables.column_fit import sample_column
 from daibiao.office.importing.plan.model import EXTRA, IGNORE, USES, TablePlan
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import schemas_by_code
 from daibiao.office.parsing.subjects import registers_named_by
 
@@ -27,11 +27,11 @@ MIN_ROW_SHARE = 0.4
 
 
 def detect_log(
-    match: Match,
-    headings: Sequence[Heading],
+    match: RegisterMatch,
+    headings: Sequence[ColumnHeading],
     rows: Sequence[Sequence[Any]],
     title: str,
-) -> tuple[Match, Literal["log", "visitor_log"]] | None:
+) -> tuple[RegisterMatch, Literal["log", "visitor_log"]] | None:
     """Return the columns of the other register and the kind of log; None if it is no log."""
     if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_only_opinions(match, title):
         return None
@@ -85,14 +85,14 @@ def free_false_counts(plan: TablePlan) -> TablePlan:
     return plan
 
 
-def _counts_without_speakers(opinions: Match, receptions: Match) -> bool:
+def _counts_without_speakers(opinions: RegisterMatch, receptions: RegisterMatch) -> bool:
     """Whether a column counts the visitors, and the only names are those on duty."""
     duty_columns = {receptions.columns.get(name) for name in ON_DUTY}
     has_counts = "visitors" in receptions.columns
     return has_counts and opinions.columns["speaker"] in duty_columns
 
 
-def _is_only_opinions(match: Match, title: str) -> bool:
+def _is_only_opinions(match: RegisterMatch, title: str) -> bool:
     """Whether the title and all headings are about opinions, and none counts visitors."""
     if (
         match.kind.code != OPINIONS
@@ -105,7 +105,7 @@ def _is_only_opinions(match: Match, title: str) -> bool:
     )
 
 
-def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: Match) -> bool:
+def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: RegisterMatch) -> bool:
     """Whether the date and host are written once, with the opinions in the rows below."""
     once = [
         receptions.columns[name] for name in (_DAY, "received_by") if name in receptions.columns
@@ -120,7 +120,7 @@ def _holds_sentences(rows: Sequence[Sequence[Any]], column: int) -> bool:
     return _is_mostly_text(rows, column) and not sample_column(rows, column).names_people
 
 
-def _speakers_have_content(rows: Sequence[Sequence[Any]], opinions: Match) -> bool:
+def _speakers_have_content(rows: Sequence[Sequence[Any]], opinions: RegisterMatch) -> bool:
     """Whether enough speakers have an opinion beside them; a few remarks make no log."""
     speaker, content = opinions.columns["speaker"], opinions.columns["content"]
     named = [row for row in rows if cell_at(row, speaker) not in ("", None)]

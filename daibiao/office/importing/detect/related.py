@@ -9,7 +9,7 @@ from daibiao.office.importing.detect.logs import detect_log
 from daibiao.office.importing.detect.scoring.matching import match_as
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.headcounts import headcount_page
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.event_rows import participants_heading
 from daibiao.office.importing.layouts.splitters.logbook import OPINIONS
 from daibiao.office.importing.layouts.splitters.selection import (
@@ -20,7 +20,7 @@ from daibiao.office.importing.layouts.splitters.selection import (
 )
 from daibiao.office.importing.plan.model import RelatedPlan, SentenceSplit
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading, heading_parts
+from daibiao.office.parsing.headings import ColumnHeading, heading_parts
 from daibiao.office.parsing.lookups.events import is_congress
 from daibiao.office.parsing.schemas import fields_named, schemas_by_code
 from daibiao.office.parsing.subjects import registers_named_by
@@ -45,7 +45,7 @@ _PARTY_REGISTER = "party-support"  # the meetings of the party's committee, what
 _MIXED = frozenset(register.slug for register in REGISTERS if register.import_hints.shares_sheet)
 
 
-def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
+def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, RegisterMatch]]:
     """Yield the plan of each related register, still without columns, and its best match."""
     primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
     names = {heading.column: name for name, heading in builder.columns.items()}
@@ -73,7 +73,7 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
         yield plan, match
 
 
-def _with_topics(match: Match, splits: Sequence[SentenceSplit]) -> Match:
+def _with_topics(match: RegisterMatch, splits: Sequence[SentenceSplit]) -> RegisterMatch:
     """Return the match with a column such as 说了些啥，定了些啥 as a guess for its topics."""
     field = next((field for field in match.open if field.name in _TOPIC_FIELDS), None)
     if field is None:
@@ -91,17 +91,17 @@ def _with_topics(match: Match, splits: Sequence[SentenceSplit]) -> Match:
 
 
 def _asks_for_topics(heading: str) -> bool:
-    words = (word for part in heading_parts(heading) for word in Heading(0, part).spellings)
+    words = (word for part in heading_parts(heading) for word in ColumnHeading(0, part).spellings)
     return any("topics" in fields_named(word) for word in words)
 
 
 def _problems_raised_at_visits(
-    visits: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
-) -> Match | None:
+    visits: RegisterMatch, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> RegisterMatch | None:
     """Return the opinions in a table of visits that has problems with a state of handling."""
     if visits.kind.slug != "visits" or visits.matrix or "head" not in visits.columns:
         return None
-    opinions = Match(schemas_by_code()[OPINIONS])
+    opinions = RegisterMatch(schemas_by_code()[OPINIONS])
     own = {visits.columns.get(name) for name in _VISIT_FIELDS}
     for field in opinions.kind.fields:
         if field.name in ("content", "result"):
@@ -122,7 +122,9 @@ def _problems_raised_at_visits(
     return opinions
 
 
-def _other_events(builder: PageBuilder, primary: Match, rows: Sequence[Sequence[Any]]) -> str:
+def _other_events(
+    builder: PageBuilder, primary: RegisterMatch, rows: Sequence[Sequence[Any]]
+) -> str:
     """Return the second register of a list that mixes sessions and other events, or ""."""
     if primary.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in primary.columns:
         return ""
@@ -137,7 +139,7 @@ def _other_events(builder: PageBuilder, primary: Match, rows: Sequence[Sequence[
 
 
 def _registers_by_word(
-    match: Match, rows: Sequence[Sequence[Any]]
+    match: RegisterMatch, rows: Sequence[Sequence[Any]]
 ) -> tuple[int, dict[str, frozenset[str]]]:
     """Return the column that names each row's register, and its words by register code.
 
@@ -166,7 +168,7 @@ def words_under(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
     return [word for row in rows if (word := word_at(row, column))]
 
 
-def _share_columns(match: Match, secondary: Match) -> Match:
+def _share_columns(match: RegisterMatch, secondary: RegisterMatch) -> RegisterMatch:
     """Give `secondary` the columns, such as title and date, that only `match` found."""
     for name, heading in match.headings.items():
         field = secondary.kind.field(name)
@@ -177,10 +179,10 @@ def _share_columns(match: Match, secondary: Match) -> Match:
 
 
 def embedded_registers(
-    outer: Match,
-    headings: Sequence[Heading],
+    outer: RegisterMatch,
+    headings: Sequence[ColumnHeading],
     rows: Sequence[Sequence[Any]],
-) -> Iterator[tuple[Match, frozenset[str]]]:
+) -> Iterator[tuple[RegisterMatch, frozenset[str]]]:
     """Yield the match of each register within the table, and the words that select its rows."""
     if outer.matrix:
         return
@@ -214,7 +216,7 @@ def embedded_registers(
                 yield match, frozenset(words)
 
 
-def _without_guesses(match: Match, outer: Match) -> Match:
+def _without_guesses(match: RegisterMatch, outer: RegisterMatch) -> RegisterMatch:
     """The match without guessed columns that the table around it reads: 出生年月."""
     taken = {*outer.columns.values()}
     for name in [name for name in match.guessed if match.columns.get(name) in taken]:
@@ -222,20 +224,20 @@ def _without_guesses(match: Match, outer: Match) -> Match:
     return match
 
 
-def _without_mandate_end(groups: Match) -> Match:
+def _without_mandate_end(groups: RegisterMatch) -> RegisterMatch:
     """The match without 终止日, which in a roster ends a mandate and not the whole group."""
     if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
         groups.free(_DISSOLVED)
     return groups
 
 
-def _reads_more_columns(match: Match, outer: Match) -> bool:
+def _reads_more_columns(match: RegisterMatch, outer: RegisterMatch) -> bool:
     people = participants_heading(outer)  # a row rule reads it
     read = {*outer.columns.values(), *([people.column] if people else [])}
     return bool({*match.columns.values()} - read)
 
 
-def _assign_kind_column(match: Match, heading: Heading, words: set[str]) -> None:
+def _assign_kind_column(match: RegisterMatch, heading: ColumnHeading, words: set[str]) -> None:
     """Assign the kind column to the first free choice field that knows all its words."""
     for field in match.open:
         if field.kind is Kind.CHOICE and all(

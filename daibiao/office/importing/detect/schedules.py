@@ -6,7 +6,7 @@ from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.office.importing.execute.choices import cell_text
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.parsing.spelling import plain
 
 WHAT_HAPPENED = re.compile(
@@ -26,7 +26,7 @@ def schedule_word(title: str) -> str:
     return next((found[1] for found in matches if found), "")
 
 
-def assign_rota(match: Match, title: str, rows: Sequence[Sequence[Any]]) -> None:
+def assign_rota(match: RegisterMatch, title: str, rows: Sequence[Sequence[Any]]) -> None:
     """Read 接待代表 as those on duty if the table is a schedule that tells of no visitors."""
     heading, on_duty = match.headings.get("received_by"), match.kind.field("on_duty")
     if heading is None or on_duty is None or on_duty.name in match.columns:
@@ -38,7 +38,7 @@ def assign_rota(match: Match, title: str, rows: Sequence[Sequence[Any]]) -> None
         match.assign(on_duty, heading, 0.0)
 
 
-def _tells_of_visitors(match: Match, rows: Sequence[Sequence[Any]]) -> bool:
+def _tells_of_visitors(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> bool:
     telling = [match.columns[name] for name in RECEPTION_COUNTS if name in match.columns]
     telling += [
         heading.column

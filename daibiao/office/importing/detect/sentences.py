@@ -8,15 +8,15 @@ from typing import Any
 from daibiao.office.importing.detect.related import embedded_registers
 from daibiao.office.importing.detect.scoring.matching import choose, match_as
 from daibiao.office.importing.execute.operators import name_columns
-from daibiao.office.importing.execute.table_shape import Shaped, split_sentences
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.execute.table_shape import ShapedTable, split_sentences
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.presets.sentences import HOW_MANY, RESULT, WHETHER
 from daibiao.office.importing.layouts.tables.headers import is_known
 from daibiao.office.importing.plan.model import SentenceSplit
 from daibiao.office.parsing.clauses import AnsweringClause, clauses_of
 from daibiao.office.parsing.colloquial import is_colloquial
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import REMARK, Prose, RegisterSchema, fields_named
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import REMARK, ProseKind, RegisterSchema, fields_named
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.catalogue import BY_CODE
 
@@ -34,7 +34,7 @@ _WHEN = "哪天"
 
 
 def detect_splits(
-    table: Shaped, kind: RegisterSchema | None
+    table: ShapedTable, kind: RegisterSchema | None
 ) -> tuple[list[SentenceSplit], RegisterSchema | None]:
     """Return the splits and the register for which they were chosen; `kind`, if that is given."""
     if not (splits := _candidates(table)):
@@ -70,25 +70,27 @@ def detect_splits(
     return splits, kind
 
 
-def _letter_columns(table: Shaped, kind: RegisterSchema) -> set[str]:
+def _letter_columns(table: ShapedTable, kind: RegisterSchema) -> set[str]:
     """Return the columns that are headed as a letter or a reply, such as 答复内容.
 
     Their dates and names belong to the story that they tell, not to the steps of the record.
     """
-    fields = (f for f in kind.fields if f.prose is Prose.LINES and not f.name.endswith("remark"))
+    fields = (
+        f for f in kind.fields if f.prose is ProseKind.LINES and not f.name.endswith("remark")
+    )
     names = {name for field in fields for name in field.called}
     names |= {word for field in kind.fields if field.name in _REPLIES for word in field.words}
     columns = name_columns(table.place.header.headings)
     return {name for name, heading in columns.items() if plain(heading.text) in names}
 
 
-def _sample(table: Shaped) -> list[list[Any]]:
+def _sample(table: ShapedTable) -> list[list[Any]]:
     place = table.place
     start = place.header.row + place.header.height
     return place.sheet.rows[start : min(place.end, start + SAMPLE_ROWS)]
 
 
-def _candidates(table: Shaped) -> list[SentenceSplit]:
+def _candidates(table: ShapedTable) -> list[SentenceSplit]:
     columns, rows = name_columns(table.place.header.headings), _sample(table)
     # What has a column of its own is not taken from another: 病假 beside 未到会人员.
     headings = {plain(heading.text) for heading in columns.values()}
@@ -109,7 +111,7 @@ def _candidates(table: Shaped) -> list[SentenceSplit]:
     return [SentenceSplit(name, parts, columns[name] is narrative) for name, parts in asked.items()]
 
 
-def _choose_remark(table: Shaped, splits: list[SentenceSplit], match: Match) -> None:
+def _choose_remark(table: ShapedTable, splits: list[SentenceSplit], match: RegisterMatch) -> None:
     """In a table without a remark, the column with the most text left over becomes one."""
     place = split_sentences(table, splits).place
     index = {name: h.column for name, h in name_columns(table.place.header.headings).items()}
@@ -120,13 +122,13 @@ def _choose_remark(table: Shaped, splits: list[SentenceSplit], match: Match) -> 
         most.rest_is_remark = True
 
 
-def _lacks_outcome(match: Match) -> bool:
+def _lacks_outcome(match: RegisterMatch) -> bool:
     """Whether no column says how the matters of such a table ended."""
     state = BY_CODE[match.kind.code].state
     return any(field.name == state and RESULT in field.words for field in match.open)
 
 
-def _has_column_for(headings: set[str], asking: Heading, question: str) -> bool:
+def _has_column_for(headings: set[str], asking: ColumnHeading, question: str) -> bool:
     """Whether the table has a column for it; 是否候选 may be asked in other words there."""
     if plain(question) in headings:
         return True
@@ -134,7 +136,7 @@ def _has_column_for(headings: set[str], asking: Heading, question: str) -> bool:
     return any(fields_named(other) & fields_named(question) for other in others)
 
 
-def _extra_questions(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
+def _extra_questions(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> list[str]:
     """Return the questions that many cells answer besides that of their heading."""
     heading_text = plain(heading.text)
     questions = [
@@ -150,7 +152,7 @@ def _extra_questions(rows: Sequence[Sequence[Any]], heading: Heading) -> list[st
     return [] if asks_whether and stages == questions else questions
 
 
-def _is_narrative(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _is_narrative(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool:
     """Whether the heading is a question and half of the cells answer several."""
     column = heading.column
     texts = [row[column] for row in rows if column < len(row) and isinstance(row[column], str)]
@@ -161,13 +163,15 @@ def _is_narrative(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
     return is_colloquial(plain(heading.text)) and multi_answer * 2 >= len(texts) > 0
 
 
-def _pick_narrative(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> Heading | None:
+def _pick_narrative(
+    rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading]
+) -> ColumnHeading | None:
     """Return the narrative column with most unparsed text; 张全喜领头，李改转签名 has none."""
     narratives = [heading for heading in headings if _is_narrative(rows, heading)]
     return max(narratives, key=lambda heading: _unparsed_length(rows, heading), default=None)
 
 
-def _unparsed_length(rows: Sequence[Sequence[Any]], heading: Heading) -> int:
+def _unparsed_length(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> int:
     cells = (row[heading.column] for row in rows if heading.column < len(row))
     clauses = (clause for cell in cells if isinstance(cell, str) for clause in clauses_of(cell))
     return sum(len(clause.text) for clause in clauses if not clause.answers)

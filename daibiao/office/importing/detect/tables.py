@@ -33,7 +33,7 @@ from daibiao.office.importing.layouts.tables.boundaries import (
 from daibiao.office.importing.layouts.tables.election_tables import election_skip_reason
 from daibiao.office.importing.layouts.tables.first_rows import top_of
 from daibiao.office.importing.layouts.tables.header_by_shape import header_by_shape
-from daibiao.office.importing.layouts.tables.headers import Header, is_known
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known
 from daibiao.office.importing.layouts.tables.obsolete_sheets import obsolete_skip_reason
 from daibiao.office.importing.layouts.tables.titles import title_text
 from daibiao.office.importing.plan.model import CROSS, Layout, TablePlan
@@ -132,7 +132,7 @@ def _fixed_layout(source: PreparedSheet, layout: Layout) -> list[TablePlan]:
     return [TablePlan(page.register, layout=layout)] if page else []
 
 
-def _upright(source: PreparedSheet, headers: list[Header]) -> Iterator[TablePlan]:
+def _upright(source: PreparedSheet, headers: list[TableHeader]) -> Iterator[TablePlan]:
     rows, above = source.sheet.rows, 0
     for at, header in enumerate(headers):
         end = end_of(rows, headers, at)
@@ -164,7 +164,7 @@ def _sideways(source: PreparedSheet) -> Iterator[TablePlan]:
                 yield plan
 
 
-def are_forms(rows: Sequence[Sequence[Any]], headers: Sequence[Header]) -> bool:
+def are_forms(rows: Sequence[Sequence[Any]], headers: Sequence[TableHeader]) -> bool:
     """Whether the rows are forms one below another: the same labels beside different values."""
     tops = [rows[header.row] for header in headers]
     width = min(map(len, tops), default=0)

@@ -6,7 +6,7 @@ from typing import Any
 
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.models.jobs import ONLY_TOTALS
 from daibiao.records.catalogue import EVENT_REGISTERS
 
@@ -43,7 +43,7 @@ def is_summary_table(rows: Sequence[Sequence[Any]]) -> bool:
     )
 
 
-def is_event_tally(match: Match) -> bool:
+def is_event_tally(match: RegisterMatch) -> bool:
     """Whether events have a count instead of a date: 接待次数 beside a home."""
     if match.kind.slug not in EVENT_REGISTERS or match.matrix or match.kind.day in match.columns:
         return False

@@ -3,13 +3,13 @@
 import re
 
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.detect.scoring.matching import Choice, choose
+from daibiao.office.importing.detect.scoring.matching import RegisterChoice, choose
 from daibiao.office.importing.detect.totals import TOTALS, is_summary_table
 from daibiao.office.importing.layouts.tables.first_rows import top_of
 from daibiao.office.importing.layouts.tables.headers import MAX_HEADER_ROW, read_header
 from daibiao.office.importing.layouts.tables.region import TableRegion
 from daibiao.office.importing.layouts.tables.titles import title_text
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 
 EMPTY = "空表，没有内容"
 HIDDEN = "隐藏的工作表，按旧表处理，没有读入"
@@ -39,10 +39,10 @@ def explain_non_table(sheet: Sheet) -> str:
     return OPTIONS if _OPTION_SHEET_NAME.fullmatch(sheet.name.strip()) and is_short else ""
 
 
-def describe_unknown_sheet(sheet: Sheet, tab: str) -> Page:
+def describe_unknown_sheet(sheet: Sheet, tab: str) -> ImportPage:
     """Return the page of a sheet without a known header, trying its widest row as one."""
     if why := explain_non_table(sheet):
-        return Page(sheet.name, None, why)
+        return ImportPage(sheet.name, None, why)
     rows = sheet.rows[:MAX_HEADER_ROW]
     widest = max(range(len(rows)), key=lambda at: sum(v not in ("", None) for v in rows[at]))
     header = read_header(sheet.rows, widest)
@@ -50,14 +50,14 @@ def describe_unknown_sheet(sheet: Sheet, tab: str) -> Page:
     nearest = choose(header.headings, rows[widest + 1 :], title).nearest
     codes = tuple(kind.code for kind in nearest)
     why = TOTALS if is_summary_table(rows) else UNKNOWN
-    return Page(sheet.name, None, why, top=top_of(sheet), nearest=codes)
+    return ImportPage(sheet.name, None, why, top=top_of(sheet), nearest=codes)
 
 
-def unread_page(place: TableRegion, choice: Choice) -> Page:
+def unread_page(place: TableRegion, choice: RegisterChoice) -> ImportPage:
     """Return the page of a table that fits no register, or two."""
     names = [kind.name for kind in choice.nearest[:2]]
     adds_up = choice.match or is_summary_table(place.sheet.rows[place.above : place.end])
-    return Page(
+    return ImportPage(
         place.sheet.name,
         None,
         AMBIGUOUS.format(*names) if choice.even else TOTALS if adds_up else UNKNOWN,

@@ -15,15 +15,15 @@ from daibiao.core.places.models import Home, Township, Village
 from daibiao.core.places.queries import period_of
 from daibiao.core.registers.number_reading import Unsealer
 from daibiao.core.registers.standing import Standing
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.models import Did, ImportedRow
 from daibiao.office.parsing.lookups.events import EventLookup
 from daibiao.office.parsing.lookups.groups import find_group
-from daibiao.office.parsing.lookups.homes import Homes
-from daibiao.office.parsing.lookups.people import People
+from daibiao.office.parsing.lookups.homes import HomeLookup
+from daibiao.office.parsing.lookups.people import DeputyLookup
 from daibiao.office.parsing.lookups.spelling import plain
-from daibiao.office.parsing.lookups.units import Units
-from daibiao.office.parsing.lookups.villages import Villages
+from daibiao.office.parsing.lookups.units import UnitLookup
+from daibiao.office.parsing.lookups.villages import VillageLookup
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.congress.models.deputy_reports import DeputyReport
 from daibiao.records.events.models import Event
@@ -58,7 +58,7 @@ class ImportContext:
         self.period = period_of(township, year)
         in_township = {"township": township}
         villages = {v.pk: v for v in Village.objects.filter(**in_township)}
-        self.villages = Villages(villages.values(), township.name)
+        self.villages = VillageLookup(villages.values(), township.name)
         # Stored rows are unsealed, because the workbook has the whole numbers.
         persons = [*map(Unsealer().unseal, Person.objects.filter(**in_township))]
         self._persons = {person.pk: person for person in persons}
@@ -66,14 +66,14 @@ class ImportContext:
         self._unsaved: list[Model] = []
         for person in persons:
             person.village = villages.get(person.village_id or 0)
-        self.people = People(persons)
+        self.people = DeputyLookup(persons)
         self.has_roster = any(map(_is_described, persons)) or _have_mandates(township)
         self.had_roster = self.has_roster
         self._named: list[Person] = []
         self.left: list[Person] = []
         # Primary keys of the records that rows correct, by `pairing.correction_key`.
         self.corrections: dict[tuple[Any, ...], int] = {}
-        self.paired_lines: set[Source] = set()
+        self.paired_lines: set[LineAddress] = set()
         self.is_first_pass = False
         self._opinions: set[tuple[date | None, str]] | None = None
         self._load_places()
@@ -81,7 +81,7 @@ class ImportContext:
 
     def _load_places(self) -> None:
         in_township = {"township": self.township}
-        self.homes = Homes(
+        self.homes = HomeLookup(
             Home.objects.filter(**in_township),
             self.township.name,
             (village.name for village in self.villages.all),
@@ -89,7 +89,7 @@ class ImportContext:
         self.has_homes = any(h.opened_on or h.state or h.level for h in self.homes.all)
         self._homes_named: list[Home] = []
         self.groups = {group.name: group for group in Group.objects.filter(**in_township)}
-        self.units = Units(HandlingUnit.objects.filter(**in_township), self.township.name)
+        self.units = UnitLookup(HandlingUnit.objects.filter(**in_township), self.township.name)
         self.household_sheets: dict[int, tuple[str, str]] = {}  # the first sheet that named each
         unseal = Unsealer().unseal
         households = [*map(unseal, Household.objects.filter(**in_township))]
@@ -115,19 +115,19 @@ class ImportContext:
         self.organisers: dict[int, str] = dict(held_by.values_list("event", "organiser"))
         self.events = {event.pk: event for event in events}
         self.leave_lists: dict[int, LeaveList] = {}
-        self.stages: dict[str, dict[str, Draft]] = {}  # multi-sheet matters, by title
+        self.stages: dict[str, dict[str, RowDraft]] = {}  # multi-sheet matters, by title
         self.roll_calls: dict[int, Any] = {}  # of sessions of the congress, by their event
-        self.incomplete: set[Source] = set()  # leave lists that do not add up yet
+        self.incomplete: set[LineAddress] = set()  # leave lists that do not add up yet
         self.seats: dict[tuple[Any, ...], tuple[Person, date | None, date | None]] = {}
         # The confirmed mandates, stored or drafted, by the person's id and the level.
         self.mandates: dict[tuple[int | None, str], list[Mandate]] = defaultdict(list)
         self.event_sheets: set[tuple[int | None, str, str]] = set()  # the sheets that gave each
         self.forgotten: dict[int, Model] = {}  # new rows that will not be written, by `id`
         self._load_seats()
-        self.elected: list[tuple[Draft, tuple[Person, ...]]] = []  # by the district's line
-        self.districts: dict[int, Draft] = {}  # created from a roster, by number
+        self.elected: list[tuple[RowDraft, tuple[Person, ...]]] = []  # by the district's line
+        self.districts: dict[int, RowDraft] = {}  # created from a roster, by number
         self.headings: dict[str, str] = {}  # of the page being examined, by field
-        self.ended: list[tuple[Person, Source]] = []  # mandates that the roster says are over
+        self.ended: list[tuple[Person, LineAddress]] = []  # mandates that the roster says are over
         self.listed: frozenset[str] = frozenset()  # levels of which this import has a list
         self.awaited: set[str] = set()  # names on roster lines that wait for an answer
 
@@ -286,12 +286,12 @@ def _have_mandates(township: Township) -> bool:
     return Mandate.objects.filter(person__township=township).exists()
 
 
-def load_sources(table: type[Model], township: Township) -> dict[int, set[Source]]:
+def load_sources(table: type[Model], township: Township) -> dict[int, set[LineAddress]]:
     """Return the source lines of the table's imported rows, by primary key."""
     rows = ImportedRow.objects.filter(
         batch__township=township, batch__undone_at=None, table=table._meta.label
     )
-    sources: dict[int, set[Source]] = defaultdict(set)
+    sources: dict[int, set[LineAddress]] = defaultdict(set)
     for pk, file, sheet, line in rows.values_list("row", "file", "sheet", "line"):
-        sources[pk].add(Source(file, sheet, line))
+        sources[pk].add(LineAddress(file, sheet, line))
     return sources

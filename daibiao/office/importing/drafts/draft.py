@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 from django.db.models import Model
 
 from daibiao.office.importing.models import Did
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
-class Source(NamedTuple):
+class LineAddress(NamedTuple):
     """The file, sheet and row of a line."""
 
     file: str
@@ -23,7 +23,7 @@ class Source(NamedTuple):
 
 
 @dataclass(slots=True, eq=False)
-class Draft:
+class RowDraft:
     """One proposed row.
 
     `key` identifies the fact within its table. `row` is the row as if new, and `known` the existing
@@ -36,14 +36,14 @@ class Draft:
 
     row: Model
     key: tuple[Any, ...]
-    source: Source
+    source: LineAddress
     known: Model | None = None
     fills: bool = False
     many: dict[str, Sequence[Model]] = field(default_factory=dict)
     parts: dict[str, Sequence[Model]] = field(default_factory=dict)
     story: Mapping[str, str] | None = None
     did: Did = Did.ADDED
-    twin: Source | None = None
+    twin: LineAddress | None = None
     is_repeat: bool = False
     is_separate: bool = False  # another record than those that earlier lines gave for its key
     wrong: str = ""
@@ -56,7 +56,7 @@ class Draft:
     # next merge's base, and its questions and notices.
     clears: frozenset[str] = frozenset()
     stated: Sequence[str] = ()
-    problems: tuple[Problem, ...] = ()
+    problems: tuple[LineProblem, ...] = ()
     # Fields that the line only implies, which replace no stored value.
     implied: frozenset[str] = frozenset()
     # Categories and lists that no cell states, which replace only what the same file gave before.
@@ -74,11 +74,11 @@ class Draft:
     # The table does not say whether this suggestion is closed, so that its rating decides.
     leaves_closing_open: bool = False
     # Settled drafts of rows that are written with this one, such as a further round.
-    dependents: tuple[Draft, ...] = ()
+    dependents: tuple[RowDraft, ...] = ()
 
     @property
     def is_disputed(self) -> bool:
-        return any(problem.kind is Severity.DOUBTFUL for problem in self.problems)
+        return any(problem.kind is ProblemSeverity.DOUBTFUL for problem in self.problems)
 
     @property
     def target(self) -> Model:

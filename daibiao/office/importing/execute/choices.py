@@ -8,8 +8,8 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.date_ranges import YearOnly
 from daibiao.office.importing.execute.money_columns import rewrite_amounts
-from daibiao.office.importing.execute.table_shape import Shaped
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.execute.table_shape import ShapedTable
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables.region import TableRegion
 from daibiao.office.importing.layouts.tables.title_dates import parse_date_text
 from daibiao.office.importing.plan.model import (
@@ -22,7 +22,7 @@ from daibiao.office.importing.plan.model import (
 )
 from daibiao.office.parsing.cells import as_text, cell_parser_for
 from daibiao.office.parsing.formatting import FLAGS, labels_of
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.schemas import SEQ, register_schema
 from daibiao.office.parsing.spelling import plain
@@ -72,10 +72,10 @@ def cell_text(row: Sequence[Any], column: int) -> str:
     return as_text(row[column]) if column < len(row) and row[column] is not None else ""
 
 
-class Choices:
+class PlanChoices:
     """The choices of one plan, by column index. Raises PlanError for an impossible meaning."""
 
-    def __init__(self, plan: TablePlan, table: Shaped, year: int) -> None:
+    def __init__(self, plan: TablePlan, table: ShapedTable, year: int) -> None:
         self._table, self._plan, register = table, plan, plan.register or ""
         given = {
             n: parse_value(register, n, text, year) for n, text in plan.constants.items() if text
@@ -112,7 +112,7 @@ class Choices:
         place = self._table.place
         if not self._columns:
             return place
-        rows, body = list(place.sheet.rows), Body(place.sheet, place.header, place.end)
+        rows, body = list(place.sheet.rows), TableBody(place.sheet, place.header, place.end)
         for at, original in body.data():
             rows[at] = row = [*original, *[""] * (max(self._columns) + 1 - len(original))]
             for index, column in self._columns.items():
@@ -120,7 +120,7 @@ class Choices:
                 row[index] = "" if _is_withheld(column) else column.words.get(word, row[index])
         return replace(place, sheet=replace(place.sheet, rows=rows))
 
-    def enforce(self, apart: Collection[int], line: Line, columns: dict[str, int]) -> None:
+    def enforce(self, apart: Collection[int], line: ImportLine, columns: dict[str, int]) -> None:
         """Overrule whatever the parsers made of the line. `apart` are other blocks' columns."""
         row = self._table.place.sheet.rows[line.row - 1]
         values = {

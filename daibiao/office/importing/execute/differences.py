@@ -7,10 +7,10 @@ from typing import Any
 
 from daibiao.office.importing.execute.choices import cell_text
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.execute.tables import execute
 from daibiao.office.importing.plan.model import EXTRA, REMARK, TablePlan
-from daibiao.office.parsing.lines import FILLED_DOWN, POSSIBLY_UNREAD_FACT, Page
+from daibiao.office.parsing.lines import FILLED_DOWN, POSSIBLY_UNREAD_FACT, ImportPage
 
 MAX_ROWS = 500  # the table is read once for each part that is tried
 
@@ -18,7 +18,7 @@ MAX_ROWS = 500  # the table is read once for each part that is tried
 Lines = dict[tuple[str, int, int], tuple[dict[str, Any], list[Any]]]
 
 
-def collect_lines(pages: Iterable[Page], *, with_remarks: bool = True) -> Lines:
+def collect_lines(pages: Iterable[ImportPage], *, with_remarks: bool = True) -> Lines:
     lines: Lines = {}
     seen = Counter[tuple[str, int]]()
     for line in (line for page in pages for line in page.lines):
@@ -42,7 +42,7 @@ def count_differences(one: Lines, other: Lines) -> int:
     return cells
 
 
-def find_consulted(source: PreparedSheet, plan: TablePlan, table: Shaped) -> set[str]:
+def find_consulted(source: PreparedSheet, plan: TablePlan, table: ShapedTable) -> set[str]:
     """Return the names of the columns without a field whose cells change a record all the same.
 
     Of a long table only the first rows are tried.

@@ -9,14 +9,14 @@ from typing import Any
 
 from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.pages import PageBuilder
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.event_rows import (
     NO_KIND,
     EventKindRule,
     participants_heading,
 )
-from daibiao.office.importing.layouts.splitters.selection import Selected
-from daibiao.office.parsing.lines import Line, Page, RowKind, Standing
+from daibiao.office.importing.layouts.splitters.selection import SelectedLines
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding, RowKind
 from daibiao.office.parsing.schemas import register_schema
 from daibiao.office.parsing.subjects import registers_named_by
 from daibiao.office.parsing.whole_cells import is_listed, undated_clauses
@@ -50,26 +50,26 @@ _RESULT_HEADING = re.compile("结果|情况|效果|成效|备注|说明")
 class _Checked:
     """The lines, of which those that count have passed `check`; can be iterated more than once."""
 
-    lines: Iterable[Line]
-    check: Callable[[Line], None]
+    lines: Iterable[ImportLine]
+    check: Callable[[ImportLine], None]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.lines:
-            if line.standing is Standing.CONFIRMED:
+            if line.standing is LineStanding.CONFIRMED:
                 self.check(line)
             yield line
 
 
-def _ask_whether_activity(titles: dict[int, str], line: Line) -> None:
+def _ask_whether_activity(titles: dict[int, str], line: ImportLine) -> None:
     """Ask one question for all the rows in `titles`."""
     if line.row in titles and all(problem.code != KIND_UNKNOWN for problem in line.problems):
         listed = "”“".join(islice(titles.values(), MAX_LISTED))
         more = "等" if len(titles) > MAX_LISTED else ""
         words = f"“{listed}”{more}看不出是不是代表活动；要统计的，请照原样登记。"
-        line.doubt(KIND_UNKNOWN, words, suggestion=Standing.VOID)
+        line.doubt(KIND_UNKNOWN, words, suggestion=LineStanding.VOID)
 
 
-def _ask_for_outcome(line: Line) -> None:
+def _ask_for_outcome(line: ImportLine) -> None:
     """A log tells of work done, so a dispute without an outcome is not taken to be open."""
     if "outcome" not in line.values and all(one.field != "outcome" for one in line.problems):
         choices = tuple(one.label for one in (Outcome.SETTLED, Outcome.OPEN, Outcome.FAILED))
@@ -77,7 +77,9 @@ def _ask_for_outcome(line: Line) -> None:
         line.doubt("outcome_unknown", words, field="outcome", choices=choices)
 
 
-def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]:
+def sort_by_kind(
+    builder: PageBuilder, page: ImportPage, own: RegisterMatch
+) -> Iterator[ImportPage]:
     """Note each row's kind on `page`, and yield the pages of the rows that leave it."""
     rule, rows = EventKindRule(own), builder.place.sheet.rows
     if not (rule.applies and len(builder.parts) == 1 and builder.rules.allows("event_kinds")):
@@ -92,31 +94,31 @@ def sort_by_kind(builder: PageBuilder, page: Page, own: Match) -> Iterator[Page]
             if not (types or title in own.event_kinds or "活动" in title):
                 unsorted[number] = title
 
-    def belongs_to(slug: str, line: Line) -> bool:
+    def belongs_to(slug: str, line: ImportLine) -> bool:
         return registers.get(line.row, own.kind.slug) == slug
 
     others = sorted({*registers.values()} - {own.kind.slug})
     for slug in others:
         its_rows = [rows[number - 1] for number in registers if registers[number] == slug]
         moved = builder.page(_match_for(slug, own, its_rows))
-        moved.source = Selected(moved.source, partial(belongs_to, slug))
+        moved.source = SelectedLines(moved.source, partial(belongs_to, slug))
         if slug == "disputes":
             moved.source = _Checked(moved.source, _ask_for_outcome)
         moved.why = f"名称写的是{BY_SLUG[slug].label}的行，登记到“{BY_SLUG[slug].name}”"
         moved.unread = []
         yield moved
     if others:
-        page.source = Selected(page.source, partial(belongs_to, own.kind.slug))
+        page.source = SelectedLines(page.source, partial(belongs_to, own.kind.slug))
     # Only a table that is titled as one of activities, and has nothing else, vouches for its rows.
     is_diary = others or own.kind.slug not in registers_named_by(builder.table.name)
     if unsorted and is_diary and "kind" not in own.columns:
         page.source = _Checked(page.source, partial(_ask_whether_activity, unsorted))
 
 
-def _match_for(slug: str, own: Match, rows: Sequence[Sequence[Any]]) -> Match:
+def _match_for(slug: str, own: RegisterMatch, rows: Sequence[Sequence[Any]]) -> RegisterMatch:
     """Return the log's columns as another register's; those that it lacks go to the remark."""
     register = BY_SLUG[slug]
-    match = Match(register_schema(register.code), rest=[*own.rest], rules=own.rules)
+    match = RegisterMatch(register_schema(register.code), rest=[*own.rest], rules=own.rules)
     names = {"present": register.head_count_field} | _FIELDS.get(slug, {})
     headings = dict(own.headings)
     if _PEOPLE in names and (people := participants_heading(own)):
@@ -135,7 +137,7 @@ def _match_for(slug: str, own: Match, rows: Sequence[Sequence[Any]]) -> Match:
     return match
 
 
-def _assign_outcome(match: Match, rows: Sequence[Sequence[Any]]) -> None:
+def _assign_outcome(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
     """Read the outcomes of disputes from the first column that names one: 已调解成功 under 备注."""
     outcome, remark = match.kind.field("outcome"), match.headings.get("remark")
     for heading in (*match.rest, *filter(None, [remark])):

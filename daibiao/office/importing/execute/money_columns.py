@@ -12,14 +12,14 @@ from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.tables.region import TableRegion
 from daibiao.office.importing.plan.model import TablePlan
 from daibiao.office.parsing.cells import as_text, cell_parser_for
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field, register_schema
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField, register_schema
 
 
 class _Part(NamedTuple):
     """A column of amounts; `unit` is the one that a user chose, or ""."""
 
-    heading: Heading
+    heading: ColumnHeading
     unit: str
 
 
@@ -30,11 +30,11 @@ def is_bare_number(cell: Any) -> bool:
 
 
 def rewrite_amounts(
-    place: TableRegion, plan: TablePlan, headings: Mapping[str, Heading]
+    place: TableRegion, plan: TablePlan, headings: Mapping[str, ColumnHeading]
 ) -> TableRegion:
     """Return the table with each field's amount in its first column, and the others empty."""
     kind = register_schema(plan.register or "")
-    parts = defaultdict[tuple[Field, int], list[_Part]](list)
+    parts = defaultdict[tuple[ImportField, int], list[_Part]](list)
     for name, heading in headings.items():
         column = plan.column(name)
         if column and (field := kind.field(column.use)) and field.kind is Kind.MONEY:
@@ -53,7 +53,7 @@ def rewrite_amounts(
     return replace(place, sheet=replace(place.sheet, rows=rows))
 
 
-def _add_up(field: Field, parts: list[_Part], row: Sequence[Any]) -> Any:
+def _add_up(field: ImportField, parts: list[_Part], row: Sequence[Any]) -> Any:
     """Return the cell of the sum. Cells that are no amounts stay, to be asked about."""
     cells = [(part, cell_at(row, part.heading.column)) for part in parts]
     filled = [(part, cell) for part, cell in cells if cell not in ("", None)]

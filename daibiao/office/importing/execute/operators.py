@@ -13,10 +13,10 @@ from daibiao.lib.cell_names import column_letter
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets.detection import MAX_COLUMNS
-from daibiao.office.importing.plan.model import PlanError, Step
+from daibiao.office.importing.plan.model import PlanError, ReshapingStep
 from daibiao.office.parsing.cells import are_people, as_text
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.values import as_text as value_text
 
 COUNT_COLUMN = "合并的行数"
@@ -41,10 +41,10 @@ class GridRow:
 
 
 @dataclass
-class Grid:
+class ReshapingGrid:
     """A table being reshaped. New columns go to the right; `sources` says where they came from."""
 
-    headings: list[Heading]
+    headings: list[ColumnHeading]
     rows: list[GridRow]
     width: int
     sources: dict[int, int] = field(default_factory=dict)
@@ -56,19 +56,19 @@ class Grid:
     def add_column(self, name: str, source: int) -> int:
         if self.width >= MAX_COLUMNS:
             raise PlanError(f"整理后超过 {MAX_COLUMNS} 列，请核对所选的列。")
-        self.headings.append(Heading(self.width, name))
+        self.headings.append(ColumnHeading(self.width, name))
         self.sources[self.width] = self.sources.get(source, source)
         self.width += 1
         return self.width - 1
 
-    def drop_columns(self, columns: Sequence[Heading]) -> None:
+    def drop_columns(self, columns: Sequence[ColumnHeading]) -> None:
         self.headings = [heading for heading in self.headings if heading not in columns]
         for row in self.records:
             for heading in columns:
                 row.cells.pop(heading.column, None)
 
 
-def name_columns(headings: Iterable[Heading]) -> dict[str, Heading]:
+def name_columns(headings: Iterable[ColumnHeading]) -> dict[str, ColumnHeading]:
     """Return the headings by the names that plans use: 'parent/text', and '#2' for a repeat."""
     named, seen = {}, Counter[str]()
     for heading in headings:
@@ -78,14 +78,14 @@ def name_columns(headings: Iterable[Heading]) -> dict[str, Heading]:
     return named
 
 
-def _fill_down(grid: Grid, columns: list[Heading], _: str) -> None:
+def _fill_down(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
     above: dict[int, Any] = {}
     for row in grid.records:
         row.cells = above | row.cells
         above = {h.column: row.cells[h.column] for h in columns if h.column in row.cells}
 
 
-def _section_to_column(grid: Grid, _: list[Heading], __: str) -> None:
+def _section_to_column(grid: ReshapingGrid, _: list[ColumnHeading], __: str) -> None:
     target, section = grid.add_column("小标题", 0), {}
     for row in grid.rows:
         if len(row.cells) == 1 and (row.is_section or row.is_record):
@@ -99,7 +99,7 @@ def _split(text: str, separator: str, limit: int = 0) -> list[str]:
     return [part.strip() for part in re.split(pattern, text, maxsplit=limit)]
 
 
-def _split_column(grid: Grid, columns: list[Heading], separator: str) -> None:
+def _split_column(grid: ReshapingGrid, columns: list[ColumnHeading], separator: str) -> None:
     for heading in columns:
         targets: list[int] = []
         for row in grid.records:
@@ -112,7 +112,7 @@ def _split_column(grid: Grid, columns: list[Heading], separator: str) -> None:
     grid.drop_columns(columns)
 
 
-def _merge_columns(grid: Grid, columns: list[Heading], separator: str) -> None:
+def _merge_columns(grid: ReshapingGrid, columns: list[ColumnHeading], separator: str) -> None:
     for row in grid.records:
         texts = [text for heading in columns if (text := _text_or_ticked_heading(row, heading))]
         row.cells.pop(columns[0].column, None)
@@ -121,7 +121,7 @@ def _merge_columns(grid: Grid, columns: list[Heading], separator: str) -> None:
     grid.drop_columns(columns[1:])
 
 
-def _text_or_ticked_heading(row: GridRow, heading: Heading) -> str:
+def _text_or_ticked_heading(row: GridRow, heading: ColumnHeading) -> str:
     """Away from its column a sign says nothing: √ becomes the heading, and × is dropped."""
     text = row.text(heading.column)
     is_ticked = parse_yes_no(text) if len(text) == 1 and not text.isalnum() else None
@@ -130,7 +130,7 @@ def _text_or_ticked_heading(row: GridRow, heading: Heading) -> str:
     return heading.text if is_ticked else ""
 
 
-def _sum_columns(grid: Grid, columns: list[Heading], _: str) -> None:
+def _sum_columns(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
     for row in grid.rows:
         cells = [row.cells[h.column] for h in columns if not is_nothing(row.text(h.column) or "无")]
         numbers = [number for cell in cells if (number := amounts.read(cell).value) is not None]
@@ -148,7 +148,7 @@ def _split_items(text: str, separator: str) -> list[str]:
     return [*filter(None, _split(text, separator))]
 
 
-def _split_rows(grid: Grid, columns: list[Heading], separator: str) -> None:
+def _split_rows(grid: ReshapingGrid, columns: list[ColumnHeading], separator: str) -> None:
     rows = []
     for row in grid.rows:
         split = {h.column: _split_items(row.text(h.column), separator) for h in columns}
@@ -162,7 +162,7 @@ def _split_rows(grid: Grid, columns: list[Heading], separator: str) -> None:
     grid.rows = rows
 
 
-def _group_rows(grid: Grid, columns: list[Heading], separator: str) -> None:
+def _group_rows(grid: ReshapingGrid, columns: list[ColumnHeading], separator: str) -> None:
     """Without columns, all rows are the parts of one record, and their numbers are added."""
     groups: dict[tuple[str, ...], list[GridRow]] = {}
     for row in grid.records:
@@ -181,14 +181,16 @@ def _group_rows(grid: Grid, columns: list[Heading], separator: str) -> None:
             row.cells, row.is_record = {}, False
 
 
-def _filter_rows(grid: Grid, columns: list[Heading], text: str, *, keep: bool) -> None:
+def _filter_rows(
+    grid: ReshapingGrid, columns: list[ColumnHeading], text: str, *, keep: bool
+) -> None:
     for row in grid.records:
         cells = [row.text(heading.column) for heading in columns]
         if (any(text in cell for cell in cells) if text else not any(cells)) is not keep:
             row.cells, row.is_record = {}, False
 
 
-def _unpivot(grid: Grid, columns: list[Heading], _: str) -> None:
+def _unpivot(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
     """Columns under group headings give one row per group, other columns one row each."""
     grouped = all(h.parent for h in columns) and len({h.parent for h in columns}) > 1
     label = grid.add_column(LABEL_COLUMN, columns[0].column)
@@ -213,7 +215,7 @@ def _unpivot(grid: Grid, columns: list[Heading], _: str) -> None:
     grid.drop_columns(columns)
 
 
-def _pivot(grid: Grid, columns: list[Heading], _: str) -> None:
+def _pivot(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
     """Columns pair up as label and value. A repeated label or another key starts a new record."""
     if len(columns) % 2:
         raise PlanError("请成对选列：左边一列是栏名，右边一列是内容。")
@@ -238,7 +240,7 @@ def _pivot(grid: Grid, columns: list[Heading], _: str) -> None:
 
 
 class OperatorSpec(NamedTuple):
-    run: Callable[[Grid, list[Heading], str], None]
+    run: Callable[[ReshapingGrid, list[ColumnHeading], str], None]
     min_columns: int
     label: str
 
@@ -258,7 +260,7 @@ OPERATORS = {
 }
 
 
-def run_step(grid: Grid, step: Step) -> None:
+def run_step(grid: ReshapingGrid, step: ReshapingStep) -> None:
     """Reshape the grid in place. Raises PlanError."""
     operator, named = OPERATORS[step.op], name_columns(grid.headings)
     if missing := [name for name in step.columns if name not in named]:
@@ -268,6 +270,6 @@ def run_step(grid: Grid, step: Step) -> None:
     operator.run(grid, [named[name] for name in step.columns], step.text)
 
 
-def describe_step(step: Step) -> str:
+def describe_step(step: ReshapingStep) -> str:
     details = [*step.columns, *([f"“{step.text}”"] if step.text else [])]
     return "：".join(filter(None, (OPERATORS[step.op].label, "、".join(details))))

@@ -3,22 +3,22 @@
 from functools import partial
 from typing import Any
 
-from daibiao.office.importing.execute.choices import Choices
+from daibiao.office.importing.execute.choices import PlanChoices
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.execute.table_shape import ShapedTable
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.columns.period_columns import parse_block_time
-from daibiao.office.importing.layouts.columns.rules import RuleSet
+from daibiao.office.importing.layouts.columns.rules import ColumnRuleSet
 from daibiao.office.importing.layouts.columns.surroundings import parse_surroundings
-from daibiao.office.importing.layouts.parsers.matrix import Matrix
-from daibiao.office.importing.layouts.parsers.side_by_side import Blocks, unread_in
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.parsers.matrix import MatrixParser
+from daibiao.office.importing.layouts.parsers.side_by_side import SideBySideTables, unread_in
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.presets.dates import use_displayed_dates
 from daibiao.office.importing.layouts.tables.first_rows import top_of
 from daibiao.office.importing.layouts.tables.titles import parse_title, title_kinds
 from daibiao.office.importing.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, TablePlan
 from daibiao.office.importing.plan.weighty_fields import takes_several_columns
-from daibiao.office.parsing.lines import Page, RowKind
+from daibiao.office.parsing.lines import ImportPage, RowKind
 from daibiao.office.parsing.schemas import schemas_by_code
 
 
@@ -26,18 +26,22 @@ class PageBuilder:
     """Only the plan's rules run, unless detection passes others to try. Raises PlanError."""
 
     def __init__(
-        self, source: PreparedSheet, plan: TablePlan, table: Shaped, rules: RuleSet | None = None
+        self,
+        source: PreparedSheet,
+        plan: TablePlan,
+        table: ShapedTable,
+        rules: ColumnRuleSet | None = None,
     ) -> None:
         self.source, self.workbook, self.plan, self.table = source, source.workbook, plan, table
-        self.rules = rules or RuleSet(plan.rules or (), plan.disabled)
+        self.rules = rules or ColumnRuleSet(plan.rules or (), plan.disabled)
         self.parts, self.columns = table.parts(plan.blocks), table.columns(plan.blocks)
-        self.choices = Choices(plan, table, source.workbook.year)
+        self.choices = PlanChoices(plan, table, source.workbook.year)
         self.place = self.choices.rewrite_cells()
 
-    def match(self, feed: RelatedPlan | None = None, block: int = 0) -> Match:
+    def match(self, feed: RelatedPlan | None = None, block: int = 0) -> RegisterMatch:
         """Return the columns of one block, for the table's own register or a related one."""
         plan = feed or self.plan
-        match, crossed = Match(schemas_by_code()[plan.register or ""], rules=self.rules), []
+        match, crossed = RegisterMatch(schemas_by_code()[plan.register or ""], rules=self.rules), []
         planned = {column.name: column for column in plan.columns}
         headed = {heading.column for heading in self.parts[block].headings}
         for name, heading in self.columns.items():
@@ -65,7 +69,7 @@ class PageBuilder:
         every = {heading.column for part in self.parts for heading in part.headings}
         return every - {heading.column for heading in self.parts[block].headings}
 
-    def _with_choices(self, match: Match, block: int) -> Match:
+    def _with_choices(self, match: RegisterMatch, block: int) -> RegisterMatch:
         match.event_kinds = self.plan.event_kinds
         if self.choices:
             match.constants = self.choices.constants
@@ -75,14 +79,14 @@ class PageBuilder:
             match.records = {at for at in rows if self.table.origin(at + 1) in records}
         return match
 
-    def page(self, first: Match, feed: RelatedPlan | None = None) -> Page:
+    def page(self, first: RegisterMatch, feed: RelatedPlan | None = None) -> ImportPage:
         """Return the lines of all blocks as one page; `first` is the match of the first block."""
         place, header = self.place, self.place.header
         common, sheet = (
             self._title_values(first),
             use_displayed_dates(place.sheet, first, self.workbook.year),
         )
-        parser, tables = Matrix if first.matrix else Table, []
+        parser, tables = MatrixParser if first.matrix else TableParser, []
         for block, part in enumerate(self.parts):
             match = self.match(feed, block) if block else first
             values = common | parse_block_time(part, match, self.workbook.year) | match.constants
@@ -90,14 +94,14 @@ class PageBuilder:
         kinds = title_kinds(place.sheet.rows, place.above, header.row)
         kinds.update(dict.fromkeys(range(header.row, header.row + header.height), RowKind.HEADER))
         kinds.update(tables[0].body.kinds)
-        return Page(
+        return ImportPage(
             sheet.name,
             first.kind.code,
             _reason(first),
             layout="matrix" if first.matrix else "table",
             headings={name: heading.text for name, heading in first.headings.items()},
             kinds={at + 1: kind for at, kind in sorted(kinds.items())},
-            source=tables[0] if len(tables) == 1 else Blocks(tables),
+            source=tables[0] if len(tables) == 1 else SideBySideTables(tables),
             unread=unread_in(tables),
             places={} if first.matrix else tables[0].places,
             header=header.row,
@@ -110,7 +114,7 @@ class PageBuilder:
             needs_check=any(table.needs_check for table in tables),
         )
 
-    def _title_values(self, match: Match) -> dict[str, Any]:
+    def _title_values(self, match: RegisterMatch) -> dict[str, Any]:
         """Return the values that the plan takes from the text around the table."""
         if self.table.forms:
             values = parse_title(match.kind, "", self.source.tab, self.workbook)
@@ -119,7 +123,7 @@ class PageBuilder:
         return {n: v for n, v in values.items() if self.rules.use(f"title:{n}", v)}
 
 
-def _reason(found: Match) -> str:
+def _reason(found: RegisterMatch) -> str:
     """Why it is this register, and which columns were found by their cells."""
     guessed = [
         f"“{found.headings[name].text.strip()}”读作“{field.heading}”"

@@ -42,11 +42,11 @@ from daibiao.office.importing.layouts.presets.numbered_columns import (
     rename_serial_column,
 )
 from daibiao.office.importing.layouts.presets.ticked_group import join_ticked
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 
-Reshape = Callable[[Sheet, Header, int], tuple[Sheet, Header]]
+Reshape = Callable[[Sheet, TableHeader, int], tuple[Sheet, TableHeader]]
 
 # In the order of application. The names are stored in plans: see `plan/old_names.py`.
 PRESETS: dict[str, tuple[Reshape, str]] = {
@@ -83,11 +83,11 @@ PRESET_LABELS = {name: label for name, (_, label) in PRESETS.items()} | {
 
 def apply_presets(
     sheet: Sheet,
-    header: Header,
+    header: TableHeader,
     end: int,
     names: Collection[str],
-    protected: Collection[Heading] = (),
-) -> tuple[Sheet, Header, list[str]]:
+    protected: Collection[ColumnHeading] = (),
+) -> tuple[Sheet, TableHeader, list[str]]:
     """Return reshaped copies of sheet and header, and the presets that had an effect.
 
     A preset that would rename or remove a `protected` heading is left out.
@@ -105,7 +105,7 @@ def apply_presets(
     return _with_lines(sheet, {at: [*header.texts] for at in repeated_headers}), header, applied
 
 
-def _find_repeated_headers(sheet: Sheet, header: Header, end: int) -> dict[int, int]:
+def _find_repeated_headers(sheet: Sheet, header: TableHeader, end: int) -> dict[int, int]:
     """Return the first and end row of each repeat of the header, as on a new page."""
     repeats = RowClassifier(header).repeats
     body = range(header.row + header.height, min(end, len(sheet.rows)))

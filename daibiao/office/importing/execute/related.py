@@ -6,7 +6,7 @@ from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.mixed_log import sort_by_kind
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.headcounts import headcount_page, is_only_attendance
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.splitters.equipment_lists import with_furnishings
 from daibiao.office.importing.layouts.splitters.logbook import (
     LOG,
@@ -18,7 +18,7 @@ from daibiao.office.importing.layouts.splitters.selection import (
     SESSIONS,
     TITLE,
     NamedLines,
-    Selected,
+    SelectedLines,
     is_session,
 )
 from daibiao.office.importing.layouts.splitters.shared_rows import (
@@ -29,13 +29,13 @@ from daibiao.office.importing.layouts.splitters.shared_rows import (
 from daibiao.office.importing.layouts.splitters.signed_activities import with_activities
 from daibiao.office.importing.layouts.splitters.visit_days import with_visits
 from daibiao.office.importing.plan.model import RelatedPlan
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from daibiao.office.parsing.lookups.events import is_congress
 from daibiao.office.parsing.values import as_text
 from daibiao.office.parsing.yes_or_no import SECRET
 
 
-def build_pages(builder: PageBuilder) -> list[Page]:
+def build_pages(builder: PageBuilder) -> list[ImportPage]:
     """Return one page for each register that the table feeds."""
     own, rules, name = builder.match(), builder.rules, builder.table.name
     if not builder.plan.related:
@@ -57,14 +57,16 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     return pages if moved else [*pages, *sort_by_kind(builder, page, own)]
 
 
-def _attendance_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+def _attendance_pages(
+    builder: PageBuilder, page: ImportPage, own: RegisterMatch
+) -> list[ImportPage]:
     if builder.table.forms or not builder.rules.allows("roll"):
         return []
     roll = headcount_page(page, own, builder.place.sheet.rows, builder.table.name)
     return [roll] if roll and builder.rules.use("roll") else []
 
 
-def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+def _derived_pages(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
     """Return the page with those that its cells list. Each rule is for another register."""
     generators = {
         "visits": with_visits(page, own, builder.workbook),
@@ -79,7 +81,7 @@ def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
     return [page]
 
 
-def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page]:
+def _log_pages(builder: PageBuilder, own: RegisterMatch, feed: RelatedPlan) -> list[ImportPage]:
     """Return the pages of a home's open days and of the opinions raised on them."""
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
@@ -106,7 +108,7 @@ def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page
     return [days, opinions]
 
 
-def _related_page(builder: PageBuilder, feed: RelatedPlan) -> Page:
+def _related_page(builder: PageBuilder, feed: RelatedPlan) -> ImportPage:
     builder.rules.use(f"related:{feed.register}")
     match = builder.match(feed)
     if field := match.kind.field(feed.word_field):
@@ -114,15 +116,15 @@ def _related_page(builder: PageBuilder, feed: RelatedPlan) -> Page:
     page = builder.page(match, feed)
     page.unread = []
     if feed.rows == "named" and feed.register == OPINIONS:
-        page.source = Selected(page.source, lambda line: "content" in line.values)
+        page.source = SelectedLines(page.source, lambda line: "content" in line.values)
     elif feed.rows == "named":
         page.source = NamedLines(page.source, "name")
     else:
-        page.source = Selected(page.source, _row_test(builder, feed))
+        page.source = SelectedLines(page.source, _row_test(builder, feed))
     return page
 
 
-def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[Line], bool]:
+def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[ImportLine], bool]:
     if feed.rows != "by_title":
         rows, column = builder.place.sheet.rows, builder.columns[feed.column].column
         return lambda line: word_at(rows[line.row - 1], column) in feed.words
@@ -131,13 +133,13 @@ def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[Line], bool]
     return lambda line: not is_session(as_text(line.values.get(TITLE)))
 
 
-def _move_rows(builder: PageBuilder, own: Page, feed: RelatedPlan) -> Page:
+def _move_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> ImportPage:
     """Rows that no related register takes stay in the table's own, so that none is lost."""
-    own.source = Selected(own.source, _row_test(builder, feed), wanted=False)
+    own.source = SelectedLines(own.source, _row_test(builder, feed), wanted=False)
     return _related_page(builder, feed)
 
 
-def _copy_rows(builder: PageBuilder, own: Page, feed: RelatedPlan) -> Page:
+def _copy_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> ImportPage:
     page = _related_page(builder, feed)
     page.layout = LOG
     own_match, other = builder.match(), builder.match(feed)
@@ -151,7 +153,9 @@ def _copy_rows(builder: PageBuilder, own: Page, feed: RelatedPlan) -> Page:
     return page
 
 
-def _copy_test(builder: PageBuilder, feed: RelatedPlan, other: Match) -> Callable[[Line], bool]:
+def _copy_test(
+    builder: PageBuilder, feed: RelatedPlan, other: RegisterMatch
+) -> Callable[[ImportLine], bool]:
     """Return whether the related register takes a line's row; other rows keep all their cells."""
     if feed.rows != "named":
         return _row_test(builder, feed)

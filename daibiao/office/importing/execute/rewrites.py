@@ -22,7 +22,7 @@ from daibiao.office.importing.layouts.legends.short_forms import (
 from daibiao.office.importing.layouts.tables.other_towns import filter_by_town
 from daibiao.office.importing.layouts.tables.row_kinds import without_column_marks
 from daibiao.office.importing.layouts.tables.stacked_labels import unstack_labels
-from daibiao.office.importing.plan.model import Edit, SheetPlan
+from daibiao.office.importing.plan.model import PlanEdit, SheetPlan
 from daibiao.office.parsing.lines import WorkbookContext
 
 REWRITE_LABELS = {
@@ -58,7 +58,7 @@ class PreparedSheet:
     records: frozenset[int] = frozenset()
 
 
-def apply_edits(sheet: Sheet, edits: Sequence[Edit]) -> Sheet:
+def apply_edits(sheet: Sheet, edits: Sequence[PlanEdit]) -> Sheet:
     """Return a copy of the sheet with the edited cells, and with skipped rows empty."""
     if not edits:
         return sheet

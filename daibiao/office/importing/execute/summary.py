@@ -17,7 +17,7 @@ from daibiao.office.importing.execute.choices import DONE_UNDATED, NOT_READ, UNF
 from daibiao.office.importing.execute.differences import find_consulted
 from daibiao.office.importing.execute.rewrites import PreparedSheet
 from daibiao.office.importing.execute.table_facts import FactCollector, TableFact
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.plan.guesses import guess_key
 from daibiao.office.importing.plan.model import (
     CROSS,
@@ -34,7 +34,7 @@ from daibiao.office.importing.plan.weighty_fields import (
     weighty_fields,
 )
 from daibiao.office.parsing.formatting import format_suggestion, format_yuan
-from daibiao.office.parsing.lines import Line, Page, RowKind, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding, RowKind
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.schemas import register_schema
 from daibiao.office.parsing.undated_steps import step_named
@@ -125,7 +125,7 @@ class TableSummary:
     event_kinds: list[tuple[int, str, str]]
 
 
-def passed_over(page: Page) -> tuple[str, ...]:
+def passed_over(page: ImportPage) -> tuple[str, ...]:
     """Return how the names of the page's signatures, totals and rates end; none is stored."""
     return tuple("".join(column.heading.split()) for column in page.passed_over)
 
@@ -151,11 +151,11 @@ class _WordColumn:
     counts: Counter[tuple[Any, Any, bool]]
 
 
-class Summariser:
+class PageSummariser:
     """Collects a page's summary while its lines pass; `table` is None for the fixed layouts."""
 
     def __init__(
-        self, source: PreparedSheet, plan: TablePlan, table: Shaped | None, page: Page
+        self, source: PreparedSheet, plan: TablePlan, table: ShapedTable | None, page: ImportPage
     ) -> None:
         self._code, self._headings = page.register or "", page.headings
         self._register = BY_CODE[self._code]
@@ -179,7 +179,7 @@ class Summariser:
         self._sources = {name: Counter[Basis]() for name in watched}
         self._rows = 0
 
-    def _word_columns(self, table: Shaped) -> Iterator[tuple[str, _WordColumn]]:
+    def _word_columns(self, table: ShapedTable) -> Iterator[tuple[str, _WordColumn]]:
         headings = table.columns(self._plan.blocks)
         in_matrix = Counter[tuple[Any, Any, bool]]()
         for column in self._columns:
@@ -192,7 +192,7 @@ class Summariser:
                 counts = in_matrix if is_crossed else Counter()
                 yield column.name, _WordColumn(index, name, cells, is_crossed, counts)
 
-    def add(self, line: Line, asked: Container[str], waiting: Container[str]) -> None:
+    def add(self, line: ImportLine, asked: Container[str], waiting: Container[str]) -> None:
         """Count a line; a user was `asked` about some fields, and those `waiting` are open."""
         if line.kind is not RowKind.DATA:
             return
@@ -201,7 +201,7 @@ class Summariser:
         for name, sources in self._sources.items():
             if name in values:
                 sources[values.origin(name).basis] += 1
-        if line.standing is Standing.CONFIRMED:
+        if line.standing is LineStanding.CONFIRMED:
             for name in self._amounts:
                 if isinstance(amount := values.get(name), int | Decimal):
                     self._totals[name] += amount
@@ -212,7 +212,7 @@ class Summariser:
             index = line.shaped_column if column.is_crossed else line.shaped_columns.get(name)
             if index == column.index:
                 value = ASKED if name in waiting else values.get(name)
-                if value is None and line.standing is not Standing.CONFIRMED:
+                if value is None and line.standing is not LineStanding.CONFIRMED:
                     value = line.standing
                 is_given = name in asked or values.origin(name) is FROM_ANSWER
                 column.counts[column.cells[line.shaped_row], value, is_given] += 1
@@ -310,7 +310,7 @@ class Summariser:
     def _describe_effect(self, name: str, value: Any) -> str:
         if value == ASKED:
             return ASKED
-        if isinstance(value, Standing):
+        if isinstance(value, LineStanding):
             return f"{format_suggestion('', '', value)}，不计数"
         if name == _PROGRESS:
             return PROGRESS_EFFECTS.get(value) or f"{value}%"
@@ -345,7 +345,7 @@ class Summariser:
         return _SOURCES.get(basis, "其他内容的推定")
 
 
-def _lines_around(sheet: Sheet, plan: TablePlan, page: Page) -> tuple[list[str], list[str]]:
+def _lines_around(sheet: Sheet, plan: TablePlan, page: ImportPage) -> tuple[list[str], list[str]]:
     """Return the titles above a table, and the notes and totals in or below it."""
     wanted = (RowKind.NOTE, RowKind.TOTAL, RowKind.SIGNATURE, RowKind.SECTION)
     notes = [row for row, kind in page.kinds.items() if kind in wanted and row > plan.first_row]

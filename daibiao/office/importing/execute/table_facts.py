@@ -14,7 +14,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.office.importing.execute.choices import NOT_READ
 from daibiao.office.importing.plan.model import TablePlan
 from daibiao.office.parsing.formatting import format_suggestion, labels_of
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.years import to_date_or_month
 from daibiao.records.catalogue import BY_CODE
 
@@ -48,7 +48,7 @@ class TableFact:
 class FactCollector:
     """Notes the deciding values of a page's lines as they pass."""
 
-    def __init__(self, plan: TablePlan, page: Page) -> None:
+    def __init__(self, plan: TablePlan, page: ImportPage) -> None:
         self._plan, self._headings = plan, page.headings
         self._register = register = BY_CODE[page.register or ""]
         is_own = plan.register == register.code and plan.has_columns
@@ -56,8 +56,8 @@ class FactCollector:
         self._columns = [register.column(name) for name in names]
         self._values = defaultdict[str, set[Any]](set)
 
-    def add(self, line: Line) -> None:
-        if line.standing is Standing.CONFIRMED:
+    def add(self, line: ImportLine) -> None:
+        if line.standing is LineStanding.CONFIRMED:
             for column in self._columns:
                 self._values[column.field].add(line.values.get(column.field))
 

@@ -10,14 +10,19 @@ from typing import Any
 from daibiao.lib.cell_names import column_letter
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sheets.detection import MAX_COLUMNS
-from daibiao.office.importing.execute.operators import Grid, GridRow, name_columns, run_step
+from daibiao.office.importing.execute.operators import (
+    GridRow,
+    ReshapingGrid,
+    name_columns,
+    run_step,
+)
 from daibiao.office.importing.execute.presets import SPLIT_CLAUSES, apply_presets
 from daibiao.office.importing.execute.rewrites import PreparedSheet
 from daibiao.office.importing.layouts.columns.list_titles import ROLL_WITH_EVENT
 from daibiao.office.importing.layouts.columns.period_columns import split_timed_blocks
 from daibiao.office.importing.layouts.parsers import form
 from daibiao.office.importing.layouts.parsers.column import is_added_up
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.presets.sentences import split_clauses
 from daibiao.office.importing.layouts.sheets.sideways import transpose
 from daibiao.office.importing.layouts.tables.boundaries import (
@@ -25,14 +30,14 @@ from daibiao.office.importing.layouts.tables.boundaries import (
     split_blocks,
     with_dates_above,
 )
-from daibiao.office.importing.layouts.tables.headers import Header, read_header
+from daibiao.office.importing.layouts.tables.headers import TableHeader, read_header
 from daibiao.office.importing.layouts.tables.region import TableRegion
 from daibiao.office.importing.layouts.tables.second_line import text_of
 from daibiao.office.importing.layouts.tables.titles import title_text
 from daibiao.office.importing.plan.model import PlanError, SentenceSplit, TablePlan
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import RowKind, WorkbookContext
-from daibiao.office.parsing.schemas import Prose, register_schema, register_schemas
+from daibiao.office.parsing.schemas import ProseKind, register_schema, register_schemas
 from daibiao.office.parsing.subjects import registers_mentioned_in, registers_named_by
 from daibiao.records.catalogue import BY_CODE
 
@@ -40,7 +45,7 @@ _TWO_SUBJECTS = re.compile(r"[一-鿿]{2}[和及、][一-鿿]{2}")  # 全年任�
 
 
 @dataclass(frozen=True)
-class Shaped:
+class ShapedTable:
     """A table after some or all of its plan's reshaping.
 
     `before_presets` is the header after the steps. `origins` maps each row to its index before
@@ -49,19 +54,19 @@ class Shaped:
     """
 
     place: TableRegion
-    before_presets: Header
+    before_presets: TableHeader
     origins: Sequence[int] = ()
     offset: int = 0
     titles: Sequence[int] = ()
     name: str = ""
     presets: list[str] = field(default_factory=list)
-    forms: Sequence[form.Record] = ()
+    forms: Sequence[form.FilledForm] = ()
 
     def origin(self, row: int) -> int:
         """Return the row number before the steps; both count from 1."""
         return self.origins[row - 1] + 1 if 0 < row <= len(self.origins) else row
 
-    def parts(self, how: str) -> list[Header]:
+    def parts(self, how: str) -> list[TableHeader]:
         """Return one header for each repetition of the columns."""
         header, rows = self.place.header, self.place.sheet.rows
         if self.forms:
@@ -70,27 +75,27 @@ class Shaped:
         parts = split_timed_blocks(header, rows, self.place.end) if how == "timed" else parts
         return [infer_money_direction(part, self.name, self.place.subtitle) for part in parts]
 
-    def columns(self, how: str) -> dict[str, Heading]:
+    def columns(self, how: str) -> dict[str, ColumnHeading]:
         """Return the columns of all blocks by name, also those without a heading."""
-        headings: dict[int, Heading] = {}
+        headings: dict[int, ColumnHeading] = {}
         for heading in (h for part in self.parts(how) for h in part.headings):
             headings.setdefault(heading.column, heading)
         return name_columns([*headings.values(), *self._unheaded])
 
     @cached_property
-    def _unheaded(self) -> list[Heading]:
+    def _unheaded(self) -> list[ColumnHeading]:
         return unheaded_columns(self.place)
 
 
-def unheaded_columns(place: TableRegion) -> list[Heading]:
+def unheaded_columns(place: TableRegion) -> list[ColumnHeading]:
     header = place.header
     headed = {heading.column for heading in header.headings} | header.apart
     headed |= {at for at, text in enumerate(header.texts) if text}
     filled = {at for row in place.body for at, cell in enumerate(row) if cell not in ("", None)}
-    return [Heading(at, f"{column_letter(at)}列") for at in sorted(filled - headed)]
+    return [ColumnHeading(at, f"{column_letter(at)}列") for at in sorted(filled - headed)]
 
 
-def cut_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
+def cut_table(source: PreparedSheet, plan: TablePlan) -> ShapedTable:
     """Apply the plan's range, direction, header and steps. Raises PlanError."""
     sheet = _crop(source.sheet, plan)
     above, first = plan.title_row - 1, plan.first_row - 1
@@ -106,7 +111,7 @@ def cut_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
         above, first, end = 0, offset + plan.first_column - 1, len(sheet.rows)
     place = TableRegion(sheet, _header(sheet.rows, first, plan.header_size), above, end, source.tab)
     place, origins = _run_steps(place, plan, source.records) if plan.steps else (place, [])
-    return Shaped(place, place.header, origins, offset, titles)
+    return ShapedTable(place, place.header, origins, offset, titles)
 
 
 def cut_range(sheet: Sheet, plan: TablePlan) -> Sheet:
@@ -116,24 +121,26 @@ def cut_range(sheet: Sheet, plan: TablePlan) -> Sheet:
     return replace(sheet, rows=[row if number >= plan.title_row else [] for number, row in rows])
 
 
-def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
+def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> ShapedTable:
     sheet = cut_range(source.sheet, plan)
     labels = source.workbook.papers.get(sheet.name, ())
     if not (forms := form.find_forms(sheet.rows, plan.first_row - 1, len(sheet.rows), labels)):
         raise PlanError("所选范围里没有找到“栏名、内容”左右排的登记表，请修改范围或“记录怎么排”。")
     headings, flat, _ = form.as_table(sheet, forms)
-    place = TableRegion(flat, Header(-1, 1, tuple(headings), ()), 0, len(flat.rows), source.tab)
+    place = TableRegion(
+        flat, TableHeader(-1, 1, tuple(headings), ()), 0, len(flat.rows), source.tab
+    )
     place, origins = _run_steps(place, plan, ()) if plan.steps else (place, [])
     name = f"{title_text(sheet.rows, 0, forms[0].first)} {source.tab or sheet.name}"
-    return Shaped(place, place.header, origins, name=name, forms=forms)
+    return ShapedTable(place, place.header, origins, name=name, forms=forms)
 
 
 def reshape(
-    table: Shaped,
+    table: ShapedTable,
     workbook: WorkbookContext,
     presets: Collection[str],
-    protected: Collection[Heading] = (),
-) -> Shaped:
+    protected: Collection[ColumnHeading] = (),
+) -> ShapedTable:
     """Apply the named presets; the result lists those that had an effect."""
     if table.forms:
         return table
@@ -145,8 +152,8 @@ def reshape(
 
 
 def split_sentences(
-    table: Shaped, splits: Sequence[SentenceSplit], kept: Collection[str] = ()
-) -> Shaped:
+    table: ShapedTable, splits: Sequence[SentenceSplit], kept: Collection[str] = ()
+) -> ShapedTable:
     """Move the clauses of sentences into columns of their own; copy those of the `kept` columns."""
     place, columns = table.place, name_columns(table.place.header.headings)
     by_index = {columns[split.column].column: split for split in splits if split.column in columns}
@@ -164,7 +171,7 @@ def split_sentences(
     return replace(table, place=place, presets=[*table.presets, SPLIT_CLAUSES])
 
 
-def shape(source: PreparedSheet, plan: TablePlan) -> Shaped:
+def shape(source: PreparedSheet, plan: TablePlan) -> ShapedTable:
     """Return the table as the plan reshapes it. Raises PlanError."""
     presets = {*(plan.presets or ())} - {*plan.disabled}
     table = reshape(cut_table(source, plan), source.workbook, presets)
@@ -173,7 +180,7 @@ def shape(source: PreparedSheet, plan: TablePlan) -> Shaped:
     )
 
 
-def changed_columns(before: Shaped, after: Shaped) -> list[int]:
+def changed_columns(before: ShapedTable, after: ShapedTable) -> list[int]:
     """Return the indexes of the columns whose headings or cells differ, or that gave new ones."""
     old, new = before.place, after.place
     changed = {heading.column for heading in {*old.header.headings} ^ {*new.header.headings}}
@@ -189,7 +196,7 @@ def _prose_columns(plan: TablePlan) -> set[str]:
     schemas = [
         schema for schema in register_schemas() if plan.register in (schema.slug, schema.code)
     ]
-    fields = {f.name for schema in schemas for f in schema.fields if f.prose is not Prose.NO}
+    fields = {f.name for schema in schemas for f in schema.fields if f.prose is not ProseKind.NO}
     return {column.name for column in plan.columns if column.use in fields}
 
 
@@ -220,31 +227,31 @@ def _crop(sheet: Sheet, plan: TablePlan) -> Sheet:
     return replace(sheet, rows=above + [[""] * left + row[left:right] for row in rows])
 
 
-def _header(rows: list[list[Any]], first: int, size: int) -> Header:
+def _header(rows: list[list[Any]], first: int, size: int) -> TableHeader:
     lines = rows[first : first + size]
     if lines and any(lines[0]) and (header := read_header(rows, first)).height == size:
         return with_dates_above(header, rows)
     if size and not any(map(any, lines)):
         raise PlanError("表头所在的行是空的，请修改范围。")
     texts = tuple(map(text_of, lines[0])) if lines else ()
-    return Header(first, len(lines), tuple(_stacked_headings(lines)), texts)
+    return TableHeader(first, len(lines), tuple(_stacked_headings(lines)), texts)
 
 
-def _stacked_headings(lines: list[list[Any]]) -> Iterator[Heading]:
+def _stacked_headings(lines: list[list[Any]]) -> Iterator[ColumnHeading]:
     """The lowest text names a column; the text above it, or to the left of that, is its group."""
     group = ""
     for at in range(max(map(len, lines), default=0)):
         cells = [text_of(line[at]) if at < len(line) else "" for line in lines]
         if texts := [text for text in cells if text.strip()]:
             group = texts[-2] if len(texts) > 1 else "" if cells[0] else group
-            yield Heading(at, texts[-1], group)
+            yield ColumnHeading(at, texts[-1], group)
 
 
 def _run_steps(
     place: TableRegion, plan: TablePlan, records: Collection[int]
 ) -> tuple[TableRegion, list[int]]:
     sheet, header = place.sheet, place.header
-    body, width = Body(sheet, header, place.end), max(map(len, sheet.rows))
+    body, width = TableBody(sheet, header, place.end), max(map(len, sheet.rows))
     merged, rows = body.filled_down(set(range(width)) - _summed_columns(body, plan)), []
     is_form = plan.steps[0].op == "pivot"  # labels such as 应到人数 would pass for totals
     for at in range(body.start, place.end):
@@ -253,7 +260,7 @@ def _run_steps(
         filled = {c: cell for c, cell in cells if cell not in ("", None)}
         if filled and kind is not RowKind.REPEATED_HEADER:
             rows.append(GridRow(at, filled, kind is None, kind is RowKind.SECTION))
-    grid = Grid([*header.headings, *unheaded_columns(place)], rows, width)
+    grid = ReshapingGrid([*header.headings, *unheaded_columns(place)], rows, width)
     for step in plan.steps:
         run_step(grid, step)
     origins = [*range(body.start), *(row.origin for row in grid.rows)]
@@ -263,7 +270,7 @@ def _run_steps(
     return replace(place, sheet=sheet, header=header, end=len(origins)), origins
 
 
-def _summed_columns(body: Body, plan: TablePlan) -> set[int]:
+def _summed_columns(body: TableBody, plan: TablePlan) -> set[int]:
     """Return the columns of amounts and counts, whose merged cells are not repeated."""
     if plan.register not in BY_CODE:
         return set()

@@ -9,8 +9,8 @@ from daibiao.office.importing.execute.choices import cell_text
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.execute.related import build_pages
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped, cut_range, shape
-from daibiao.office.importing.layouts.parsers.form import Record
+from daibiao.office.importing.execute.table_shape import ShapedTable, cut_range, shape
+from daibiao.office.importing.layouts.parsers.form import FilledForm
 from daibiao.office.importing.layouts.sheets.group_cards import read_group_cards
 from daibiao.office.importing.layouts.sheets.monthly_counts import read_monthly_counts
 from daibiao.office.importing.layouts.sheets.sideways import restore_addresses
@@ -19,17 +19,19 @@ from daibiao.office.importing.layouts.tables.first_rows import top_of
 from daibiao.office.importing.layouts.tables.stacked_labels import OriginalAddresses
 from daibiao.office.importing.layouts.tables.titles import title_kinds
 from daibiao.office.importing.plan.model import UNWANTED, PlanError, TablePlan
-from daibiao.office.parsing.lines import Line, Page, RowKind, UnreadColumn
+from daibiao.office.parsing.lines import ImportLine, ImportPage, RowKind, UnreadColumn
 from daibiao.office.parsing.schemas import schemas_by_code
 
-FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
+FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[ImportPage]]] = {
     "cards": lambda s: read_group_cards(s.sheet, s.workbook),
     "chain": lambda s: read_chain_sheet(s.sheet, s.workbook),
     "months": lambda s: filter(None, [read_monthly_counts(s.sheet, s.workbook, s.tab)]),
 }
 
 
-def execute(source: PreparedSheet, plan: TablePlan, shaped: Shaped | None = None) -> list[Page]:
+def execute(
+    source: PreparedSheet, plan: TablePlan, shaped: ShapedTable | None = None
+) -> list[ImportPage]:
     """Return one page for each register that the table feeds. Raises PlanError.
 
     `shaped` is the table as the plan shapes it, if the caller has it already.
@@ -51,16 +53,16 @@ def execute(source: PreparedSheet, plan: TablePlan, shaped: Shaped | None = None
     return pages
 
 
-def unread_page(source: PreparedSheet, plan: TablePlan) -> Page:
+def unread_page(source: PreparedSheet, plan: TablePlan) -> ImportPage:
     """Return the page of a table that is skipped, or that waits for somebody to identify it."""
-    page = Page(source.sheet.name, None, plan.reason, nearest=tuple(plan.alternatives))
+    page = ImportPage(source.sheet.name, None, plan.reason, nearest=tuple(plan.alternatives))
     if plan.status == "unknown" or plan.reason == UNWANTED:
         page.top = top_of(source.sheet, plan.title_row - 1)
         page.header = plan.first_row - plan.title_row
     return page
 
 
-def read_shaped(builder: PageBuilder) -> list[Page]:
+def read_shaped(builder: PageBuilder) -> list[ImportPage]:
     """Return the pages of a reshaped table; their lines carry its row numbers, not the sheet's."""
     pages = build_pages(builder)
     for page in pages[:1]:
@@ -71,7 +73,7 @@ def read_shaped(builder: PageBuilder) -> list[Page]:
     return pages
 
 
-def _discarded(table: Shaped) -> Iterator[UnreadColumn]:
+def _discarded(table: ShapedTable) -> Iterator[UnreadColumn]:
     """Yield the columns whose cells a preset left out."""
     place, header = table.place, table.place.header
     for heading in (h for h in table.before_presets.headings if h.column in header.discarded):
@@ -80,7 +82,7 @@ def _discarded(table: Shaped) -> Iterator[UnreadColumn]:
         yield UnreadColumn(f"{heading.parent} {heading.text}".strip(), cells)
 
 
-def _readdress(page: Page, table: Shaped, plan: TablePlan, sheet: Sheet) -> Page:
+def _readdress(page: ImportPage, table: ShapedTable, plan: TablePlan, sheet: Sheet) -> ImportPage:
     """Give the page's lines the addresses of the original sheet."""
     if table.origins:
         page.source = [_before_steps(line, table) for line in page.lines]
@@ -99,7 +101,7 @@ def _readdress(page: Page, table: Shaped, plan: TablePlan, sheet: Sheet) -> Page
     return page
 
 
-def _in_form(line: Line, form: Record, headings: dict[str, str]) -> Line:
+def _in_form(line: ImportLine, form: FilledForm, headings: dict[str, str]) -> ImportLine:
     address = {heading.text: cell_name(row + 1, heading.column) for heading, row, _ in form.cells}
     cells = {name: address[text] for name, text in headings.items() if text in address}
     first = cell_name(form.first + 1, 0)
@@ -107,7 +109,7 @@ def _in_form(line: Line, form: Record, headings: dict[str, str]) -> Line:
     return replace(line, row=form.first + 1, cells=cells, problems=problems)
 
 
-def _before_steps(line: Line, table: Shaped) -> Line:
+def _before_steps(line: ImportLine, table: ShapedTable) -> ImportLine:
     row = table.origin(line.row)
 
     def address(cell: str) -> str:

@@ -25,7 +25,7 @@ from daibiao.office.importing.review.questions.question_workbook import (
     build_question_workbook,
     with_choices,
 )
-from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.office.parsing.lines import ImportLine, LineProblem, ProblemSeverity
 from daibiao.office.parsing.origins import FROM_ANSWER, LineValues
 from daibiao.records.catalogue import BY_CODE
 
@@ -164,12 +164,15 @@ def _place(row: JobRow) -> tuple[str, str, int]:
 
 def validate_reply(register: str, problem: dict[str, Any], reply: str, values: Years) -> None:
     """Raise NotUnderstood if the import could not use the reply."""
-    line, asked = Line(register, 0, LineValues(values, FROM_ANSWER), {}), _load_problem(problem)
+    line, asked = (
+        ImportLine(register, 0, LineValues(values, FROM_ANSWER), {}),
+        _load_problem(problem),
+    )
     if not reply:
         raise NotUnderstood("还没有写答复。请点一个建议，或者写上正确的内容。")
     if problem.get("only_choices"):
         usable = reply in problem["choices"]
-    elif problem["kind"] == Severity.WRONG:
+    elif problem["kind"] == ProblemSeverity.WRONG:
         usable = problem["field"] and read_value(reply, line, asked) is not None
     else:
         usable = parse_reply(reply, line, asked).way is not DecisionKind.WAIT
@@ -202,9 +205,9 @@ class _YearOnly:
         self.year = year
 
 
-def _load_problem(details: dict[str, Any]) -> Problem:
-    return Problem(
-        Severity(details["kind"]),
+def _load_problem(details: dict[str, Any]) -> LineProblem:
+    return LineProblem(
+        ProblemSeverity(details["kind"]),
         details["code"],
         details["message"],
         details["field"],
@@ -251,7 +254,7 @@ def _line(where: Sequence[str], heading: str, problem: dict[str, Any], reply: st
         *where,
         heading,
         problem["cell"],
-        SEVERITY_LABELS[Severity(problem["kind"])],
+        SEVERITY_LABELS[ProblemSeverity(problem["kind"])],
         with_choices(problem["message"], problem["choices"] if problem.get("only_choices") else ()),
         problem["suggestion"],
         problem["evidence"],

@@ -31,7 +31,7 @@ class NotNow(Refused):
 
 
 @dataclass(frozen=True)
-class Upload:
+class ImportUpload:
     name: str
     size: int
     chunks: Callable[[], Iterable[bytes]]
@@ -41,7 +41,7 @@ def start(
     *,
     township: Township,
     year: int,
-    uploads: Sequence[Upload],
+    uploads: Sequence[ImportUpload],
     ticket: str,
     by: Author,
     plans: Sequence[Any] = (),
@@ -73,7 +73,7 @@ def start(
     return enqueue(job, tasks.look)
 
 
-def check_upload_limits(uploads: Sequence[Upload]) -> None:
+def check_upload_limits(uploads: Sequence[ImportUpload]) -> None:
     if not uploads:
         raise NotUploaded("还没有选文件。请选一个或几个表格，或者整个文件夹。")
     if len(uploads) > MAX_FILES:
@@ -85,7 +85,7 @@ def check_upload_limits(uploads: Sequence[Upload]) -> None:
         raise NotUploaded("这些文件合起来超过 300 MB，请分几次导入。")
 
 
-def _store_uploads(name: str, uploads: Sequence[Upload]) -> list[list[Any]]:
+def _store_uploads(name: str, uploads: Sequence[ImportUpload]) -> list[list[Any]]:
     folder, stored = job_files.folder(name), []
     taken: set[str] = set()
     for upload in sorted(uploads, key=lambda upload: upload.name):

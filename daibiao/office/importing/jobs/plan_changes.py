@@ -14,21 +14,21 @@ from daibiao.lib.sheets import UnreadableFile, read
 from daibiao.office.importing import tasks
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.jobs.confirmation import general_answers, table_key
-from daibiao.office.importing.jobs.lifecycle import NotNow, Upload, refresh_preview, start
+from daibiao.office.importing.jobs.lifecycle import ImportUpload, NotNow, refresh_preview, start
 from daibiao.office.importing.layouts.legends.code_tables import expand_codes, may_define_codes
 from daibiao.office.importing.models import ImportJob, ImportSource, JobState
 from daibiao.office.importing.models.jobs import FILE_ROUND
 from daibiao.office.importing.pipeline import SheetReading, read_workbook
 from daibiao.office.importing.plan.files import dump_plans, load_plans
 from daibiao.office.importing.plan.reuse import PlanLibrary
-from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.word_meanings import load_remembered_answers
 from daibiao.office.importing.review.editor.changes import PlanEditor
 from daibiao.office.importing.review.editor.related_files import files_to_preview
 from daibiao.office.importing.write import job_files
 from daibiao.office.importing.write.guess_answers import settle_guesses
 from daibiao.office.importing.write.import_run import build_workbook_context, with_file_name
-from daibiao.office.importing.write.job_files import Correction
+from daibiao.office.importing.write.job_files import CorrectedFile
 from daibiao.office.importing.write.retained_workbooks import digest_of, log_opened
 from daibiao.office.importing.write.saved_choices import plans_for
 from daibiao.office.importing.write.source_workbooks import content_of
@@ -53,7 +53,7 @@ def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
     ):
         answers = {(f, s, int(row), cell): reply for f, s, row, cell, reply in job.answers}
         remembered = load_remembered_answers(job.township)
-        decisions = Decisions(answers=answers, remembered=remembered, shows_defaults=True)
+        decisions = RowDecisions(answers=answers, remembered=remembered, shows_defaults=True)
         for at in range(len(reading.pages)):
             settle_guesses(reading, at, decisions)
         return reading
@@ -100,7 +100,7 @@ def preview_file(*, job: ImportJob, file: str, by: Author) -> None:
     """Queue the preview of one corrected file; the others wait for `check_corrected_upload`."""
     if len(files_to_preview(job, file)) < len(job.files):
         by.must_write(job.township_id)
-        job_files.write_correction(job.folder, Correction(file))
+        job_files.write_correction(job.folder, CorrectedFile(file))
         tasks.preview_file.enqueue(job.pk, file)
     else:
         refresh_preview(job=job, by=by)
@@ -119,7 +119,7 @@ def current_round(job: ImportJob, file: str, sheet: str) -> int | None:
     """Return the round that shows a sheet with every change to it; None while it is made."""
     if not job.is_stale:
         return job.round
-    if job_files.read_correction(job.folder) == Correction(file, job.answered):
+    if job_files.read_correction(job.folder) == CorrectedFile(file, job.answered):
         return FILE_ROUND
     return None if _is_changed(job, file, sheet) else job.round
 
@@ -151,7 +151,7 @@ def reopen(*, source: ImportSource, by: Author) -> ImportJob:
     return start(
         township=batch.township,
         year=batch.year,
-        uploads=[Upload(source.file, len(content), lambda: [content])],
+        uploads=[ImportUpload(source.file, len(content), lambda: [content])],
         ticket=secrets.token_urlsafe(24),
         by=by,
         plans=source.plans,

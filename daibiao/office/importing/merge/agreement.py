@@ -15,7 +15,7 @@ from daibiao.core.registers.register import Register
 from daibiao.core.registers.registry import register_of
 from daibiao.lib.date_ranges import MonthOnly, day_as_known, is_coarser, is_year_only, known_day
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import (
     LOOKED_UP,
     defaulted_identity,
@@ -122,25 +122,25 @@ class AgreeingRecords:
         self._context = context
         self._stored: dict[type[Model], dict[int, list[int]]] = {}
         self._rows: dict[tuple[type[Model], int], list[Model]] = {}
-        self._added: dict[type[Model], list[Draft]] = defaultdict(list)
+        self._added: dict[type[Model], list[RowDraft]] = defaultdict(list)
         self._indexed: dict[type[Model], int] = defaultdict(int)
         self._new: dict[tuple[type[Model], int], list[Model]] = defaultdict(list)
         self._titles: dict[tuple[Any, ...], tuple[list[Model], list[str]]] = {}
         self._days: dict[tuple[Any, ...], dict[int, NearbyDays[Model]]] = {}
 
-    def add(self, table: type[Model], drafts: list[Draft]) -> None:
+    def add(self, table: type[Model], drafts: list[RowDraft]) -> None:
         """Offer new rows to the sheets that follow theirs."""
         if _split_identity(table):
             self._added[table] += drafts[: MAX_KEPT_DRAFTS - len(self._added[table])]
 
-    def find(self, draft: Draft) -> tuple[list[Model], list[Model]]:
+    def find(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
         """Return the records that agree with the draft, and those that would but for their day."""
         identity = _split_identity(type(draft.row))
         if identity is None:
             return [], []
         return self._compare(draft, identity, self._with_subject(draft, identity))
 
-    def find_reworded(self, draft: Draft) -> tuple[list[Model], list[Model]]:
+    def find_reworded(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
         """Return the records that agree but for words left out of a title, and looser matches."""
         identity = _split_identity(type(draft.row))
         if identity is None or identity.register.slug not in NAMED_ONCE_A_YEAR:
@@ -173,7 +173,7 @@ class AgreeingRecords:
             reworded += on_other_days  # the month may be the table's own: 12月进度表
         return agreeing, near + reworded
 
-    def _is_named_otherwise(self, draft: Draft, record: Model, identity: _Identity) -> bool:
+    def _is_named_otherwise(self, draft: RowDraft, record: Model, identity: _Identity) -> bool:
         """Whether the row words the record's title otherwise, and other cells bear that out."""
         row, register = draft.row, identity.register
         new, old = (title_core(vars(one)[register.title]) for one in (row, record))
@@ -189,7 +189,7 @@ class AgreeingRecords:
             return True
         return self._count_shared_details(row, record, register.title) >= MIN_SHARED_DETAILS
 
-    def find_alike(self, draft: Draft) -> tuple[list[Model], list[Model]]:
+    def find_alike(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
         """Return only looser matches: the records of about its day, in like words."""
         row, identity = draft.row, _split_identity(type(draft.row))
         if identity is None or not identity.wording:
@@ -205,7 +205,7 @@ class AgreeingRecords:
             and self._is_alike(draft, identity, record)
         ]
 
-    def _is_alike(self, draft: Draft, identity: _Identity, record: Model) -> bool:
+    def _is_alike(self, draft: RowDraft, identity: _Identity, record: Model) -> bool:
         row, old, new = draft.row, vars(record), vars(draft.row)
         names = {*identity.agreeing, "lead_id"} - {identity.register.day, *draft.implied}
         if not all(agree(self._value(row, name), self._value(record, name)) for name in names):
@@ -228,7 +228,7 @@ class AgreeingRecords:
         values = ((self._value(row, name), self._value(record, name)) for name in _DETAILS)
         return len(first & second) + sum(1 for new, old in values if new and new == old)
 
-    def _dated_records(self, draft: Draft, identity: _Identity) -> dict[int, NearbyDays[Model]]:
+    def _dated_records(self, draft: RowDraft, identity: _Identity) -> dict[int, NearbyDays[Model]]:
         """Return the records that precede the draft's sheet, by what else identifies them."""
         key = type(draft.row), draft.source[:2]
         if key not in self._days:
@@ -243,7 +243,9 @@ class AgreeingRecords:
         names = (name for name in identity.equal if name != identity.wording)
         return _hash_subject([self._value(row, name) for name in names])
 
-    def _titled_records(self, draft: Draft, identity: _Identity) -> tuple[list[Model], list[str]]:
+    def _titled_records(
+        self, draft: RowDraft, identity: _Identity
+    ) -> tuple[list[Model], list[str]]:
         """Return the records that precede the draft's sheet, and their titles' characters."""
         register = identity.register
         table, sheet = type(draft.row), draft.source[:2]
@@ -260,7 +262,7 @@ class AgreeingRecords:
         return agree(self._value(row, "lead_id"), self._value(record, "lead_id"))
 
     def _compare(
-        self, draft: Draft, identity: _Identity, records: list[Model]
+        self, draft: RowDraft, identity: _Identity, records: list[Model]
     ) -> tuple[list[Model], list[Model]]:
         row, table = draft.row, type(draft.row)
         unstated = draft.implied & defaulted_identity(table)
@@ -285,7 +287,7 @@ class AgreeingRecords:
                 near.append(record)
         return agreeing, near
 
-    def _with_subject(self, draft: Draft, identity: _Identity) -> list[Model]:
+    def _with_subject(self, draft: RowDraft, identity: _Identity) -> list[Model]:
         table = type(draft.row)
         stored, added = self._stored_keys(table, identity), self._added[table]
         # Rows are indexed only once another sheet looks for them.
@@ -348,7 +350,7 @@ def _hash_subject(values: list[Any]) -> int:
     return hash(tuple(TITLE_FRAME.sub("", v) if isinstance(v, str) else v for v in values))
 
 
-def _is_of_year(record: Model, draft: Draft, register: Register) -> bool:
+def _is_of_year(record: Model, draft: RowDraft, register: Register) -> bool:
     """Whether one gives only a year, in which the other was voted on or finished."""
     row = draft.row
     if register.day in draft.implied and register.slug in NAMED_ONCE_A_YEAR:

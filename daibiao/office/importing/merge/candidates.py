@@ -40,7 +40,7 @@ TITLE_FRAME = re.compile("^关于|的(?:建议|议案)$")  # shared by unrelated
 
 
 @dataclass(slots=True, eq=False)
-class Version:
+class RecordVersion:
     """A record as last imported (`ref` is its primary key) or as a sheet has it (its draft)."""
 
     key: Values
@@ -49,11 +49,11 @@ class Version:
 
 
 @dataclass(frozen=True, slots=True)
-class Pair:
+class CorrectionPair:
     """A stored record and the row that may correct it in `column`."""
 
-    old: Version
-    new: Version
+    old: RecordVersion
+    new: RecordVersion
     column: str
     similarity: Similarity
 
@@ -78,32 +78,34 @@ def _detail_columns(table: type[Model]) -> tuple[str, ...]:
     )
 
 
-def record_version(table: type[Model], values: Values, ref: Any) -> Version:
+def record_version(table: type[Model], values: Values, ref: Any) -> RecordVersion:
     details = {name: values[name] for name in _detail_columns(table) if values[name]}
-    return Version(content_key(table, values), details, ref)
+    return RecordVersion(content_key(table, values), details, ref)
 
 
-def event_version(register: Register, event: Values, own: Values, ref: Any) -> Version:
+def event_version(register: Register, event: Values, own: Values, ref: Any) -> RecordVersion:
     key = content_key(Event, event)
     if register.default_title:  # the title is generated from other cells
         key["title"] = str(own.get("number") or "")
     key |= {"reporter": own.get("deputy_id"), "organiser": own.get("organiser")}
     details = {name: own[name] for name in _detail_columns(register.model) if name not in key}
-    return Version(key, details, ref)
+    return RecordVersion(key, details, ref)
 
 
-def _without(version: Version, column: str) -> tuple[Any, ...]:
+def _without(version: RecordVersion, column: str) -> tuple[Any, ...]:
     return (column, *(value for name, value in version.key.items() if name != column))
 
 
-def close_pairs(table: type[Model], missing: list[Version], new: list[Version]) -> list[Pair]:
+def close_pairs(
+    table: type[Model], missing: list[RecordVersion], new: list[RecordVersion]
+) -> list[CorrectionPair]:
     """Return the unambiguous pairs that differ in at most one identifying cell."""
-    found: dict[tuple[Version, Version], Pair] = {}
+    found: dict[tuple[RecordVersion, RecordVersion], CorrectionPair] = {}
     # First those that differ only in standing: they must not compete for other partners.
     for columns in (("",), tuple(new[0].key)):
         taken = {version for both in found for version in both}
         for column in columns:
-            buckets = defaultdict[Any, list[Version]](list)
+            buckets = defaultdict[Any, list[RecordVersion]](list)
             for old in (version for version in missing if version not in taken):
                 buckets[_without(old, column)].append(old)
             for row in (version for version in new if version not in taken):
@@ -117,7 +119,9 @@ def close_pairs(table: type[Model], missing: list[Version], new: list[Version]) 
     return [pair for pair in found.values() if partners[pair.old] == partners[pair.new] == 1]
 
 
-def _pair(table: type[Model], old: Version, new: Version, column: str) -> Pair | None:
+def _pair(
+    table: type[Model], old: RecordVersion, new: RecordVersion, column: str
+) -> CorrectionPair | None:
     by_details = column or (table in LOOKUP_KEYS and table is not Event)  # namesakes
     if by_details and any(
         contradicts(was, new.details.get(name)) for name, was in old.details.items()
@@ -127,11 +131,11 @@ def _pair(table: type[Model], old: Version, new: Version, column: str) -> Pair |
     if column == "held_on" and not (old.key.get("title") and any(old.details.values())):
         # Without a title and head counts, an event a few days later may well be the next one.
         similarity = min(similarity, Similarity.POSSIBLE)
-    pair = Pair(old, new, column, similarity)
+    pair = CorrectionPair(old, new, column, similarity)
     return pair if similarity and not (column and _may_be_another(table, pair)) else None
 
 
-def _may_be_another(table: type[Model], pair: Pair) -> bool:
+def _may_be_another(table: type[Model], pair: CorrectionPair) -> bool:
     """Return whether one row deleted and another inserted would look just like this."""
     old, new = pair.old.key[pair.column], pair.new.key[pair.column]
     if table in LOOKUP_KEYS and table is not Event:
@@ -147,7 +151,7 @@ def _may_be_another(table: type[Model], pair: Pair) -> bool:
     return pair.column in OWNERS and new == UNSAVED_UID_BASE
 
 
-def is_next_of_series(old: Version, new: Version, series: set[int]) -> bool:
+def is_next_of_series(old: RecordVersion, new: RecordVersion, series: set[int]) -> bool:
     """Return whether the row repeats a recurring record on a later date: January out, March in."""
     differing = [name for name, value in old.key.items() if new.key[name] != value]
     if len(differing) != 1:
@@ -157,7 +161,7 @@ def is_next_of_series(old: Version, new: Version, series: set[int]) -> bool:
     return (far or differing == ["event_id"]) and hash(_without(old, differing[0])) in series
 
 
-def series_marks(version: Version) -> Iterator[int]:
+def series_marks(version: RecordVersion) -> Iterator[int]:
     """Yield what `is_next_of_series` needs to know of an unchanged record."""
     for name, value in version.key.items():
         if isinstance(value, date) or name == "event_id":
@@ -165,10 +169,10 @@ def series_marks(version: Version) -> Iterator[int]:
 
 
 def loose_pairs(
-    missing: list[Version], new: list[Version], subject: str
-) -> list[tuple[Version, Version]]:
+    missing: list[RecordVersion], new: list[RecordVersion], subject: str
+) -> list[tuple[RecordVersion, RecordVersion]]:
     """Return the records and rows that share half their cells or their subject, best first."""
-    by_value = defaultdict[Any, list[Version]](list)
+    by_value = defaultdict[Any, list[RecordVersion]](list)
     for old in missing:
         for item in (*old.key.items(), *old.details.items()):
             by_value[repr(item)].append(old)
@@ -186,14 +190,14 @@ def loose_pairs(
     return [(old, row) for _, old, row in sorted(scored, key=lambda found: -found[0])]
 
 
-def likeness(old: Version, new: Version) -> float:
+def likeness(old: RecordVersion, new: RecordVersion) -> float:
     """Return the mean likeness, from 0 to 1, of the cells that both have filled."""
     before, now = {**old.details, **old.key}, {**new.details, **new.key}
     filled = [name for name in before if before[name] not in BLANK and now.get(name) not in BLANK]
     return sum(_value_likeness(before[name], now[name]) for name in filled) / max(len(filled), 1)
 
 
-def shares_subject(old: Version, new: Version, subject: str) -> bool:
+def shares_subject(old: RecordVersion, new: RecordVersion, subject: str) -> bool:
     was, now = old.key.get(subject), new.key.get(subject)
     if not (was and now):
         return False

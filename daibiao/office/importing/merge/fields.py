@@ -16,7 +16,7 @@ from daibiao.core.registers.standing import Row
 from daibiao.lib.date_ranges import is_coarser, is_month_only, is_year_only
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import HIDDEN
 from daibiao.office.importing.merge.agreement import day_field_of, value_as_known, wording_of
 from daibiao.office.importing.merge.candidates import TITLE_FRAME
@@ -30,10 +30,10 @@ from daibiao.office.importing.merge.questions import (
     later_round_notice,
 )
 from daibiao.office.importing.merge.remarks import append_remark, merge_remarks
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.merge.titles import NAMED_ONCE_A_YEAR, adds_nothing
 from daibiao.office.importing.merge.totals import settle_total
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.office.parsing.lookups.spelling import plain
 from daibiao.office.parsing.lookups.units import is_short_unit_name
 from daibiao.office.parsing.schemas import choice_words
@@ -63,9 +63,9 @@ STOPS = " 。；;，,、"
 @dataclass
 class FieldMerger:
     context: ImportContext
-    merge: Merge
+    merge: MergeState
 
-    def overlay(self, draft: Draft, known: Model) -> None:
+    def overlay(self, draft: RowDraft, known: Model) -> None:
         """Put the file's changes on `known`, unless a conflict is open.
 
         The old values go to `draft.before`, questions and notices to `draft.problems`.
@@ -99,7 +99,7 @@ class FieldMerger:
                     draft.before[name] = getattr(known, name)
                     setattr(known, name, mark)
 
-    def _correct_own_words(self, draft: Draft, known: Opinion) -> None:
+    def _correct_own_words(self, draft: RowDraft, known: Opinion) -> None:
         """A line that names no speaker may be from an export, whose words are only a summary."""
         given = vars(draft.row)
         if given["content"] in (known.content, known.hidden_content):
@@ -108,9 +108,11 @@ class FieldMerger:
             given["hidden_content"] = given["content"]
         else:
             message = "保密意见的原话和摘要没有改动；要改请在这一条的页面点“修改摘要”"
-            draft.problems += (Problem(Severity.REPAIRED, "edit_kept", message, "content"),)
+            draft.problems += (
+                LineProblem(ProblemSeverity.REPAIRED, "edit_kept", message, "content"),
+            )
 
-    def _known_better(self, draft: Draft, known: Model) -> list[str]:
+    def _known_better(self, draft: RowDraft, known: Model) -> list[str]:
         """Return the columns of which the line says less than the record."""
         names = [name for name in draft.implied if vars(known).get(name) not in (None, "")]
         if self.merge.may_withdraw(draft.source[:2], known):
@@ -134,7 +136,7 @@ class FieldMerger:
             names.append("part")
         return names + self._post_beside_workplace(draft, known)
 
-    def _corrects_own(self, draft: Draft, known: Model) -> bool:
+    def _corrects_own(self, draft: RowDraft, known: Model) -> bool:
         """Whether the line corrects a record, other than one that its sheet once found stored."""
         if draft.source not in self.context.paired_lines:
             return False
@@ -143,7 +145,7 @@ class FieldMerger:
             return True
         return not self.merge.has_matched(sheet, known)
 
-    def _stated_more_exactly(self, draft: Draft, known: Model) -> list[str]:
+    def _stated_more_exactly(self, draft: RowDraft, known: Model) -> list[str]:
         """Return the columns in which another file's value fits a lower bound or a general word."""
         old, new = vars(known), vars(draft.row)
         names = [name for name in draft.minimums if (new[name] or 0) < (old[name] or 0)]
@@ -155,14 +157,16 @@ class FieldMerger:
         is_own = version is not None and version.file == draft.source.file
         return [] if is_own else names
 
-    def _is_listed_without_role(self, draft: Draft, known: Model) -> bool:
+    def _is_listed_without_role(self, draft: RowDraft, known: Model) -> bool:
         """Whether a group's vice leader stands among the members of a table that names none."""
         if not isinstance(known, GroupRole) or known.part != GroupPart.VICE:
             return False
         has_roles = "vice" in self.context.headings or "part" in self.context.headings
         return vars(draft.row)["part"] == GroupPart.MEMBER and not has_roles
 
-    def _kept_from_other_table(self, draft: Draft, known: Model, *, is_undated: bool) -> list[str]:
+    def _kept_from_other_table(
+        self, draft: RowDraft, known: Model, *, is_undated: bool
+    ) -> list[str]:
         """Return the inferred categories, and the title by which an undated row names a record."""
         names, register = [*draft.inferred], register_of(type(known))
         if is_undated and register and register.slug in NAMED_ONCE_A_YEAR:
@@ -175,7 +179,7 @@ class FieldMerger:
         # A corrected copy may reword a title, but a similar file may have stated the category.
         return [n for n in names if n in draft.inferred and version.file != draft.source.file]
 
-    def _post_beside_workplace(self, draft: Draft, known: Model) -> list[str]:
+    def _post_beside_workplace(self, draft: RowDraft, known: Model) -> list[str]:
         """A column of workplaces only fills 工作单位及职务, since it says nothing of the post."""
         heading = self.context.headings.get("person__post", "")
         if not (
@@ -184,10 +188,10 @@ class FieldMerger:
             return []
         if vars(draft.row)["post"] not in known.post:
             message = f"表里只有单位，保留已登记的“{known.post}”；要改请到代表名册"
-            draft.problems += (Problem(Severity.REPAIRED, "edit_kept", message, "post"),)
+            draft.problems += (LineProblem(ProblemSeverity.REPAIRED, "edit_kept", message, "post"),)
         return ["post"]
 
-    def _keep_other_remarks(self, draft: Draft, known: Model, stored: str | None) -> None:
+    def _keep_other_remarks(self, draft: RowDraft, known: Model, stored: str | None) -> None:
         """Add to the line's remark what other tables have put there."""
         row = draft.row
         if not (stored and isinstance(row, Row) and row.remark):
@@ -204,7 +208,7 @@ class FieldMerger:
                 stored, row.remark, type(row), self.context.headings, replaces_plain=is_own
             )
 
-    def _fields_of_later_round(self, draft: Draft, known: Model) -> tuple[str, ...]:
+    def _fields_of_later_round(self, draft: RowDraft, known: Model) -> tuple[str, ...]:
         """Return the columns in which the file gives a later round of a reopened opinion.
 
         The record's own columns hold the first round, which such a row must not overwrite.
@@ -231,7 +235,7 @@ class FieldMerger:
         return ROUND_FIELDS
 
     def _should_update(
-        self, draft: Draft, known: Model, field: Field[Any, Any], edits: dict[str, Any]
+        self, draft: RowDraft, known: Model, field: Field[Any, Any], edits: dict[str, Any]
     ) -> bool:
         new, old = self._value(draft.row, field), self._value(known, field)
         differs = new != old and _prevails(field, new, old, fills=draft.fills)
@@ -256,7 +260,7 @@ class FieldMerger:
             draft, conflict_question(known, field.name, label, *values)
         )
 
-    def _may_clear(self, draft: Draft, field: Any, stored: str) -> bool:
+    def _may_clear(self, draft: RowDraft, field: Any, stored: str) -> bool:
         """A changed plan withdraws what this file wrote; an emptied cell is a question."""
         sheet, record = draft.source[:2], draft.target
         if draft.fills or record.pk is None:
@@ -266,7 +270,7 @@ class FieldMerger:
         question = emptied_question(record, field.name, _label(field), stored)
         return self.merge.owns(sheet, record) and self._file_wins(draft, question)
 
-    def _file_wins(self, draft: Draft, question: Problem) -> bool:
+    def _file_wins(self, draft: RowDraft, question: LineProblem) -> bool:
         answer = self.merge.ask(draft.source, question)
         if not answer:
             draft.problems += (question,)
@@ -277,7 +281,7 @@ class FieldMerger:
             return self.context.uid(getattr(row, field.name))
         return getattr(row, field.attname)
 
-    def merge_list(self, draft: Draft, name: str) -> None:
+    def merge_list(self, draft: RowDraft, name: str) -> None:
         """Drop a list (signers, topics) from the draft unless the file's version is to be written.
 
         Call it for a list that differs from the stored one.
@@ -313,7 +317,7 @@ class FieldMerger:
                 values[1] = "、".join(dict.fromkeys(map(str, (*stored, *lists[name]))))
             draft.other_changes += ((_label(relation), values[0] if stored else "", values[1]),)
 
-    def _says_less(self, draft: Draft, name: str, stored: str, new: str) -> bool:
+    def _says_less(self, draft: RowDraft, name: str, stored: str, new: str) -> bool:
         """Whether a list is a state or a summary against a reply, or is only inferred."""
         if name == "letters" and _is_state_for_text(new, stored):
             return True

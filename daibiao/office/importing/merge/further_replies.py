@@ -11,16 +11,16 @@ from daibiao.core.registers.number_reading import Unsealer
 from daibiao.lib.date_ranges import is_coarser, is_month_only, known_day
 from daibiao.lib.date_text import format_day
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.questions import (
     FURTHER_REPLY,
     TAKE_FILE,
     describe_field,
     further_reply_question,
 )
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import Did
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.matters.models import Letter, Round, Suggestion
 from daibiao.records.matters.models.rounds import FIRST_ROUND
 from daibiao.records.matters.models.satisfaction import Satisfaction
@@ -34,7 +34,7 @@ _AGAIN = re.compile("[二三23再]次|重新")
 @dataclass
 class FurtherReplies:
     context: ImportContext
-    merge: Merge
+    merge: MergeState
 
     @cached_property
     def _rounds(self) -> dict[int | None, list[Round]]:
@@ -44,13 +44,13 @@ class FurtherReplies:
             rounds[row.suggestion_id].append(row)
         return rounds
 
-    def split_off(self, drafts: Iterable[Draft]) -> None:
+    def split_off(self, drafts: Iterable[RowDraft]) -> None:
         """Move what matched drafts say of another round out of their rows, before the merge."""
         for draft in drafts:
             if isinstance(draft.known, Suggestion) and draft.known.replied_on and not draft.twin:
                 self._split(draft, draft.row, draft.known)
 
-    def _split(self, draft: Draft, row: Any, paper: Any) -> None:
+    def _split(self, draft: RowDraft, row: Any, paper: Any) -> None:
         rounds, day = self._rounds[self.context.uid(paper)], known_day(row.replied_on)
         replies = [one.replied_on for one in (paper, *rounds) if one.replied_on]
         if is_coarser(paper.replied_on, day) and not rounds and not self._says_again():
@@ -71,7 +71,7 @@ class FurtherReplies:
             if not rounds or rounds[-1].replied_on:
                 number = (rounds[-1].number if rounds else FIRST_ROUND) + 1
                 rounds.append(Round(suggestion=paper, number=number, why="表里记有再次答复"))
-                draft.dependents = (Draft(rounds[-1], (), draft.source),)
+                draft.dependents = (RowDraft(rounds[-1], (), draft.source),)
             _fill_round(draft, row, paper, rounds[-1])
         else:
             _fill_round(draft, row, paper, [one for one in rounds if one.replied_on][-1])
@@ -80,7 +80,7 @@ class FurtherReplies:
     def _says_again(self) -> bool:
         return bool(_AGAIN.search(self.context.headings.get("replied_on", "")))
 
-    def _ask(self, draft: Draft, paper: Suggestion, latest: Any) -> str:
+    def _ask(self, draft: RowDraft, paper: Suggestion, latest: Any) -> str:
         """Return whether the row's day is of a further reply or a correction; "" if unanswered."""
         day, has_rounds = vars(draft.row)["replied_on"], self._rounds[self.context.uid(paper)]
         if day == latest:
@@ -109,7 +109,7 @@ def _has_earlier_outcome(row: Any, paper: Any, replies: list[Any]) -> bool:
     return bool(is_rejected and row.replied_on == paper.replied_on)
 
 
-def _fill_round(draft: Draft, row: Any, paper: Any, latest: Round) -> None:
+def _fill_round(draft: RowDraft, row: Any, paper: Any, latest: Round) -> None:
     days = {name: known_day(getattr(row, name)) for name in DAYS}
     # Such a table may repeat days of the first round.
     values: dict[str, Any] = {
@@ -129,11 +129,11 @@ def _fill_round(draft: Draft, row: Any, paper: Any, latest: Round) -> None:
         letter = paper.letters.filter(round=latest.number).first() if paper.pk else None
         if letter is None:
             letter = Letter(suggestion=paper, round=latest.number)
-            draft.dependents += (Draft(letter, (), draft.source),)
+            draft.dependents += (RowDraft(letter, (), draft.source),)
         _change(draft, Unsealer().unseal(letter), {"words": vars(reply)["words"]}, str(latest))
 
 
-def _change(draft: Draft, part: Any, values: dict[str, Any], label: str) -> None:
+def _change(draft: RowDraft, part: Any, values: dict[str, Any], label: str) -> None:
     """Put the values on a round or a letter, and list them among the draft's changes."""
     before = {
         name: getattr(part, name) for name, new in values.items() if getattr(part, name) != new
@@ -146,18 +146,22 @@ def _change(draft: Draft, part: Any, values: dict[str, Any], label: str) -> None
             (f"{label}的{field.verbose_name}", was, describe_field(part, field)),
         )
     if before and part.pk:
-        draft.dependents += (Draft(part, (), draft.source, part, did=Did.CHANGED, before=before),)
+        draft.dependents += (
+            RowDraft(part, (), draft.source, part, did=Did.CHANGED, before=before),
+        )
 
 
-def _keep_stored(draft: Draft, names: Iterable[str]) -> None:
+def _keep_stored(draft: RowDraft, names: Iterable[str]) -> None:
     _leave_out(draft, names)
     draft.parts.pop("letters", None)
     if not draft.is_disputed:
         message = "这一行与最近一次答复对不上，答复和评价保留系统里的；要改请到这一条的页面"
-        draft.problems += (Problem(Severity.REPAIRED, "edit_kept", message, "replied_on"),)
+        draft.problems += (
+            LineProblem(ProblemSeverity.REPAIRED, "edit_kept", message, "replied_on"),
+        )
 
 
-def _leave_out(draft: Draft, names: Iterable[str]) -> None:
+def _leave_out(draft: RowDraft, names: Iterable[str]) -> None:
     for name in names:
         setattr(draft.row, name, None if name in DAYS else "")
         draft.clears -= {name}

@@ -5,12 +5,12 @@ from typing import Any
 from daibiao.core.registers.actions import values_of
 from daibiao.core.registers.derived_columns import FILLED, apply_rules
 from daibiao.lib.date_ranges import YearOnly
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.records.matters.models import Round
 from daibiao.records.matters.models.implied_days import CLOSING
 
 
-def follow_rating(draft: Draft) -> None:
+def follow_rating(draft: RowDraft) -> None:
     """Let 办结日期 follow the reply and the rating of the draft's record, once it is merged.
 
     A stored record follows only what the line changes, and a day that somebody gave stays.

@@ -8,13 +8,13 @@ from django.db.models import Field, ForeignKey, Model
 
 from daibiao.core.registers.standing import Row
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import LOOKED_UP, identity_of
 from daibiao.office.importing.merge.fields import is_blank_or_default, is_less_exact
 from daibiao.office.importing.merge.questions import MAX_SHOWN, describe_field
 from daibiao.office.importing.merge.remarks import append_remark
 from daibiao.office.importing.merge.totals import divide_total
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 _REMARK = "remark"
 # What a builder finds a looked-up row by; a line may spell these differently.
@@ -24,7 +24,7 @@ _PRIVATE = ("phone", "id_number")
 
 
 def compare_drafts(
-    context: ImportContext, first: tuple[Line, Draft], later: tuple[Line, Draft]
+    context: ImportContext, first: tuple[ImportLine, RowDraft], later: tuple[ImportLine, RowDraft]
 ) -> tuple[list[str], list[str]]:
     """Return the fields to which both give different values, and those only `later` gives."""
     conflicts, additions = [], []
@@ -46,9 +46,9 @@ def compare_drafts(
 
 
 def join_drafts(
-    first: Draft,
-    later: Draft,
-    open_drafts: Sequence[Draft],
+    first: RowDraft,
+    later: RowDraft,
+    open_drafts: Sequence[RowDraft],
     conflicts: Collection[str],
     *,
     later_wins: bool,
@@ -82,14 +82,16 @@ def join_drafts(
     return is_changed
 
 
-def unite_lists(context: ImportContext, first: Draft, later: Draft, names: Sequence[str]) -> None:
+def unite_lists(
+    context: ImportContext, first: RowDraft, later: RowDraft, names: Sequence[str]
+) -> None:
     """Add to the named lists of `first` the members that only `later` has."""
     for name in names:
         members = {context.uid(row): row for row in (*first.many[name], *later.many[name])}
         first.many[name] = list(members.values())
 
 
-def describe_difference(first: Draft, later: Draft, name: str) -> str:
+def describe_difference(first: RowDraft, later: RowDraft, name: str) -> str:
     """Return how two drafts differ in one field: 报告单位不同（“卫生院”和“派出所”）."""
     field: Any = later.row._meta.get_field(name)
     label = getattr(field, "verbose_name", "") or field.related_model._meta.verbose_name
@@ -113,7 +115,7 @@ def _value(context: ImportContext, row: Model, field: Field[Any, Any]) -> Any:
     return getattr(row, field.attname)
 
 
-def _is_stated(line: Line, field: Field[Any, Any], value: Any) -> bool:
+def _is_stated(line: ImportLine, field: Field[Any, Any], value: Any) -> bool:
     """Whether the line gives the value: 整改中 is a field's default, and written all the same."""
     if value in (None, ""):
         return False
@@ -121,7 +123,7 @@ def _is_stated(line: Line, field: Field[Any, Any], value: Any) -> bool:
     return is_written or not is_blank_or_default(field, value)
 
 
-def _lists(draft: Draft) -> dict[str, Sequence[Model]]:
+def _lists(draft: RowDraft) -> dict[str, Sequence[Model]]:
     return draft.many | draft.parts
 
 

@@ -8,8 +8,8 @@ from django.db.models import Model
 from daibiao.core.people.models import GroupRole, Person
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.merge.baseline import in_chunks
-from daibiao.office.importing.merge.pairing import Origin, main_table
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.pairing import ImportedSheet, main_table
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.events.models import Event
 from daibiao.records.households.models import IncomeSurvey, Pairing
@@ -22,7 +22,7 @@ _DEPENDENT_TABLES: dict[str, tuple[type[Model], ...]] = {
 
 
 @dataclass(frozen=True)
-class Missing:
+class MissingRecord:
     """A record that left a sheet. `question` identifies it in answers; `void`: it is withdrawn."""
 
     question: str
@@ -31,7 +31,7 @@ class Missing:
 
 
 def find_missing(
-    merge: Merge, origins: Collection[Origin], register: str, *, dependents: bool
+    merge: MergeState, origins: Collection[ImportedSheet], register: str, *, dependents: bool
 ) -> Iterator[tuple[Model, int]]:
     """Yield the origins' records of a register that no line matched, each with its former line."""
     more = _DEPENDENT_TABLES.get(BY_CODE[register].slug, ())

@@ -7,17 +7,17 @@ from functools import cached_property
 from typing import Any
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.agreement import agree
-from daibiao.office.importing.merge.state import Merge
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.importing.merge.state import MergeState
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.matters.models import Suggestion
 
 
 @dataclass
 class SuggestionNumbers:
     context: ImportContext
-    merge: Merge
+    merge: MergeState
 
     @cached_property
     def _holders(self) -> dict[tuple[str, int], list[Suggestion]]:
@@ -31,7 +31,7 @@ class SuggestionNumbers:
             holders[number, year].append(Suggestion(pk=pk, title=title, in_session=in_session))
         return holders
 
-    def check(self, drafts: Iterable[Draft]) -> None:
+    def check(self, drafts: Iterable[RowDraft]) -> None:
         """Warn of each number that another table gave to another suggestion.
 
         A stored suggestion does not take such a number. A new one does, since each session may
@@ -48,9 +48,11 @@ class SuggestionNumbers:
             else:
                 message += f"“{row.title}”的建议号不改动"
                 row.number = ""
-            draft.problems += (Problem(Severity.REPAIRED, "number_taken", message, "number"),)
+            draft.problems += (
+                LineProblem(ProblemSeverity.REPAIRED, "number_taken", message, "number"),
+            )
 
-    def _find_other_holder(self, draft: Draft) -> Suggestion | None:
+    def _find_other_holder(self, draft: RowDraft) -> Suggestion | None:
         number, paper = vars(draft.row)["number"], vars(draft.target)
         if not number or draft.twin is not None or not paper["received_on"]:
             return None

@@ -15,7 +15,7 @@ from django.db.models import Model
 from daibiao.core.registers.number_reading import Unsealer
 from daibiao.core.registers.register import Register
 from daibiao.office.importing.drafts.context import UNSAVED_UID_BASE
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import (
     CHILD_IDENTITY,
     HIDDEN,
@@ -27,8 +27,8 @@ from daibiao.office.importing.merge.baseline import Baseline, in_chunks
 from daibiao.office.importing.merge.candidates import (
     MIN_LIKENESS,
     OWNERS,
-    Pair,
-    Version,
+    CorrectionPair,
+    RecordVersion,
     close_pairs,
     event_version,
     is_next_of_series,
@@ -58,7 +58,7 @@ MAX_REWRITTEN_ROWS = 300  # nobody corrects every row of a larger sheet
 SheetId = tuple[str, str]  # file and sheet of this import
 
 
-class Origin(NamedTuple):
+class ImportedSheet(NamedTuple):
     """A sheet as one earlier batch imported it."""
 
     batch: int
@@ -67,15 +67,15 @@ class Origin(NamedTuple):
 
 
 @dataclass
-class Pairings:
+class DraftPairings:
     """Drafts paired with primary keys, and the earlier versions of each sheet."""
 
-    certain: list[tuple[Draft, int]] = field(default_factory=list)
-    unsure: list[tuple[Draft, int]] = field(default_factory=list)
-    lineage: dict[SheetId, set[Origin]] = field(default_factory=lambda: defaultdict(set))
+    certain: list[tuple[RowDraft, int]] = field(default_factory=list)
+    unsure: list[tuple[RowDraft, int]] = field(default_factory=list)
+    lineage: dict[SheetId, set[ImportedSheet]] = field(default_factory=lambda: defaultdict(set))
 
 
-def correction_key(row: Model, source: Source) -> tuple[Any, ...]:
+def correction_key(row: Model, source: LineAddress) -> tuple[Any, ...]:
     """Identify a proposed row across the two passes over one upload."""
     return (type(row), source, *content_key(type(row), vars(row)).values())
 
@@ -100,9 +100,9 @@ class _Imported:
             )
         else:
             own, events = self.notes, None
-        self.origins: dict[Origin, set[int]] = defaultdict(set)
+        self.origins: dict[ImportedSheet, set[int]] = defaultdict(set)
         for pk, batch, file, sheet in own.values_list("row", "batch", "file", "sheet").iterator():
-            self.origins[Origin(batch, file, sheet)].add(
+            self.origins[ImportedSheet(batch, file, sheet)].add(
                 pk if events is None else events.get(pk, 0)
             )
         # Hashes only: an unchanged sheet of 100,000 rows is never held in memory.
@@ -122,7 +122,7 @@ class _Imported:
             for variant in variants:
                 yield hash(tuple(part_of_key(variant[name]) for name in names)), row["id"]
 
-    def versions(self, keys: Iterable[int]) -> Iterator[Version]:
+    def versions(self, keys: Iterable[int]) -> Iterator[RecordVersion]:
         """Yield the records as they were last imported."""
         edits, register = self.baseline.edits(self.table), self.register
         for chunk in in_chunks(keys):
@@ -149,13 +149,15 @@ class PairFinder:
     `rereads` are the earlier imports of the very same bytes, by sheet.
     """
 
-    def __init__(self, baseline: Baseline, rereads: Mapping[SheetId, Sequence[Origin]]) -> None:
+    def __init__(
+        self, baseline: Baseline, rereads: Mapping[SheetId, Sequence[ImportedSheet]]
+    ) -> None:
         self.baseline, self._rereads = baseline, rereads
         self._imported: dict[tuple[type[Model], str], _Imported] = {}
         self._sheets: dict[tuple[type[Model], str, SheetId], _SheetMatch] = {}
         self._present: dict[type[Model], set[int]] = defaultdict(set)
 
-    def add(self, slug: str, drafts: Sequence[Draft], records: AgreeingRecords) -> None:
+    def add(self, slug: str, drafts: Sequence[RowDraft], records: AgreeingRecords) -> None:
         """Take note of the drafts made from one line of the register `slug`."""
         register = BY_SLUG[slug]
         for at, draft in enumerate(drafts):
@@ -186,7 +188,7 @@ class PairFinder:
                 )
                 sheet.new.setdefault(draft.key, version)
 
-    def _lacks_start(self, draft: Draft) -> bool:
+    def _lacks_start(self, draft: RowDraft) -> bool:
         lacks = bool(vars(draft.target).get("started_on")) and not vars(draft.row)["started_on"]
         return lacks and not self.baseline.starts_on_table_day(draft.target)
 
@@ -198,8 +200,8 @@ class PairFinder:
             self._sheets[key] = _SheetMatch(self._imported[key[:2]], name, self._present[table])
         return self._sheets[key]
 
-    def pairings(self) -> Pairings:
-        result = Pairings()
+    def pairings(self) -> DraftPairings:
+        result = DraftPairings()
         for sheet in self._sheets.values():
             sheet.match(self._rereads.get(sheet.name, ()))
             if sheet.imported.table is main_table(sheet.imported.register):
@@ -231,12 +233,12 @@ class _SheetMatch:
     name: SheetId
     present: set[int]
     matched: set[int] = field(default_factory=set)
-    new: dict[Any, Version] = field(default_factory=dict)
-    certain: dict[int, Draft] = field(default_factory=dict)
-    unsure: list[tuple[Draft, int]] = field(default_factory=list)
-    related: set[Origin] = field(default_factory=set)
+    new: dict[Any, RecordVersion] = field(default_factory=dict)
+    certain: dict[int, RowDraft] = field(default_factory=dict)
+    unsure: list[tuple[RowDraft, int]] = field(default_factory=list)
+    related: set[ImportedSheet] = field(default_factory=set)
 
-    def match(self, rereads: Sequence[Origin]) -> None:
+    def match(self, rereads: Sequence[ImportedSheet]) -> None:
         origins = {
             origin: members
             for origin, members in self.imported.origins.items()
@@ -259,13 +261,13 @@ class _SheetMatch:
         origins = self.imported.origins.items()
         return any(one[1:] == self.name and not own.isdisjoint(keys) for one, own in origins)
 
-    def _unpaired(self) -> list[Version]:
+    def _unpaired(self) -> list[RecordVersion]:
         paired = set(self.certain.values())
         return [row for row in self.new.values() if row.ref not in paired]
 
-    def _pair_by_line(self, origin: Origin) -> None:
+    def _pair_by_line(self, origin: ImportedSheet) -> None:
         """The same bytes read differently: a line that gave one record still gives that record."""
-        records, rows = defaultdict[int, set[int]](set), defaultdict[int, list[Draft]](list)
+        records, rows = defaultdict[int, set[int]](set), defaultdict[int, list[RowDraft]](list)
         for row in self._unpaired():
             rows[row.ref.source.line].append(row.ref)
         free = self.imported.origins.get(origin, set()) - self.present - self.certain.keys()
@@ -278,8 +280,8 @@ class _SheetMatch:
                 self.certain.setdefault(records[line].pop(), drafts[0])
 
     def _pair_by_content(
-        self, gone: set[int], origins: dict[Origin, set[int]]
-    ) -> list[tuple[Version, Version]]:
+        self, gone: set[int], origins: dict[ImportedSheet, set[int]]
+    ) -> list[tuple[RecordVersion, RecordVersion]]:
         """Note the certain pairs and return the looser ones."""
         imported = self.imported
         missing = list(imported.versions(gone))
@@ -308,7 +310,9 @@ class _SheetMatch:
         recurring = {row for old, row in loose if is_next_of_series(old, row, series)}
         return [(old, row) for old, row in loose if row not in recurring]
 
-    def _supported(self, origin: Origin, members: set[int], pairs: list[Pair]) -> list[Pair]:
+    def _supported(
+        self, origin: ImportedSheet, members: set[int], pairs: list[CorrectionPair]
+    ) -> list[CorrectionPair]:
         """Keep the pairs if the sheet is recognisably a later version of `origin`.
 
         Uncertain changes in one column must not outnumber the certain rows: the same visits with
@@ -337,7 +341,7 @@ class _SheetMatch:
         register = self.imported.register
         return "facts" if register.slug == "disputes" else register.title.rpartition("__")[2]
 
-    def _is_one_matter(self, old: Version, row: Version) -> bool:
+    def _is_one_matter(self, old: RecordVersion, row: RecordVersion) -> bool:
         """Return whether likeness alone suggests one record. Visits and meetings recur."""
         if not shares_subject(old, row, self._subject) or likeness(old, row) < MIN_LIKENESS:
             return False
@@ -353,7 +357,7 @@ class _SheetMatch:
         )
         return self.imported.register.slug in ONE_OFF or (day in old.key and same_rest and is_typo)
 
-    def _is_related(self, origin: Origin, members: set[int], alike: set[int]) -> bool:
+    def _is_related(self, origin: ImportedSheet, members: set[int], alike: set[int]) -> bool:
         here = members & (self.matched | self.certain.keys())
         found = here | (members & alike)
         if here and origin[1:] == self.name:
@@ -362,9 +366,9 @@ class _SheetMatch:
             members
         )
 
-    def _choose_questions(self, loose: list[tuple[Version, Version]]) -> None:
+    def _choose_questions(self, loose: list[tuple[RecordVersion, RecordVersion]]) -> None:
         """Note the likeliest records for each row, best first."""
-        asked = Counter[Version]()
+        asked = Counter[RecordVersion]()
         for old, row in loose:
             asked[row] += 1
             if asked[row] <= MAX_CANDIDATES:

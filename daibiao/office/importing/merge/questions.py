@@ -7,10 +7,10 @@ from typing import Any
 
 from django.db.models import ForeignKey, Model
 
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.merge.similarity import key_columns
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 SAME_RECORD = "是同一条，更正原记录"
 OTHER_RECORD = "是另一条，新增记录"
@@ -39,15 +39,15 @@ WORDINGS = frozenset({"title", "content", "facts"})
 MAX_SHOWN = 40  # characters of each value in a summary
 
 # Returns the choice that a user made for a problem of that line, or "".
-Ask = Callable[[Source, Problem], str]
+Ask = Callable[[LineAddress, LineProblem], str]
 
 
-def pairing_question(record: Model, row: Model) -> Problem:
+def pairing_question(record: Model, row: Model) -> LineProblem:
     new, old = summarize(row), summarize(record)
     message = f"这一行“{new}”与已有的“{old}”相近。是同一条吗？"
     choices = (SAME_RECORD, OTHER_RECORD)
-    return Problem(
-        Severity.DOUBTFUL,
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL,
         "merge_pairing",
         message,
         choices=choices,
@@ -55,11 +55,11 @@ def pairing_question(record: Model, row: Model) -> Problem:
     )
 
 
-def conflict_question(record: Model, field: str, label: str, stored: str, new: str) -> Problem:
+def conflict_question(record: Model, field: str, label: str, stored: str, new: str) -> LineProblem:
     message = f"“{summarize(record)}”的{label}两边都改过：系统里是“{stored}”，表里是“{new}”。"
     choices = (KEEP_RECORD, TAKE_FILE)
-    return Problem(
-        Severity.DOUBTFUL,
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL,
         "merge_conflict",
         message,
         field,
@@ -68,50 +68,54 @@ def conflict_question(record: Model, field: str, label: str, stored: str, new: s
     )
 
 
-def emptied_question(record: Model, field: str, label: str, stored: str) -> Problem:
+def emptied_question(record: Model, field: str, label: str, stored: str) -> LineProblem:
     message = f"“{summarize(record)}”的{label}在表里被清空了，系统里是“{stored}”。"
     question = conflict_question(record, field, label, stored, "")
     return replace(question, code="merge_emptied", message=message)
 
 
-def further_reply_question(record: Model, stored: str, new: str) -> Problem:
+def further_reply_question(record: Model, stored: str, new: str) -> LineProblem:
     message = f"“{summarize(record)}”已在{stored}答复，表里是{new}。是再次答复，还是更正日期？"
     question = conflict_question(record, "replied_on", "", stored, new)
     return replace(question, message=message, choices=(FURTHER_REPLY, TAKE_FILE, KEEP_RECORD))
 
 
-def other_wording(record: Model, new: str) -> Problem:
+def other_wording(record: Model, new: str) -> LineProblem:
     """Never asked: a row that was joined to a record in other words has this remembered."""
     key = _key(record, "wording", new)
-    return Problem(Severity.REPAIRED, "edit_kept", "", choices=(SAME_MATTER,), key=key)
+    return LineProblem(ProblemSeverity.REPAIRED, "edit_kept", "", choices=(SAME_MATTER,), key=key)
 
 
-def joined_wordings(ask: Ask, source: Source, record: Model, row: Model) -> list[str]:
+def joined_wordings(ask: Ask, source: LineAddress, record: Model, row: Model) -> list[str]:
     """Return the columns in whose words an earlier import of this row was joined to the record."""
     names = WORDINGS & vars(record).keys()
     return [name for name in names if ask(source, other_wording(record, vars(row)[name]))]
 
 
-def missing_question(record: Model) -> Problem:
+def missing_question(record: Model) -> LineProblem:
     choices = (KEEP_RECORD, VOID_RECORD)
-    return Problem(
-        Severity.DOUBTFUL, "merge_missing", summarize(record), choices=choices, key=_key(record)
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL,
+        "merge_missing",
+        summarize(record),
+        choices=choices,
+        key=_key(record),
     )
 
 
-def kept_notice(field: str, label: str, stored: str) -> Problem:
+def kept_notice(field: str, label: str, stored: str) -> LineProblem:
     message = f"{label}已在系统里改为“{stored}”，表里这一格没有改动，保留系统里的"
-    return Problem(Severity.REPAIRED, "edit_kept", message, field)
+    return LineProblem(ProblemSeverity.REPAIRED, "edit_kept", message, field)
 
 
-def short_title_notice(field: str, written: str, stored: str) -> Problem:
+def short_title_notice(field: str, written: str, stored: str) -> LineProblem:
     message = f"“{written}”按已有的“{stored}”登记；若是另一条，请改正表里的名称或日期"
-    return Problem(Severity.REPAIRED, "short_name", message, field)
+    return LineProblem(ProblemSeverity.REPAIRED, "short_name", message, field)
 
 
-def later_round_notice(field: str, label: str) -> Problem:
+def later_round_notice(field: str, label: str) -> LineProblem:
     message = f"这条意见已重新办理，{label}保留系统里的；要改请到这一条的页面"
-    return Problem(Severity.REPAIRED, "edit_kept", message, field)
+    return LineProblem(ProblemSeverity.REPAIRED, "edit_kept", message, field)
 
 
 def _key(record: Model, *more: str) -> str:

@@ -5,16 +5,16 @@ from dataclasses import dataclass, field
 
 from django.db.models import Model
 
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.merge.baseline import Baseline
-from daibiao.office.importing.merge.pairing import Origin, SheetId
+from daibiao.office.importing.merge.pairing import ImportedSheet, SheetId
 from daibiao.office.importing.merge.questions import Ask
 from daibiao.office.importing.models import Did
-from daibiao.office.parsing.lines import Problem
+from daibiao.office.parsing.lines import LineProblem
 
 
 @dataclass
-class Merge:
+class MergeState:
     """`lineage` has each sheet's earlier versions; a `revised` sheet is read by a changed plan.
 
     `versions` are those of the lineage that have its file name or its columns, and `same_file`
@@ -25,20 +25,20 @@ class Merge:
 
     baseline: Baseline
     ask: Ask = lambda *_: ""
-    lineage: dict[SheetId, set[Origin]] = field(default_factory=lambda: defaultdict(set))
-    versions: dict[SheetId, set[Origin]] = field(default_factory=lambda: defaultdict(set))
-    same_file: dict[SheetId, set[Origin]] = field(default_factory=lambda: defaultdict(set))
+    lineage: dict[SheetId, set[ImportedSheet]] = field(default_factory=lambda: defaultdict(set))
+    versions: dict[SheetId, set[ImportedSheet]] = field(default_factory=lambda: defaultdict(set))
+    same_file: dict[SheetId, set[ImportedSheet]] = field(default_factory=lambda: defaultdict(set))
     revised: set[SheetId] = field(default_factory=set)
-    questions: dict[Source, list[Problem]] = field(default_factory=dict)
+    questions: dict[LineAddress, list[LineProblem]] = field(default_factory=dict)
     undecided: set[tuple[type[Model], int]] = field(default_factory=set)
     seen: dict[type[Model], set[int]] = field(default_factory=lambda: defaultdict(set))
 
-    def adding_version(self, sheet: SheetId, record: Model) -> Origin | None:
+    def adding_version(self, sheet: SheetId, record: Model) -> ImportedSheet | None:
         """Return the earlier version of this sheet that added the record, if one did."""
         if not (record.pk and self.versions[sheet]):
             return None
         notes = self.baseline.notes(type(record)).filter(row=record.pk, did=Did.ADDED)
-        origins = (Origin(*note) for note in notes.values_list("batch", "file", "sheet"))
+        origins = (ImportedSheet(*note) for note in notes.values_list("batch", "file", "sheet"))
         return next((origin for origin in origins if origin in self.versions[sheet]), None)
 
     def has_matched(self, sheet: SheetId, record: Model) -> bool:
@@ -46,7 +46,7 @@ class Merge:
         if not (record.pk and self.versions[sheet]):
             return False
         notes = self.baseline.notes(type(record)).filter(row=record.pk).exclude(did=Did.ADDED)
-        origins = (Origin(*note) for note in notes.values_list("batch", "file", "sheet"))
+        origins = (ImportedSheet(*note) for note in notes.values_list("batch", "file", "sheet"))
         return any(origin in self.versions[sheet] for origin in origins)
 
     def has_written(self, sheet: SheetId, record: Model) -> bool:
@@ -54,7 +54,7 @@ class Merge:
         if not (record.pk and self.lineage[sheet]):
             return False
         notes = self.baseline.notes(type(record)).filter(row=record.pk)
-        origins = (Origin(*note) for note in notes.values_list("batch", "file", "sheet"))
+        origins = (ImportedSheet(*note) for note in notes.values_list("batch", "file", "sheet"))
         return any(origin in self.lineage[sheet] for origin in origins)
 
     def may_withdraw(self, sheet: SheetId, record: Model, column: str = "") -> bool:
@@ -67,7 +67,7 @@ class Merge:
             return False
         notes = self.baseline.notes(type(record)).filter(row=record.pk)
         for note in reversed(list(notes)):
-            if Origin(note.batch_id, note.file, note.sheet) not in self.same_file[sheet]:
+            if ImportedSheet(note.batch_id, note.file, note.sheet) not in self.same_file[sheet]:
                 return False
             if note.did == Did.ADDED or note.before.get(column, True) in (None, ""):
                 return True
@@ -76,7 +76,7 @@ class Merge:
     def owns(self, sheet: SheetId, record: Model) -> bool:
         """Return whether one line of this sheet added the record and no other has matched it."""
         notes = list(self.baseline.notes(type(record)).filter(row=record.pk).defer("before"))
-        origins = {Origin(note.batch_id, note.file, note.sheet) for note in notes}
+        origins = {ImportedSheet(note.batch_id, note.file, note.sheet) for note in notes}
         if len({(note.batch_id, note.line) for note in notes}) > len(origins):
             return False
         return bool(notes) and notes[0].did == Did.ADDED and origins <= self.lineage[sheet]

@@ -9,7 +9,7 @@ from daibiao.office.importing.merge.candidates import TITLE_FRAME
 from daibiao.office.importing.merge.similarity import MIN_PHRASE, NUMERALS, Similarity, compare_text
 from daibiao.office.parsing.lookups.events import gist
 from daibiao.office.parsing.lookups.spelling import plain
-from daibiao.office.parsing.lookups.villages import Villages, core
+from daibiao.office.parsing.lookups.villages import VillageLookup, core
 
 NAMED_ONCE_A_YEAR = ("suggestions", "livelihood-projects")
 MIN_SHARED_CHARACTERS = 0.5  # of the shorter text
@@ -46,7 +46,7 @@ def is_reworded(one: str, other: str) -> bool:
     return adds_nothing(short, long) or compare_text(short, long) is Similarity.LIKELY
 
 
-def are_alike(one: str, other: str, villages: Villages) -> bool:
+def are_alike(one: str, other: str, villages: VillageLookup) -> bool:
     """Whether two titles may be about one thing. A village's name only tells them apart."""
     named = [villages.named_in(text) for text in (one, other)]
     if all(named) and set(named[0]).isdisjoint(named[1]):

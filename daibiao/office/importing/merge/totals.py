@@ -2,18 +2,18 @@
 
 from dataclasses import replace
 
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.questions import TAKE_FILE, conflict_question
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import ImportSource
 from daibiao.office.importing.plan.files import load_plans
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.activities.models import Training
 
 PARTS = ("deputies", "residents")
 
 
-def settle_total(draft: Draft, merge: Merge) -> tuple[str, ...]:
+def settle_total(draft: RowDraft, merge: MergeState) -> tuple[str, ...]:
     """Return the counts of the known record that the draft's total leaves as they are.
 
     A total is never added beside a stored part. If it contradicts the record, the draft gets a
@@ -52,7 +52,7 @@ def settle_total(draft: Draft, merge: Merge) -> tuple[str, ...]:
     return ()
 
 
-def divide_total(one: Draft, other: Draft) -> None:
+def divide_total(one: RowDraft, other: RowDraft) -> None:
     """Take one draft's deputies out of the total that the other, for the same record, has."""
     for whole, part in ((one, other), (other, one)):
         if not (isinstance(whole.row, Training) and isinstance(part.row, Training)):
@@ -62,7 +62,9 @@ def divide_total(one: Draft, other: Draft) -> None:
             whole.row.residents = max(whole.total - part.row.deputies, 0)
 
 
-def _divide_stored_total(draft: Draft, row: Training, known: Training, merge: Merge) -> None:
+def _divide_stored_total(
+    draft: RowDraft, row: Training, known: Training, merge: MergeState
+) -> None:
     """Take the draft's deputies out of a total that an earlier table gave the residents."""
     deputies, total = row.deputies, known.residents
     if not (deputies and total) or row.residents is not None or known.deputies is not None:
@@ -72,10 +74,12 @@ def _divide_stored_total(draft: Draft, row: Training, known: Training, merge: Me
         message = (
             f"原先只有合计{total}人，其中已含代表，现记为代表{deputies}人、群众{row.residents}人"
         )
-        draft.problems += (Problem(Severity.REPAIRED, "total_divided", message, "residents"),)
+        draft.problems += (
+            LineProblem(ProblemSeverity.REPAIRED, "total_divided", message, "residents"),
+        )
 
 
-def _holds_total(known: Training, merge: Merge) -> bool:
+def _holds_total(known: Training, merge: MergeState) -> bool:
     """Whether the record's residents come from a column of totals, by the plans of its imports."""
     if not known.pk or "residents" in merge.baseline.edits(Training).get(known.pk, {}):
         return False

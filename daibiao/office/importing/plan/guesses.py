@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
 class GuessKind(StrEnum):
@@ -53,7 +53,7 @@ class SettledBy(StrEnum):
 
 
 @dataclass
-class Guess:
+class TableGuess:
     """One assumption about a table, in one sentence.
 
     The first of `choices` agrees with it. With `evidence`, which is other cells of the upload, it
@@ -107,9 +107,9 @@ class Guess:
     def row(self) -> int:
         return int(self.cell.lstrip("ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 
-    def as_problem(self) -> Problem:
-        return Problem(
-            Severity.DOUBTFUL,
+    def as_problem(self) -> LineProblem:
+        return LineProblem(
+            ProblemSeverity.DOUBTFUL,
             self.kind.value,
             self.sentence,
             cell=self.cell,

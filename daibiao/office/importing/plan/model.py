@@ -42,7 +42,7 @@ class _Strict:
 
 
 @dataclass
-class Step(_Strict):
+class ReshapingStep(_Strict):
     """One reshaping operator on columns given by name; `text` is its separator or search text."""
 
     op: Operator
@@ -157,7 +157,7 @@ class TablePlan(_Strict):
     first_column: int = 1
     last_column: int | None = None
     header_size: int = 1
-    steps: list[Step] = field(default_factory=list)
+    steps: list[ReshapingStep] = field(default_factory=list)
     presets: list[str] | None = None
     splits: list[SentenceSplit] = field(default_factory=list)
     rules: list[str] | None = None
@@ -212,7 +212,7 @@ class TablePlan(_Strict):
 
 
 @dataclass
-class Edit(_Strict):
+class PlanEdit(_Strict):
     """A replaced cell, or a row that is skipped or read as a record whatever it looks like.
 
     `anchor` holds the hashes of the row's original cells, so that the edit can follow its row.
@@ -237,7 +237,7 @@ class SheetPlan(_Strict):
     digest: str = ""
     key: str = ""
     tables: list[TablePlan] = field(default_factory=list)
-    edits: list[Edit] = field(default_factory=list)
+    edits: list[PlanEdit] = field(default_factory=list)
     rewrites: list[str] = field(default_factory=list)
     disabled: list[str] = field(default_factory=list)
 

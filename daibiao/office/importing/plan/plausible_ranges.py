@@ -7,26 +7,26 @@ from daibiao.core.registers.columns import Kind
 from daibiao.office.parsing.schemas import register_schema
 
 
-class Range(NamedTuple):
+class PlausibleRange(NamedTuple):
     """One value may not pass `most`. A whole column below `least` is probably in 万元."""
 
     least: int
     most: int
 
 
-HEAD_COUNT = Range(0, 5000)
-USUAL_AMOUNT = Range(0, 10_000_000)
+HEAD_COUNT = PlausibleRange(0, 5000)
+USUAL_AMOUNT = PlausibleRange(0, 10_000_000)
 _AMOUNTS = {
-    "livelihood-projects": Range(1000, 100_000_000),
-    "budgets": Range(100, 10_000_000),
-    "fiscal-lines": Range(1000, 10_000_000_000),
-    "subsidies": Range(0, 100_000),
+    "livelihood-projects": PlausibleRange(1000, 100_000_000),
+    "budgets": PlausibleRange(100, 10_000_000),
+    "fiscal-lines": PlausibleRange(1000, 10_000_000_000),
+    "subsidies": PlausibleRange(0, 100_000),
 }
 _WHOLE_POPULATIONS = "districts"
 
 
 @cache
-def plausible_ranges(code: str) -> dict[str, Range]:
+def plausible_ranges(code: str) -> dict[str, PlausibleRange]:
     """Return the range of each amount, in yuan, and of each head count of a register."""
     kind = register_schema(code)
     ranges = {}

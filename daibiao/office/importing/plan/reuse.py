@@ -13,7 +13,7 @@ from typing import Any
 
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.plan.model import Edit, Fingerprint, SheetPlan, TablePlan
+from daibiao.office.importing.plan.model import Fingerprint, PlanEdit, SheetPlan, TablePlan
 from daibiao.office.parsing.cells import as_text
 
 SAMPLE_ROWS = 8
@@ -24,7 +24,7 @@ MIN_SKIPPED_ROW_SHARE = 0.85  # skipping the wrong row loses a record
 _NUMBERS = re.compile(r"[\d〇一二三四五六七八九十\W_]+")
 
 
-class Fit(IntEnum):
+class PlanFit(IntEnum):
     """How closely a sheet resembles the one that a plan was made for."""
 
     HEADER = 1
@@ -34,11 +34,11 @@ class Fit(IntEnum):
 
 
 @dataclass(frozen=True)
-class Reused:
+class ReusedPlan:
     """A copy of a plan, moved onto the sheet. `given`: it was passed to this import."""
 
     plan: SheetPlan
-    fit: Fit
+    fit: PlanFit
     given: bool = False
 
 
@@ -49,19 +49,19 @@ class PlanLibrary:
     given: Sequence[SheetPlan] = ()
     saved: Sequence[SheetPlan] = ()
 
-    def find(self, sheet: Sheet, file: str, digest: str) -> Reused | None:
+    def find(self, sheet: Sheet, file: str, digest: str) -> ReusedPlan | None:
         """Return the plan that fits the sheet best, or None."""
         index, found = _Index(sheet), []
         for at, plan in enumerate((*self.given, *self.saved)):
             given = at < len(self.given)
             same_file = plan.digest == digest if plan.digest else given and plan.file in ("", file)
             if same_file and plan.sheet == sheet.name:
-                return Reused(deepcopy(plan), Fit.EXACT, given)
+                return ReusedPlan(deepcopy(plan), PlanFit.EXACT, given)
             if plan.edited and (reused := _relocate(plan, index)):
                 found.append(replace(reused, given=given))
         return max(
             found,
-            key=lambda r: (r.given and r.fit > Fit.HEADER, r.fit, r.plan.sheet == sheet.name),
+            key=lambda r: (r.given and r.fit > PlanFit.HEADER, r.fit, r.plan.sheet == sheet.name),
             default=None,
         )
 
@@ -115,7 +115,7 @@ def _find_row(anchor: list[int], rows: list[list[int]], near: int, share: float)
     return number if wanted and shared >= share * len(wanted) else None
 
 
-def _relocate(plan: SheetPlan, index: _Index) -> Reused | None:
+def _relocate(plan: SheetPlan, index: _Index) -> ReusedPlan | None:
     located = [(old, new) for old in plan.tables if (new := _locate_table(old, index))]
     if not located:
         return None
@@ -125,23 +125,23 @@ def _relocate(plan: SheetPlan, index: _Index) -> Reused | None:
     tables = [
         new
         for _, new in located
-        if new.edited and (new.status == "read" or (same_tab and fit > Fit.HEADER))
+        if new.edited and (new.status == "read" or (same_tab and fit > PlanFit.HEADER))
     ]
     # Ranges on a sheet of several tables, or without a header, say nothing about other sheets.
-    is_portable = len(plan.tables) == 1 and (plan.tables[0].header_size > 0 or fit is Fit.ROWS)
+    is_portable = len(plan.tables) == 1 and (plan.tables[0].header_size > 0 or fit is PlanFit.ROWS)
     if not same_tab and (index.sheet.hidden or not is_portable):
         return None
     for table in tables:
-        table.confirmed = table.confirmed and fit > Fit.HEADER
+        table.confirmed = table.confirmed and fit > PlanFit.HEADER
         # A date or village typed for all rows says nothing about other rows.
-        if fit < Fit.ROWS or _title(table, index.sheet) != table.fingerprint.title:
+        if fit < PlanFit.ROWS or _title(table, index.sheet) != table.fingerprint.title:
             table.constants, table.set_aside = {}, {}
         # Row numbers say nothing about another version of the sheet.
         table.constants = {n: v for n, v in table.constants.items() if n not in table.constant_rows}
         table.constant_rows, table.overrides = {}, []
-    edits = list(_relocate_edits(plan.edits, located, index)) if fit is Fit.ROWS else []
-    key = plan.key if fit is Fit.ROWS else ""
-    return Reused(
+    edits = list(_relocate_edits(plan.edits, located, index)) if fit is PlanFit.ROWS else []
+    key = plan.key if fit is PlanFit.ROWS else ""
+    return ReusedPlan(
         replace(plan, tables=tables, edits=edits, key=key, disabled=[*plan.disabled]), fit
     )
 
@@ -166,18 +166,18 @@ def shares_header(old: list[int], new: list[int]) -> bool:
     return bool(before) and len(before & now) >= max(MIN_HEADER_SHARE * len(before), len(now) / 2)
 
 
-def _fit(table: TablePlan, index: _Index) -> Fit:
+def _fit(table: TablePlan, index: _Index) -> PlanFit:
     sample, old_title = table.fingerprint.rows, _NUMBERS.sub("", table.fingerprint.title)
     found = {_find_row(row, index.rows, 0, MIN_HEADER_SHARE) for row in sample} - {None}
     if found and len(found) * 2 >= len(sample):
-        return Fit.ROWS
+        return PlanFit.ROWS
     same_title = old_title and old_title == _NUMBERS.sub("", _title(table, index.sheet))
-    return Fit.TITLE if same_title else Fit.HEADER
+    return PlanFit.TITLE if same_title else PlanFit.HEADER
 
 
 def _relocate_edits(
-    edits: list[Edit], located: list[tuple[TablePlan, TablePlan]], index: _Index
-) -> Iterator[Edit]:
+    edits: list[PlanEdit], located: list[tuple[TablePlan, TablePlan]], index: _Index
+) -> Iterator[PlanEdit]:
     """Yield the edits whose row is still there; one whose cell was retyped since is dropped."""
     for edit in edits:
         share = MIN_SKIPPED_ROW_SHARE if edit.action == "skip" else MIN_ROW_SHARE

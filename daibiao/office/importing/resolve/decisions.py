@@ -11,7 +11,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.rules import LEFT_EMPTY, Level
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.execute.summary import CONFIRMED_MARK
 from daibiao.office.importing.merge.questions import ANSWERS as MERGE_ANSWERS
 from daibiao.office.importing.merge.questions import (
@@ -20,14 +20,20 @@ from daibiao.office.importing.merge.questions import (
     SAME_RECORD,
     SHARED_RECORD_ANSWERS,
 )
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
 from daibiao.office.importing.resolve.gate import EMPTY_EFFECTS
 from daibiao.office.importing.resolve.question_keys import ABOUT_TOTAL, question_of
 from daibiao.office.importing.resolve.word_meanings import mark_of_word
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.context_guesses import CONTENT_COLUMNS
 from daibiao.office.parsing.formatting import FLAGS, format_suggestion, labels_of
-from daibiao.office.parsing.lines import Line, Name, Problem, Severity, Standing
+from daibiao.office.parsing.lines import (
+    ImportLine,
+    LineProblem,
+    LineStanding,
+    Name,
+    ProblemSeverity,
+)
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.schemas import schemas_by_code
 from daibiao.office.parsing.years import to_calendar_date, to_date_or_month
@@ -42,7 +48,11 @@ KEEP_WORDS = frozenset(
 )
 SKIP_WORDS = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
 ALWAYS = "以后都这样"  # at the end of an answer: it is what the word means in later files too
-STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
+STANDINGS = {
+    "作废": LineStanding.VOID,
+    "取消": LineStanding.CANCELLED,
+    "有效": LineStanding.CONFIRMED,
+}
 _COUNTS = re.compile("(不)?(?:算数?|计[入数]|统计)")  # the words of 还算不算数
 # these ask whether to go on as written; there is no value to put in
 NO_VALUE = frozenset(
@@ -73,7 +83,7 @@ class DecisionKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Decision:
+class RowDecision:
     way: DecisionKind
     value: Any = None
     is_recalled: bool = False  # the meaning that a word was given in an earlier import
@@ -81,7 +91,7 @@ class Decision:
 
 _COMMAS = "，, "
 MIN_NAMES = 2
-WAIT = Decision(DecisionKind.WAIT)
+WAIT = RowDecision(DecisionKind.WAIT)
 Place = tuple[str, str, int, str]
 WHOLE_ROW = ""  # the cell of an answer that is about the row
 
@@ -96,7 +106,7 @@ EDIT_MARK = "edit"
 
 
 @dataclass(slots=True)
-class Decisions:
+class RowDecisions:
     """``answers`` are by file, sheet, row and cell, or for every row with the same question.
 
     ``remembered`` are by the mark of a whole line. With ``shows_defaults`` a table is read as it
@@ -135,11 +145,11 @@ class Decisions:
         )
         self.is_empty = not (self._has_remembered_edits or self.answers)
 
-    def for_all(self, line: Line, problem: Problem) -> str:
+    def for_all(self, line: ImportLine, problem: LineProblem) -> str:
         """Return the answer given for all rows with this question, or ""."""
         return self._general.get(question_of(line.register, problem), "") if self._general else ""
 
-    def choice(self, source: Source, problem: Problem) -> str:
+    def choice(self, source: LineAddress, problem: LineProblem) -> str:
         """Return which of its choices was picked for a question with a `key`, or ""."""
         mark = f"choice:{problem.key}"
         in_row = self._choices.get(source, ())
@@ -150,11 +160,11 @@ class Decisions:
             self.fresh[mark] = answer
         return answer
 
-    def remember_choice(self, problem: Problem, answer: str) -> None:
+    def remember_choice(self, problem: LineProblem, answer: str) -> None:
         """Let later imports find this answer to a question with a `key`."""
         self.fresh[f"choice:{problem.key}"] = answer
 
-    def settle(self, guess: Guess, file: str, sheet: str, *, remember: bool = True) -> None:
+    def settle(self, guess: TableGuess, file: str, sheet: str, *, remember: bool = True) -> None:
         """Give a guess about a table of that sheet its answer, if there is one."""
         in_rows = (
             cells.get(guess.cell)
@@ -179,21 +189,23 @@ class Decisions:
                     self.fresh[mark] = answer
                 return
 
-    def _answer_about_heading(self, guess: Guess) -> str:
+    def _answer_about_heading(self, guess: TableGuess) -> str:
         """Return what this upload was told of the same heading in another register's table."""
         if guess.kind is not GuessKind.UNDECIDED_COLUMN or not self._general:
             return ""
         given = (self._general.get(guess_key(guess.kind, code, guess.subject)) for code in BY_CODE)
         return next((answer for answer in given if answer and answer in guess.choices), "")
 
-    def _answers_to_errors(self, line: Line) -> dict[str, str]:
+    def _answers_to_errors(self, line: ImportLine) -> dict[str, str]:
         """Answers for all rows to what is wrong in this line, by field."""
-        wrong = [p for p in line.problems if p.kind is Severity.WRONG] if self._general else []
+        wrong = (
+            [p for p in line.problems if p.kind is ProblemSeverity.WRONG] if self._general else []
+        )
         return {
             problem.field: answer for problem in wrong if (answer := self.for_all(line, problem))
         }
 
-    def skips(self, line: Line, source: Source) -> bool:
+    def skips(self, line: ImportLine, source: LineAddress) -> bool:
         """Whether a user chose not to import this line."""
         if self.is_empty:
             return False
@@ -210,7 +222,7 @@ class Decisions:
         self.fresh[mark] = answer
         return True
 
-    def edits(self, line: Line, source: Source) -> dict[str, Any]:
+    def edits(self, line: ImportLine, source: LineAddress) -> dict[str, Any]:
         """Return the values, by field, that a user entered in cells without a question."""
         if self.is_empty:
             return {}
@@ -218,20 +230,22 @@ class Decisions:
         general = self._answers_to_errors(line)
         if not given and not general and not self._has_remembered_edits:
             return {}
-        asked = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        asked = {p.field for p in line.problems if p.kind is ProblemSeverity.DOUBTFUL}
         mark, edits = mark_of(line), {}
         for name in {*line.columns, *line.values, *general}.difference(asked):
             key = f"{mark}:{EDIT_MARK}:{name}"
             answer = given.get(line.cell(name), "") if name in line.columns else ""
             answer = answer or general.get(name, "") or self.remembered.get(key, "")
             value = (
-                read_value(answer, line, Problem(Severity.WRONG, "", "", name)) if answer else None
+                read_value(answer, line, LineProblem(ProblemSeverity.WRONG, "", "", name))
+                if answer
+                else None
             )
             if value is not None:
                 edits[name], self.fresh[key] = value, answer
         return edits
 
-    def on(self, line: Line, problem: Problem, source: Source) -> Decision:
+    def on(self, line: ImportLine, problem: LineProblem, source: LineAddress) -> RowDecision:
         """Return the decision on one question, or WAIT if there is none."""
         place = (source.file, source.sheet, source.line, problem.cell)
         answer = self.answers.get(place, "").strip() or self.for_all(line, problem)
@@ -264,13 +278,13 @@ class Decisions:
         return replace(decision, is_recalled=True) if is_recalled else decision
 
 
-def _exceeds_total(line: Line, problem: Problem, decision: Decision) -> bool:
+def _exceeds_total(line: ImportLine, problem: LineProblem, decision: RowDecision) -> bool:
     total, deputies = line.values.get(problem.field), decision.value
     are_numbers = isinstance(total, int) and isinstance(deputies, int)
     return problem.code in ABOUT_TOTAL and are_numbers and deputies > total
 
 
-def mark_of(line: Line) -> str:
+def mark_of(line: ImportLine) -> str:
     """Return a hash of the line's values and questions."""
     values = sorted((name, str(value)) for name, value in line.values.items())
     codes = sorted((p.code, p.field, p.message) for p in line.problems)
@@ -278,7 +292,7 @@ def mark_of(line: Line) -> str:
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
 
 
-def mark_of_cell(line: Line, problem: Problem) -> str:
+def mark_of_cell(line: ImportLine, problem: LineProblem) -> str:
     """Return a mark that outlasts changes to the row's other cells; empty if it has no identity."""
     register = BY_CODE[line.register]
     names = sorted(
@@ -293,35 +307,35 @@ def mark_of_cell(line: Line, problem: Problem) -> str:
     return f"{digest}:{problem.code}:{problem.field}"
 
 
-def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
+def parse_reply(reply: str, line: ImportLine, problem: LineProblem) -> RowDecision:
     """Return the decision that a user's reply expresses, or WAIT."""
     reply = reply.removesuffix(ALWAYS).rstrip(_COMMAS)
     word = remove_spaces(reply).rstrip("。.").lower()
     if not word:
         return WAIT
     if word in SKIP_WORDS:
-        return Decision(DecisionKind.SKIP)
+        return RowDecision(DecisionKind.SKIP)
     if problem.suggestion is not None and word == _suggestion_in_words(line, problem):
-        return Decision(DecisionKind.TAKE, problem.suggestion)
+        return RowDecision(DecisionKind.TAKE, problem.suggestion)
     if word == "是" and problem.suggestion is False:  # the other value, and no consent
-        return Decision(DecisionKind.SET, value=True)
+        return RowDecision(DecisionKind.SET, value=True)
     if word == LEFT_EMPTY and problem.code in ABOUT_TOTAL:
-        return Decision(DecisionKind.TAKE, LEFT_EMPTY)
+        return RowDecision(DecisionKind.TAKE, LEFT_EMPTY)
     if word in KEEP_WORDS:
-        return Decision(DecisionKind.KEEP)
+        return RowDecision(DecisionKind.KEEP)
     if word in ACCEPT_WORDS or word == remove_spaces(str(problem.suggestion)).lower():
         taken = problem.suggestion is not None or problem.code in NO_VALUE
-        return Decision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
-    if isinstance(offer := problem.suggestion, Standing) and (said := _COUNTS.fullmatch(word)):
-        uncounted = Standing.VOID if offer is Standing.CONFIRMED else offer
-        return Decision(DecisionKind.SET, uncounted if said[1] else Standing.CONFIRMED)
+        return RowDecision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
+    if isinstance(offer := problem.suggestion, LineStanding) and (said := _COUNTS.fullmatch(word)):
+        uncounted = LineStanding.VOID if offer is LineStanding.CONFIRMED else offer
+        return RowDecision(DecisionKind.SET, uncounted if said[1] else LineStanding.CONFIRMED)
     if word in STANDINGS:
-        return Decision(DecisionKind.SET, STANDINGS[word])
+        return RowDecision(DecisionKind.SET, STANDINGS[word])
     value = read_value(reply, line, problem)
-    return WAIT if value is None else Decision(DecisionKind.SET, value)
+    return WAIT if value is None else RowDecision(DecisionKind.SET, value)
 
 
-def _suggestion_in_words(line: Line, problem: Problem) -> str:
+def _suggestion_in_words(line: ImportLine, problem: LineProblem) -> str:
     words = problem.effect or format_suggestion(line.register, problem.field, problem.suggestion)
     return remove_spaces(words).lower()
 
@@ -329,7 +343,7 @@ def _suggestion_in_words(line: Line, problem: Problem) -> str:
 _TOTAL_ATTENDED = "attended"
 
 
-def read_value(reply: str, line: Line, problem: Problem) -> Any:
+def read_value(reply: str, line: ImportLine, problem: LineProblem) -> Any:
     """The value that an answer names, read like a cell of its column; None if it cannot be."""
     kind = schemas_by_code()[line.register]
     column = kind.field(problem.field)
@@ -371,7 +385,7 @@ def _are_near(name: Name, other: Name) -> bool:
     )
 
 
-def apply_decision(line: Line, problem: Problem, decision: Decision) -> None:
+def apply_decision(line: ImportLine, problem: LineProblem, decision: RowDecision) -> None:
     """Put what was decided into the line."""
     if problem.group and decision.way is not DecisionKind.SET:
         if decision.way is DecisionKind.KEEP:
@@ -384,16 +398,16 @@ def apply_decision(line: Line, problem: Problem, decision: Decision) -> None:
         return
     if problem.code in KEEP_NAME_CODES and decision.way is DecisionKind.TAKE:
         return  # the name stays what is written
-    if isinstance(decision.value, Standing):
+    if isinstance(decision.value, LineStanding):
         line.standing = decision.value
-    elif problem.field and problem.kind is Severity.DOUBTFUL:
+    elif problem.field and problem.kind is ProblemSeverity.DOUBTFUL:
         before = line.values.get(problem.field)
         line.values.set(problem.field, _replace_name(before, decision.value), FROM_ANSWER)
         if problem.field == _TOTAL_ATTENDED:
             _recompute_residents(line, before, decision.value)
 
 
-def _recompute_residents(line: Line, before: Any, total: Any) -> None:
+def _recompute_residents(line: ImportLine, before: Any, total: Any) -> None:
     """Update the number of residents if it was derived from the corrected total."""
     deputies, residents = (line.values.get(name) for name in ("deputies", "residents"))
     if residents is not None and residents + (deputies or 0) == before and isinstance(total, int):

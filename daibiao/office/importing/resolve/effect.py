@@ -8,7 +8,7 @@ from django.db.models import Model
 
 from daibiao.core.registers.register import Register
 from daibiao.lib.date_ranges import is_coarser
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import HIDDEN
 from daibiao.office.importing.merge.agreement import value_as_known
 from daibiao.office.importing.merge.questions import MAX_SHOWN, describe_field
@@ -38,7 +38,7 @@ class ValueChange:
 
 
 @dataclass
-class Effect:
+class ChangeEffect:
     """The numbers of values that are `replaced` and `filled` in, and the first of each kind.
 
     `additions` names the first new records.
@@ -50,13 +50,13 @@ class Effect:
     fillings: list[ValueChange] = field(default_factory=list)
     additions: list[str] = field(default_factory=list)
 
-    def add_record(self, drafts: Sequence[Draft]) -> None:
+    def add_record(self, drafts: Sequence[RowDraft]) -> None:
         """Name the record of a new line, unless the line only adds to a stored one."""
         if len(self.additions) < MAX_LISTED_ADDITIONS and drafts and drafts[0].did is Did.ADDED:
             record = str(drafts[0].target)[:MAX_SHOWN]
             self.additions.append(f"第{drafts[0].source.line}行 {record}")
 
-    def add(self, drafts: Sequence[Draft]) -> None:
+    def add(self, drafts: Sequence[RowDraft]) -> None:
         """Count the changes of one line's settled drafts."""
         for change in list_changes(drafts):
             if change.replaces:
@@ -68,7 +68,7 @@ class Effect:
                 listed.append(change)
 
 
-def name_addition(drafts: Sequence[Draft], model: type[Model]) -> str:
+def name_addition(drafts: Sequence[RowDraft], model: type[Model]) -> str:
     """Return what one line adds to a stored record of `model`, such as 小组成员, or ""."""
     own = [draft for draft in drafts if type(draft.row) is model]
     if not own or any(draft.target._state.adding for draft in (drafts[0], *own)):
@@ -77,7 +77,7 @@ def name_addition(drafts: Sequence[Draft], model: type[Model]) -> str:
     return str(added[-1].row._meta.verbose_name) if added else ""
 
 
-def is_published_by(draft: Draft, register: Register) -> bool:
+def is_published_by(draft: RowDraft, register: Register) -> bool:
     """Whether a settled draft gives its record a day of publication that it did not have."""
     if not isinstance(draft.target, register.model):
         return False
@@ -86,7 +86,7 @@ def is_published_by(draft: Draft, register: Register) -> bool:
     return any(draft.did is Did.ADDED or draft.before.get(name, True) is None for name in filled)
 
 
-def list_changes(drafts: Sequence[Draft]) -> Iterator[ValueChange]:
+def list_changes(drafts: Sequence[RowDraft]) -> Iterator[ValueChange]:
     """Yield what one line's settled drafts change in records that were there before it."""
     for draft in drafts:
         if not (draft.before or draft.other_changes) or draft.is_disputed:
@@ -98,7 +98,7 @@ def list_changes(drafts: Sequence[Draft]) -> Iterator[ValueChange]:
             yield ValueChange(row, record, *change)
 
 
-def _column_changes(draft: Draft) -> Iterator[tuple[str, str, str, bool]]:
+def _column_changes(draft: RowDraft) -> Iterator[tuple[str, str, str, bool]]:
     former, now = copy(draft.target), draft.target
     former._state.fields_cache = {}
     vars(former).update(draft.before)

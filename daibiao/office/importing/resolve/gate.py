@@ -10,8 +10,8 @@ from daibiao.core.registers.rules import LEFT_EMPTY
 from daibiao.office.importing.plan.plausible_ranges import plausible_ranges
 from daibiao.office.importing.plan.weighty_fields import MEASURED_KINDS, weighty_fields
 from daibiao.office.parsing.formatting import format_suggestion, format_yuan
-from daibiao.office.parsing.lines import Line, Problem, Severity, Standing
-from daibiao.office.parsing.origins import FROM_ANSWER, Origin
+from daibiao.office.parsing.lines import ImportLine, LineProblem, LineStanding, ProblemSeverity
+from daibiao.office.parsing.origins import FROM_ANSWER, ValueOrigin
 from daibiao.office.parsing.outcomes import find_state_evidence
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.matters.models.suggestions import Fate
@@ -28,11 +28,13 @@ _PROGRESS_EFFECTS = {None: UNFINISHED, 100: "已完工"}
 _NOTICES = ("usual", "read_as", "shared")  # a question about the field says the same
 
 
-def ask_about_guesses(line: Line, headings: Mapping[str, str]) -> None:
+def ask_about_guesses(line: ImportLine, headings: Mapping[str, str]) -> None:
     """Add a question for each such value; `headings` are the table's own, by field."""
-    if line.standing is not Standing.CONFIRMED:
+    if line.standing is not LineStanding.CONFIRMED:
         return
-    asked = {problem.field for problem in line.problems if problem.kind is not Severity.REPAIRED}
+    asked = {
+        problem.field for problem in line.problems if problem.kind is not ProblemSeverity.REPAIRED
+    }
     for name, origin in line.values.guesses():
         if name in asked or name not in weighty_fields(line.register):
             continue
@@ -43,9 +45,9 @@ def ask_about_guesses(line: Line, headings: Mapping[str, str]) -> None:
         line.problems.append(_question(line, name, origin, heading))
 
 
-def ask_about_sizes(line: Line) -> None:
+def ask_about_sizes(line: ImportLine) -> None:
     """Add a question for each amount, head count or percentage that is out of range."""
-    if line.standing is not Standing.CONFIRMED:
+    if line.standing is not LineStanding.CONFIRMED:
         return
     progress = line.values.get(_PROGRESS)
     if progress is not None and progress > _COMPLETE and _is_unasked(line, _PROGRESS):
@@ -64,8 +66,8 @@ def ask_about_sizes(line: Line) -> None:
             line.doubt(OUT_OF_RANGE, message, field=name)
 
 
-def _is_unasked(line: Line, name: str) -> bool:
-    asked = (p.field for p in line.problems if p.kind is not Severity.REPAIRED)
+def _is_unasked(line: ImportLine, name: str) -> bool:
+    asked = (p.field for p in line.problems if p.kind is not ProblemSeverity.REPAIRED)
     return name not in asked and line.values.origin(name) is not FROM_ANSWER
 
 
@@ -76,11 +78,13 @@ def describe_effect(code: str, name: str, value: Any) -> str:
     return LEFT_EMPTY if value is None else format_suggestion(code, name, value)
 
 
-def _question(line: Line, name: str, origin: Origin, heading: str) -> Problem:
+def _question(line: ImportLine, name: str, origin: ValueOrigin, heading: str) -> LineProblem:
     value, column = line.values.get(name), BY_CODE[line.register].column(name)
     effect = describe_effect(line.register, name, value)
     evidence = origin.evidence
-    problem = Problem(Severity.DOUBTFUL, ASSUMED, f"{origin.words}。", name, line.cell(name))
+    problem = LineProblem(
+        ProblemSeverity.DOUBTFUL, ASSUMED, f"{origin.words}。", name, line.cell(name)
+    )
     problem.group, problem.text = origin.words, origin.words
     if origin.basis is Basis.PART:
         evidence = evidence or find_state_evidence(line, name, value, origin.words)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.office.parsing.lines import Line, Severity
+from daibiao.office.parsing.lines import ImportLine, ProblemSeverity
 from daibiao.office.parsing.lookups.events import are_similar_titles, is_congress
 from daibiao.office.parsing.values import as_text, first_of, last_of
 from daibiao.records.catalogue import BY_CODE, EVENT_REGISTERS
@@ -22,7 +22,7 @@ HEAD_COUNTS = frozenset({"attendance", *PRESENT_FIELD_BY_SLUG})
 
 
 @dataclass(slots=True)
-class Headcount:
+class EventHeadcount:
     """The deputies present at one event, according to one register."""
 
     slug: str
@@ -41,9 +41,9 @@ class HeadcountIndex:
     """The headcounts of one import, collected before any line is examined."""
 
     def __init__(self) -> None:
-        self._by_day: dict[dt.date, list[Headcount]] = defaultdict(list)
+        self._by_day: dict[dt.date, list[EventHeadcount]] = defaultdict(list)
 
-    def read(self, code: str, lines: Iterable[Line]) -> None:
+    def read(self, code: str, lines: Iterable[ImportLine]) -> None:
         slug = BY_CODE[code].slug
         if slug == "attendance":
             for line in lines:
@@ -52,7 +52,7 @@ class HeadcountIndex:
             for line in lines:
                 self._add_explicit_count(slug, line)
 
-    def _add_attendance(self, line: Line) -> None:
+    def _add_attendance(self, line: ImportLine) -> None:
         headcount = self._get_or_create("attendance", line)
         if headcount is None:
             return
@@ -61,9 +61,9 @@ class HeadcountIndex:
         if presence := line.values.get("presence"):
             headcount.counts[str(presence)] += 1
 
-    def _add_explicit_count(self, slug: str, line: Line) -> None:
+    def _add_explicit_count(self, slug: str, line: ImportLine) -> None:
         name = PRESENT_FIELD_BY_SLUG[slug]
-        doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        doubted = {p.field for p in line.problems if p.kind is ProblemSeverity.DOUBTFUL}
         number = line.values.get(name)
         if not isinstance(number, int) or name in doubted:
             return
@@ -71,7 +71,7 @@ class HeadcountIndex:
         if headcount is not None:
             headcount.explicit = number
 
-    def _get_or_create(self, slug: str, line: Line) -> Headcount | None:
+    def _get_or_create(self, slug: str, line: ImportLine) -> EventHeadcount | None:
         when: Any = line.values.get("event__held_on")
         first = first_of(when)
         if first is None:
@@ -80,11 +80,11 @@ class HeadcountIndex:
         for headcount in self._by_day[first]:
             if headcount.slug == slug and headcount.title == title:
                 return headcount
-        headcount = Headcount(slug, title, first, last_of(when) or first)
+        headcount = EventHeadcount(slug, title, first, last_of(when) or first)
         self._by_day[first].append(headcount)
         return headcount
 
-    def find_elsewhere(self, slug: str, line: Line) -> Headcount | None:
+    def find_elsewhere(self, slug: str, line: ImportLine) -> EventHeadcount | None:
         """Return another register's count for the line's event, preferring attendance, or None."""
         first = first_of(line.values.get("event__held_on"))
         title = as_text(line.values.get("event__title"))

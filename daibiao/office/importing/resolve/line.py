@@ -14,7 +14,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.rules import LEFT_EMPTY
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.layouts.parsers.event_rows import RESIDENTS
 from daibiao.office.importing.merge.agreement import AgreeingRecords
 from daibiao.office.importing.merge.similarity import ONE_OFF
@@ -25,9 +25,9 @@ from daibiao.office.importing.resolve.builders import build
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, build_row
 from daibiao.office.importing.resolve.contrary_words import ask_about_contrary_words
 from daibiao.office.importing.resolve.decisions import (
-    Decision,
     DecisionKind,
-    Decisions,
+    RowDecision,
+    RowDecisions,
     apply_decision,
 )
 from daibiao.office.importing.resolve.gate import (
@@ -44,14 +44,20 @@ from daibiao.office.importing.resolve.mixed_counts import read_reception_counts,
 from daibiao.office.importing.resolve.names import OTHER_SPELLING, resolve
 from daibiao.office.importing.resolve.people import BY_NAME
 from daibiao.office.importing.resolve.question_keys import ABOUT_TOTAL
-from daibiao.office.importing.resolve.questions import Questions
+from daibiao.office.importing.resolve.questions import QuestionFinder
 from daibiao.office.importing.resolve.verdicts import RowState
 from daibiao.office.parsing.defaults import cell_defaults
 from daibiao.office.parsing.extra_words import MAX_SINGLE_WORD_LENGTH
 from daibiao.office.parsing.flaws import MESSAGES
 from daibiao.office.parsing.formatting import format_suggestion
 from daibiao.office.parsing.line_checks import LISTED_OPINIONS
-from daibiao.office.parsing.lines import Line, Problem, Severity, Standing, WorkbookContext
+from daibiao.office.parsing.lines import (
+    ImportLine,
+    LineProblem,
+    LineStanding,
+    ProblemSeverity,
+    WorkbookContext,
+)
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_TITLE, WHOLE_CELL
 from daibiao.office.parsing.schemas import schemas_by_code
 from daibiao.office.parsing.undated_steps import (
@@ -69,9 +75,9 @@ _ABOUT_ONE_VALUE = frozenset({*MESSAGES, OUT_OF_RANGE, *ABOUT_TOTAL})
 TOTAL_ATTENDED = "attended"
 
 
-def is_a_detail(line: Line, problem: Problem) -> bool:
+def is_a_detail(line: ImportLine, problem: LineProblem) -> bool:
     """Whether no answer to a doubtful cell would be stored or counted: 满意：举手."""
-    if problem.kind is not Severity.DOUBTFUL:
+    if problem.kind is not ProblemSeverity.DOUBTFUL:
         return False
     register = BY_CODE[line.register]
     column = next((column for column in register.columns if column.field == problem.field), None)
@@ -83,13 +89,13 @@ def is_a_detail(line: Line, problem: Problem) -> bool:
     return is_unreadable and column.import_hints.ignore_if_unreadable
 
 
-def holds_only_its_value(line: Line, problem: Problem) -> bool:
+def holds_only_its_value(line: ImportLine, problem: LineProblem) -> bool:
     """Whether the question is about one cell, without which the record is certain."""
     is_about_cell = problem.code in _ABOUT_ONE_VALUE or bool(problem.group)
     return is_about_cell and may_stay_unknown(line.register, problem.field)
 
 
-def _leave_unknown(line: Line, problem: Problem) -> None:
+def _leave_unknown(line: ImportLine, problem: LineProblem) -> None:
     """Empty the doubted field; what its cell says goes to the remark."""
     if problem.group:
         line.values.take_back(problem.field)
@@ -106,13 +112,13 @@ def _leave_unknown(line: Line, problem: Problem) -> None:
     line.values.remove(problem.field)
 
 
-def _say_who_takes_the_rest(line: Line) -> None:
+def _say_who_takes_the_rest(line: ImportLine) -> None:
     if line.values.get("kind") == EventKind.TRAINING:
         for problem in (problem for problem in line.problems if problem.code in ABOUT_TOTAL):
             problem.message += "其余的记为参训群众，留空的都记为群众。"
 
 
-def _note_residents(line: Line, problem: Problem, decision: Decision) -> None:
+def _note_residents(line: ImportLine, problem: LineProblem, decision: RowDecision) -> None:
     """Those of a logged training who are answered to be no deputies were trained all the same."""
     if problem.code in ABOUT_TOTAL and decision.way in (DecisionKind.TAKE, DecisionKind.SET):
         total = line.values.get(problem.field) or 0
@@ -120,7 +126,7 @@ def _note_residents(line: Line, problem: Problem, decision: Decision) -> None:
         line.facts[RESIDENTS] = total - deputies if total > deputies else None
 
 
-def _keep_words_of_state(line: Line, problem: Problem) -> None:
+def _keep_words_of_state(line: ImportLine, problem: LineProblem) -> None:
     """An answer gives 已安装路灯40盏 its class; the words themselves go to the remark."""
     register, words = BY_CODE[line.register], problem.written
     if problem.field != register.state or len(words) <= MAX_SINGLE_WORD_LENGTH:
@@ -130,29 +136,29 @@ def _keep_words_of_state(line: Line, problem: Problem) -> None:
         line.unmapped_cells += (f"{register.column(problem.field).heading}：{words}",)
 
 
-def move_to_remark(line: Line, problem: Problem) -> Problem:
+def move_to_remark(line: ImportLine, problem: LineProblem) -> LineProblem:
     """Move the cell's text to the line's remark and return the problem as repaired."""
     heading = BY_CODE[line.register].column(problem.field).heading
     text = problem.text or problem.written
     line.unmapped_cells += (f"{heading}：{text}",)
     why = "不是数字" if problem.code == "not_a_number" else "认不出是哪一种"
     message = f"“{heading}”写的是“{text}”，{why}，这一栏先空着，原文留在备注里。"
-    return replace(problem, kind=Severity.REPAIRED, message=message)
+    return replace(problem, kind=ProblemSeverity.REPAIRED, message=message)
 
 
 @dataclass(slots=True)
-class Examined:
+class ExaminedLine:
     """``state`` is None until the drafts have been compared with what is stored.
 
     ``lost``: somebody or something that the line names is not known. ``recalled``: the
     meanings of words that earlier imports supplied, in words.
     """
 
-    line: Line
-    source: Source
+    line: ImportLine
+    source: LineAddress
     state: RowState | None = None
-    drafts: list[Draft] = field(default_factory=list)
-    problems: list[tuple[Problem, bool]] = field(default_factory=list)
+    drafts: list[RowDraft] = field(default_factory=list)
+    problems: list[tuple[LineProblem, bool]] = field(default_factory=list)
     lost: bool = False
     recalled: tuple[str, ...] = ()
 
@@ -160,27 +166,29 @@ class Examined:
     def open_fields(self) -> list[str]:
         """The fields whose questions have no answer yet."""
         doubts = (p for p, answered in self.problems if not answered)
-        return [problem.field for problem in doubts if problem.kind is Severity.DOUBTFUL]
+        return [problem.field for problem in doubts if problem.kind is ProblemSeverity.DOUBTFUL]
 
 
 @dataclass(slots=True)
-class Examiner:
+class LineExaminer:
     context: ImportContext
-    questions: Questions
-    decisions: Decisions
-    held: Mapping[Source, list[Problem]] = field(default_factory=dict)
+    questions: QuestionFinder
+    decisions: RowDecisions
+    held: Mapping[LineAddress, list[LineProblem]] = field(default_factory=dict)
     _records: AgreeingRecords | None = field(default=None, init=False)
 
-    def examine(self, line: Line, source: Source, waits_for: Sequence[Problem] = ()) -> Examined:
+    def examine(
+        self, line: ImportLine, source: LineAddress, waits_for: Sequence[LineProblem] = ()
+    ) -> ExaminedLine:
         """Return the line's questions and drafts.
 
         A line that `waits_for` questions about its table gets no drafts, but all its own questions.
         """
         if self.held and (questions := self.held.get(source)):
             asked = [(replace(problem, cell=line.cell("")), False) for problem in questions]
-            return Examined(line, source, RowState.DOUBTFUL, problems=asked)
+            return ExaminedLine(line, source, RowState.DOUBTFUL, problems=asked)
         if any(problem.code == GuessKind.SUBTOTAL for problem in waits_for):
-            return Examined(
+            return ExaminedLine(
                 line, source, RowState.DOUBTFUL, problems=[(p, False) for p in waits_for]
             )
         date_final_state(line, self.context.year)
@@ -191,7 +199,7 @@ class Examiner:
         parse_problems = list(line.problems)
         resolved = self._look_up(line, source)
         if self.decisions.skips(line, source):
-            return Examined(line, source, RowState.IGNORED)
+            return ExaminedLine(line, source, RowState.IGNORED)
         if edits := self.decisions.edits(line, source):
             with self._deriving_values(line, edits):
                 line.values.set_all(edits, FROM_ANSWER)
@@ -201,14 +209,16 @@ class Examiner:
             if imply_earlier_steps(line, self.context.year):
                 resolved.values |= {name: line.values.get(name) for name in undated_steps(line)}
                 resolved.made = None
-            return Examined(line, source, None, build(resolved), lost=resolved.lost)
+            return ExaminedLine(line, source, None, build(resolved), lost=resolved.lost)
         return self._with_decisions(line, source, waits_for)
 
-    def _with_decisions(self, line: Line, source: Source, waits_for: Sequence[Problem]) -> Examined:
+    def _with_decisions(
+        self, line: ImportLine, source: LineAddress, waits_for: Sequence[LineProblem]
+    ) -> ExaminedLine:
         if any(problem.code == GuessKind.DAY for problem in waits_for):
             line.problems = [p for p in line.problems if not _compares_days(line, p)]
         decided = self._decide(line, source)
-        examined = Examined(line, source, _blocking_state(line, decided))
+        examined = ExaminedLine(line, source, _blocking_state(line, decided))
         examined.problems = [(p, d.way is not DecisionKind.WAIT) for p, d in decided]
         examined.recalled = tuple(
             f"“{p.written}”读作{format_suggestion(line.register, p.field, d.value)}"
@@ -219,7 +229,7 @@ class Examiner:
             examined.state = RowState.DOUBTFUL
             examined.problems[:0] = [(problem, False) for problem in waits_for]
         if examined.state is None:
-            asked = {p.field for p, _ in decided if p.kind is Severity.DOUBTFUL}
+            asked = {p.field for p, _ in decided if p.kind is ProblemSeverity.DOUBTFUL}
             with self._deriving_values(line, asked):
                 self._apply(line, decided)
             imply_earlier_steps(line, self.context.year)
@@ -231,14 +241,14 @@ class Examiner:
             examined.lost = resolved.lost
         return examined
 
-    def build_apart(self, examined: Examined, taken: Collection[int | None]) -> list[Draft]:
+    def build_apart(self, examined: ExaminedLine, taken: Collection[int | None]) -> list[RowDraft]:
         """Return new drafts for a line that is none of the records with the `taken` ids."""
         resolved, _ = resolve(self.context, examined.line, examined.source)
         resolved.taken = taken
         return build(resolved)
 
     @contextmanager
-    def _deriving_values(self, line: Line, asked: Collection[str]) -> Iterator[None]:
+    def _deriving_values(self, line: ImportLine, asked: Collection[str]) -> Iterator[None]:
         """Fill in what follows from an answered day: a home with a day of opening is built."""
         fields = map(schemas_by_code()[line.register].field, asked)
         if not any(field and field.kind is Kind.DATE for field in fields):
@@ -247,14 +257,14 @@ class Examiner:
         workbook = WorkbookContext(year=self.context.year, cutoff=self.context.period.last)
         before = cell_defaults(line, workbook)
         yield
-        if line.standing is Standing.CONFIRMED:
+        if line.standing is LineStanding.CONFIRMED:
             for name, value in cell_defaults(line, workbook).items():
                 if name not in before and name not in asked:
                     line.values.set(name, value, WHOLE_CELL)
 
-    def _apply(self, line: Line, decided: list[tuple[Problem, Decision]]) -> None:
+    def _apply(self, line: ImportLine, decided: list[tuple[LineProblem, RowDecision]]) -> None:
         for problem, decision in decided:
-            is_open = problem.kind is Severity.DOUBTFUL and decision.way is DecisionKind.WAIT
+            is_open = problem.kind is ProblemSeverity.DOUBTFUL and decision.way is DecisionKind.WAIT
             _note_residents(line, problem, decision)
             if is_open or (decision.value == LEFT_EMPTY and not problem.group):
                 _leave_unknown(line, problem)
@@ -269,7 +279,7 @@ class Examiner:
                 undate_open_state(line, problem.field)
         date_final_state(replace(line, problems=[]), self.context.year)  # nothing is open now
 
-    def _look_up(self, line: Line, source: Source) -> ResolvedLine:
+    def _look_up(self, line: ImportLine, source: LineAddress) -> ResolvedLine:
         """Return the resolved line, adding the questions that the lookup raises."""
         resolved, asked = resolve(self.context, line, source)
         if line.facts.get("carried_over"):
@@ -288,7 +298,7 @@ class Examiner:
         self._waive_stored_assumptions(line, resolved)
         return resolved
 
-    def _waive_known_day(self, line: Line, resolved: ResolvedLine) -> None:
+    def _waive_known_day(self, line: ImportLine, resolved: ResolvedLine) -> None:
         """An empty day is no question where the rest of the line gives one matter of the year."""
         register = BY_CODE[line.register]
         rest = [p for p in line.problems if (p.code, p.field) != ("missing_date", register.day)]
@@ -299,7 +309,7 @@ class Examiner:
         if len(days) == 1 and days[0] and days[0].year == self.context.year:
             line.problems = rest
 
-    def _waive_stored_assumptions(self, line: Line, resolved: ResolvedLine) -> None:
+    def _waive_stored_assumptions(self, line: ImportLine, resolved: ResolvedLine) -> None:
         """What the line's stored record already says is no assumption: that it was voted for."""
         assumed = [problem for problem in line.problems if problem.code == ASSUMED]
         if not assumed or resolved.register not in NAMED_ONCE_A_YEAR:
@@ -321,42 +331,46 @@ class Examiner:
             draft.implied = frozenset({register.day})
         return self._records.find_reworded(draft) if reworded else self._records.find(draft)
 
-    def _decide(self, line: Line, source: Source) -> list[tuple[Problem, Decision]]:
+    def _decide(
+        self, line: ImportLine, source: LineAddress
+    ) -> list[tuple[LineProblem, RowDecision]]:
         decided = []
         for problem in line.problems:
-            doubtful = problem.kind is Severity.DOUBTFUL
+            doubtful = problem.kind is ProblemSeverity.DOUBTFUL
             decision = (
                 self.decisions.on(line, problem, source)
                 if doubtful
-                else Decision(DecisionKind.WAIT)
+                else RowDecision(DecisionKind.WAIT)
             )
             if (
                 decision.way is DecisionKind.WAIT
                 and self.decisions.accept
                 and is_a_detail(line, problem)
             ):
-                decided.append((move_to_remark(line, problem), Decision(DecisionKind.KEEP)))
+                decided.append((move_to_remark(line, problem), RowDecision(DecisionKind.KEEP)))
             else:
                 decided.append((problem, decision))
         return decided
 
 
-def _repaired_fields(asked: list[Problem]) -> set[str]:
+def _repaired_fields(asked: list[LineProblem]) -> set[str]:
     """Fields about which the look-up knows better than the cell alone."""
-    return {problem.field for problem in asked if problem.kind is Severity.REPAIRED}
+    return {problem.field for problem in asked if problem.kind is ProblemSeverity.REPAIRED}
 
 
-def _compares_days(line: Line, problem: Problem) -> bool:
+def _compares_days(line: ImportLine, problem: LineProblem) -> bool:
     """Whether the question is about a readable date, which only another date can contradict."""
     column = schemas_by_code()[line.register].field(problem.field)
     return column is not None and column.kind is Kind.DATE and problem.code not in MESSAGES
 
 
-def _blocking_state(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
+def _blocking_state(
+    line: ImportLine, decided: list[tuple[LineProblem, RowDecision]]
+) -> RowState | None:
     """Return the state that prevents writing the line, or None."""
-    if any(problem.kind is Severity.WRONG for problem in line.problems):
+    if any(problem.kind is ProblemSeverity.WRONG for problem in line.problems):
         return RowState.WRONG
-    doubts = [(p, d.way) for p, d in decided if p.kind is Severity.DOUBTFUL]
+    doubts = [(p, d.way) for p, d in decided if p.kind is ProblemSeverity.DOUBTFUL]
     if any(way is DecisionKind.SKIP for _, way in doubts):
         return RowState.IGNORED
     unanswered = (problem for problem, way in doubts if way is DecisionKind.WAIT)

@@ -1,14 +1,14 @@
 """Decide whether a cell that looks like a list is stored as one opinion or as several."""
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.resolve.decisions import Decision, DecisionKind
+from daibiao.office.importing.resolve.decisions import DecisionKind, RowDecision
 from daibiao.office.parsing.line_checks import LISTED_OPINIONS, SEVERAL_OPINIONS
-from daibiao.office.parsing.lines import Line, Problem
+from daibiao.office.parsing.lines import ImportLine, LineProblem
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.values import as_text, first_of
 
 
-def follow_stored_opinions(context: ImportContext, line: Line) -> None:
+def follow_stored_opinions(context: ImportContext, line: ImportLine) -> None:
     """Read the cell as it is already stored, whole or in parts; then nothing is left to ask."""
     listed = line.facts[LISTED_OPINIONS]
     day = first_of(line.values.get("received_on"))
@@ -19,7 +19,7 @@ def follow_stored_opinions(context: ImportContext, line: Line) -> None:
             return
 
 
-def apply_opinion_count(line: Line, problem: Problem, decision: Decision) -> None:
+def apply_opinion_count(line: ImportLine, problem: LineProblem, decision: RowDecision) -> None:
     """Store the cell whole if the clerk counts one opinion, or keeps it as it was written."""
     listed = line.facts.get(LISTED_OPINIONS)
     if problem.code != SEVERAL_OPINIONS or listed is None:

@@ -4,24 +4,24 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Source
-from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.office.importing.drafts.draft import LineAddress
+from daibiao.office.parsing.lines import ImportLine, LineProblem, ProblemSeverity
 from daibiao.office.parsing.values import as_text
 
 REMARKS = ("remark", "event__remark")
 
 
 @dataclass(slots=True)
-class Lookup:
+class LookupResult:
     """The values found and problems raised; `lost` and `unmatched` hold text for the remark."""
 
     context: ImportContext
-    line: Line
-    source: Source
+    line: ImportLine
+    source: LineAddress
     slug: str
     values: dict[str, Any] = field(default_factory=dict)
     facts: dict[str, Any] = field(default_factory=dict)
-    problems: list[Problem] = field(default_factory=list)
+    problems: list[LineProblem] = field(default_factory=list)
     by_name: bool = False
     lost: list[str] = field(default_factory=list)
     unmatched: list[str] = field(default_factory=list)
@@ -31,7 +31,7 @@ class Lookup:
         return " ".join(as_text(self.line.values.get(name)) for name in REMARKS)
 
     def add_problem(
-        self, severity: Severity, code: str, message: str, name: str, **more: Any
+        self, severity: ProblemSeverity, code: str, message: str, name: str, **more: Any
     ) -> None:
         cell = self.line.cell(name)
-        self.problems.append(Problem(severity, code, message, name, cell, **more))
+        self.problems.append(LineProblem(severity, code, message, name, cell, **more))

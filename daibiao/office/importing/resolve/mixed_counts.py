@@ -5,7 +5,7 @@ import re
 from daibiao.office.importing.layouts.parsers.event_rows import OTHERS, PARTICIPANTS, RESIDENTS
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES, ON_LEAVE
 from daibiao.office.importing.resolve.contrary_words import SORTED_OUT, notes_of
-from daibiao.office.parsing.lines import Line, Standing
+from daibiao.office.parsing.lines import ImportLine, LineStanding
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_OTHER_CELLS
 from daibiao.office.parsing.values import as_text
 from daibiao.records.catalogue import BY_CODE
@@ -22,7 +22,7 @@ _RECEPTION_COUNTS = {
 }
 
 
-def read_reception_counts(line: Line) -> None:
+def read_reception_counts(line: ImportLine) -> None:
     """Take a count without a column from the one clause that states it: 接待群众6人."""
     if BY_CODE[line.register].slug != "receptions":
         return
@@ -33,7 +33,7 @@ def read_reception_counts(line: Line) -> None:
             line.values.set_if_empty(name, int(stated[0][1]), FROM_OTHER_CELLS)
 
 
-def sort_out_deputies(line: Line) -> None:
+def sort_out_deputies(line: ImportLine) -> None:
     """Replace a total with its deputies: 其中代表6人, 含群众37人, or a listed deputy 请假."""
     register = BY_CODE[line.register]
     name = register.head_count_field
@@ -43,7 +43,7 @@ def sort_out_deputies(line: Line) -> None:
     if any(column.field == RESIDENTS for column in register.columns):
         _divide_total(line)
         return
-    if not isinstance(total, int) or line.standing is not Standing.CONFIRMED:
+    if not isinstance(total, int) or line.standing is not LineStanding.CONFIRMED:
         return
     if SORTED_OUT in line.facts or any(problem.field == name for problem in line.problems):
         return
@@ -62,12 +62,12 @@ def sort_out_deputies(line: Line) -> None:
         line.repair(SORTED_OUT, "照本行写明的，只把到场的代表计入人数，原数留在备注里", field=name)
 
 
-def _divide_total(line: Line) -> None:
+def _divide_total(line: ImportLine) -> None:
     """Divide a training's total by its remark, if no cell does: 26 with 含群众20人."""
     total = line.values.get("attended")
     parts = [name for name in ("deputies", RESIDENTS) if line.values.get(name) is not None]
     is_divided = len(parts) > 1 or any(name in line.columns for name in parts)
-    if not isinstance(total, int) or is_divided or line.standing is not Standing.CONFIRMED:
+    if not isinstance(total, int) or is_divided or line.standing is not LineStanding.CONFIRMED:
         return
     if any(line.values.origin(name) is FROM_ANSWER for name in parts):
         return
@@ -95,7 +95,7 @@ def _stated_deputies(total: int, participants: str, remark: str) -> int | None:
     return total - sum(within) if is_clear else None
 
 
-def _without_absentees(line: Line, total: int, remark: str) -> int | None:
+def _without_absentees(line: ImportLine, total: int, remark: str) -> int | None:
     """Move those of a whole roll whom the remark excuses to the leaves; return how many stay."""
     names = line.facts.get(ATTENDEES, ())
     away = [one for one in names if re.search(rf"{re.escape(one)}(?:因.)?请[病事]?假", remark)]

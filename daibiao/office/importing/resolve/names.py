@@ -9,14 +9,13 @@ from daibiao.core.registers.columns import Column, Kind, fill_implied_values
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.resolve.builders.common import ResolvedLine
-from daibiao.office.importing.resolve.lookup import REMARKS, Lookup
+from daibiao.office.importing.resolve.lookup import REMARKS, LookupResult
 from daibiao.office.importing.resolve.misspellings import is_another_name
 from daibiao.office.importing.resolve.people import find_person, find_persons
 from daibiao.office.importing.resolve.remark_facts import add_facts
-from daibiao.office.parsing.lines import Line, Problem, Severity
-from daibiao.office.parsing.lines import Standing as LineStanding
+from daibiao.office.parsing.lines import ImportLine, LineProblem, LineStanding, ProblemSeverity
 from daibiao.office.parsing.lookups.villages import core
 from daibiao.office.parsing.undated_steps import STATES_ITS_STAGE, states_last_step
 from daibiao.office.parsing.values import as_text, first_of
@@ -33,7 +32,7 @@ STANDINGS = {
     LineStanding.ENDED: Standing.CONFIRMED,
 }
 OTHER_SPELLING = "unit_spelling"
-Resolver = Callable[[Lookup, Column], None]
+Resolver = Callable[[LookupResult, Column], None]
 A_HOME = re.compile(r"[^、，；和及（(]{1,20}(?:之家|联络站|工作站|代表活动室|活动室)")
 _A_HOME_BEGINS = re.compile(
     r"(?:支付|[为给付购]|用于)?+((?!(?:人大)?代表之家)[^、，；和及（(拨买]{1,12}?(?:之家|联络站|工作站))"
@@ -44,15 +43,15 @@ _TAKES_PLACE = frozenset({"heard_on", "held_on", "visited_on"})
 
 
 def resolve(
-    context: ImportContext, line: Line, source: Source, *, by_name: bool = False
-) -> tuple[ResolvedLine, list[Problem]]:
+    context: ImportContext, line: ImportLine, source: LineAddress, *, by_name: bool = False
+) -> tuple[ResolvedLine, list[LineProblem]]:
     """The line with its references looked up, and the questions that this raised.
 
     ``by_name``: whoever it names is taken for a deputy, for there is no roster yet.
     """
     register, columns, remark = reference_columns(line.register)
     by_name, slug = by_name or context.takes_names, register.slug
-    lookup = Lookup(context, line, source, slug, line.values.as_dict(), by_name=by_name)
+    lookup = LookupResult(context, line, source, slug, line.values.as_dict(), by_name=by_name)
     for name, column, look_up in columns:
         if lookup.values.get(name) is not None:
             look_up(lookup, column)
@@ -78,37 +77,37 @@ def resolve(
     return resolved, lookup.problems
 
 
-def _standing(register: Register, line: Line) -> Standing:
+def _standing(register: Register, line: ImportLine) -> Standing:
     """The standing of the rows; only what takes place on a day can be put off."""
     takes_place = register.event_kind or register.day in _TAKES_PLACE
     takes_longer = line.standing is LineStanding.POSTPONED and not takes_place
     return Standing.CONFIRMED if takes_longer else STANDINGS[line.standing]
 
 
-def _check_event(lookup: Lookup) -> None:
+def _check_event(lookup: LookupResult) -> None:
     if not lookup.context.has_homes:
         _create_home_from_place(lookup)
     if lookup.line.standing is LineStanding.CONFIRMED:
         _note_future_event(lookup)
 
 
-def _ask_about_future_date(lookup: Lookup, register: Register) -> None:
+def _ask_about_future_date(lookup: LookupResult, register: Register) -> None:
     """Nothing is received or visited ahead of time: mostly the import was given the wrong year."""
     day = first_of(lookup.values.get(register.day))
     if day is None or day <= lookup.context.today or register.is_roll:
         return
     if all(problem.field != register.day for problem in lookup.line.problems):
         message = "这个日期还没到，请核对日期和导入的年度；照原样登记的，到那一天才计入统计"
-        lookup.add_problem(Severity.DOUBTFUL, "future_date", message, register.day)
+        lookup.add_problem(ProblemSeverity.DOUBTFUL, "future_date", message, register.day)
 
 
-def _note_future_event(lookup: Lookup) -> None:
+def _note_future_event(lookup: LookupResult) -> None:
     held_on = lookup.values.get("event__held_on")
     days = map(first_of, held_on if isinstance(held_on, tuple) else (held_on,))
     ahead = [day for day in days if day is not None and day > lookup.context.today]
     if ahead:
         message = f"{ahead[0]:%Y-%m-%d}还没到，先记为计划；办过以后再导入一次，就计入统计"
-        lookup.add_problem(Severity.REPAIRED, "not_yet", message, "event__held_on")
+        lookup.add_problem(ProblemSeverity.REPAIRED, "not_yet", message, "event__held_on")
 
 
 @lru_cache(maxsize=64)
@@ -131,7 +130,7 @@ def reference_columns(code: str) -> tuple[Register, tuple[tuple[str, Column, Res
     return register, tuple((c.field, c, RESOLVERS[c.kind]) for c in columns), remark
 
 
-def _keep_in_remark(lookup: Lookup, name: str) -> None:
+def _keep_in_remark(lookup: LookupResult, name: str) -> None:
     """Append the text that no field can hold to the remark."""
     parts = [
         as_text(lookup.values.get(name)),
@@ -143,7 +142,7 @@ def _keep_in_remark(lookup: Lookup, name: str) -> None:
     lookup.values[name] = "；".join(dict.fromkeys(part for part in parts if part))
 
 
-def _resolve_village(lookup: Lookup, column: Column) -> None:
+def _resolve_village(lookup: LookupResult, column: Column) -> None:
     name, text = column.field, as_text(lookup.line.values[column.field])
     match = lookup.context.villages.find(text)
     lookup.values[name] = match.village
@@ -152,11 +151,11 @@ def _resolve_village(lookup: Lookup, column: Column) -> None:
         lookup.unmatched.append(f"{column.heading}：{text}")
         message = f"{column.heading}“{text}”不在本乡镇的村里，是不是“{match.village.name}”？"
         advice = {"suggestion": match.village.name, "written": text}
-        lookup.add_problem(Severity.DOUBTFUL, "village_unclear", message, name, **advice)
+        lookup.add_problem(ProblemSeverity.DOUBTFUL, "village_unclear", message, name, **advice)
     elif match.repaired and match.village:
         message = f"“{text}”应为“{match.village.name}”，已按此登记"
         lookup.add_problem(
-            Severity.REPAIRED, "village_typo", message, name, suggestion=match.village.name
+            ProblemSeverity.REPAIRED, "village_typo", message, name, suggestion=match.village.name
         )
     elif match.several:
         _ask_village(lookup, column, text, match.several)
@@ -164,11 +163,13 @@ def _resolve_village(lookup: Lookup, column: Column) -> None:
         lookup.unmatched.append(f"{column.heading}：{text}")
         message = f"{column.heading}“{text}”不在本乡镇的村里，这一栏先空着，原文留在备注里"
         lookup.add_problem(
-            Severity.REPAIRED, "village_unknown", message, column.field, written=text
+            ProblemSeverity.REPAIRED, "village_unknown", message, column.field, written=text
         )
 
 
-def _ask_village(lookup: Lookup, column: Column, text: str, several: Iterable[Village]) -> None:
+def _ask_village(
+    lookup: LookupResult, column: Column, text: str, several: Iterable[Village]
+) -> None:
     names = [village.name for village in several]
     in_remark = [n for n in names if n in lookup.remark or n.removesuffix("村") in lookup.remark]
     mentioned = [n for n in names if n in _other_cells_text(lookup, column.field)]
@@ -178,7 +179,7 @@ def _ask_village(lookup: Lookup, column: Column, text: str, several: Iterable[Vi
     elif len(mentioned) == 1:
         likely, evidence = mentioned[0], f"本行其他栏写的是{mentioned[0]}"
     lookup.add_problem(
-        Severity.DOUBTFUL,
+        ProblemSeverity.DOUBTFUL,
         "village_ambiguous",
         f"{column.heading}“{text}”可能是{'或'.join(names)}，请确定是哪个村",
         column.field,
@@ -188,18 +189,18 @@ def _ask_village(lookup: Lookup, column: Column, text: str, several: Iterable[Vi
     )
 
 
-def _other_cells_text(lookup: Lookup, besides: str) -> str:
+def _other_cells_text(lookup: LookupResult, besides: str) -> str:
     return " ".join(as_text(v) for n, v in lookup.line.values.items() if n != besides)
 
 
-def _resolve_villages(lookup: Lookup, column: Column) -> None:
+def _resolve_villages(lookup: LookupResult, column: Column) -> None:
     value = lookup.line.values[column.field]
     texts = value if isinstance(value, tuple | list) else re.split(r"[、,，;；\s]+", str(value))
     villages = [lookup.context.villages.find(as_text(text)).village for text in texts if text]
     lookup.values["villages"] = [village for village in villages if village is not None]
 
 
-def _resolve_home(lookup: Lookup, column: Column) -> None:
+def _resolve_home(lookup: LookupResult, column: Column) -> None:
     text = as_text(lookup.line.values[column.field])
     homes = lookup.context.homes
     if column.field == "event__home" and text == lookup.values.get("event__place"):
@@ -213,7 +214,7 @@ def _resolve_home(lookup: Lookup, column: Column) -> None:
         lookup.values.pop(column.field)
         if column.required:
             message = f"{column.heading}“{text}”不在代表之家台账中，请核对名称，或先登记代表之家"
-            lookup.add_problem(Severity.DOUBTFUL, "home_unknown", message, column.field)
+            lookup.add_problem(ProblemSeverity.DOUBTFUL, "home_unknown", message, column.field)
             return
         if column.field == "event__home":
             lookup.values.setdefault("event__place", text)  # two of them on one day are two
@@ -221,12 +222,12 @@ def _resolve_home(lookup: Lookup, column: Column) -> None:
                 message = f"“{text}”不在代表之家台账中，请核对；照原样登记的，记为站外"
                 advice = {"written": text, "suggestion": text}
                 lookup.add_problem(
-                    Severity.DOUBTFUL, "home_unknown", message, column.field, **advice
+                    ProblemSeverity.DOUBTFUL, "home_unknown", message, column.field, **advice
                 )
         lookup.lost.append(f"{column.heading}：{text}")
 
 
-def _create_home_from_place(lookup: Lookup) -> None:
+def _create_home_from_place(lookup: LookupResult) -> None:
     """While no homes are registered, create a placeholder for a place named like one."""
     for name in ("event__home", "event__place"):
         text = as_text(lookup.line.values.get(name))
@@ -234,15 +235,15 @@ def _create_home_from_place(lookup: Lookup) -> None:
             _create_placeholder_home(lookup, name, text)
 
 
-def _create_placeholder_home(lookup: Lookup, name: str, text: str) -> Home | None:
+def _create_placeholder_home(lookup: LookupResult, name: str, text: str) -> Home | None:
     if lookup.context.has_homes or not A_HOME.fullmatch(text):
         return None
     message = f"本乡镇还没有代表之家台账，“{text}”先按名称登记；导入台账后自动对上"
-    lookup.add_problem(Severity.REPAIRED, "home_by_name", message, name)
+    lookup.add_problem(ProblemSeverity.REPAIRED, "home_by_name", message, name)
     return lookup.context.home_by_name(text)
 
 
-def _resolve_home_from_text(lookup: Lookup, column: Column) -> None:
+def _resolve_home_from_text(lookup: LookupResult, column: Column) -> None:
     """Find the home that the purpose of a payment names: 永胜村代表之家买书柜."""
     name = column.field
     match = _A_HOME_BEGINS.match(as_text(lookup.line.values.get(column.import_hints.home_named_in)))
@@ -254,16 +255,18 @@ def _resolve_home_from_text(lookup: Lookup, column: Column) -> None:
         lookup.values[name] = home
 
 
-def _resolve_unit(lookup: Lookup, column: Column) -> None:
+def _resolve_unit(lookup: LookupResult, column: Column) -> None:
     text, units = as_text(lookup.line.values[column.field]), lookup.context.units
     unit = units.find(text)
     if unit is not None and not unit.pk and unit.name != text:
         message = f"“{text}”和“{unit.name}”是同一个单位吗？照原样登记的，记为两个单位"
         advice = {"suggestion": unit.name, "written": text, "evidence": "表里两种写法都有"}
-        lookup.add_problem(Severity.DOUBTFUL, OTHER_SPELLING, message, column.field, **advice)
+        lookup.add_problem(
+            ProblemSeverity.DOUBTFUL, OTHER_SPELLING, message, column.field, **advice
+        )
     if unit is None and (unit := units.find_abbreviated(text)):
         message = f"“{text}”按“{unit.name}”登记；若是另一个单位，请先在设置里添加"
-        lookup.add_problem(Severity.REPAIRED, "short_name", message, column.field)
+        lookup.add_problem(ProblemSeverity.REPAIRED, "short_name", message, column.field)
     if unit is None and text:
         unit = lookup.context.add_unit(text)
     lookup.values[column.field] = unit

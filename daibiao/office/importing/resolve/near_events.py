@@ -9,7 +9,7 @@ from daibiao.core.places.models import Village
 from daibiao.lib.date_ranges import YearOnly, is_year_only, known_day
 from daibiao.lib.date_text import format_day, format_month
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.merge.agreement import agree, value_as_known
 from daibiao.office.importing.merge.nearby_days import MAX_NEARBY, NearbyDays, is_same_day
 from daibiao.office.importing.merge.questions import MAX_SHOWN
@@ -40,7 +40,7 @@ class NearEvents:
                 stored[event.kind].add(day, event)
         return stored
 
-    def find(self, event: Event, source: Source) -> Iterator[Event]:
+    def find(self, event: Event, source: LineAddress) -> Iterator[Event]:
         """Yield those that no row of the sheet is: stored ones, then new ones of other sheets."""
         day = value_as_known(event, "held_on") or YearOnly.of(self._context.year)
         for kind in _kinds_like(event.kind):
@@ -70,7 +70,7 @@ class NearEvents:
         is_renamed = NUMERALS.findall(short) != NUMERALS.findall(long)
         return len(short) >= MIN_TOPIC_LENGTH and is_abbreviation(short, long) and not is_renamed
 
-    def _is_free(self, known: Event, event: Event, source: Source) -> bool:
+    def _is_free(self, known: Event, event: Event, source: LineAddress) -> bool:
         is_taken = (self._context.uid(known), *source[:2]) in self._context.event_sheets
         return not is_taken and is_the_same(known.standing, event.standing)
 

@@ -15,7 +15,7 @@ from daibiao.lib.date_ranges import is_month_only, known_day
 from daibiao.lib.names import split_names
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import key_of
 from daibiao.office.importing.merge.agreement import MAX_TITLES, agree, value_as_known
 from daibiao.office.importing.merge.nearby_days import is_same_day
@@ -28,17 +28,17 @@ from daibiao.office.importing.merge.questions import (
     pairing_question,
     short_title_notice,
 )
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.merge.titles import is_renumbered, share_characters
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.plan.guesses import guess_key
-from daibiao.office.importing.resolve.decisions import Decisions
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.resolve.decisions import RowDecisions
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.office.importing.resolve.misspellings import is_another_name
 from daibiao.office.importing.resolve.near_events import NearEvents, describe_event
 from daibiao.office.importing.resolve.people import describe_person
 from daibiao.office.importing.resolve.verdicts import RowState
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Dispute, Opinion
@@ -52,12 +52,12 @@ FIELDS: dict[type[Model], tuple[str, str, str]] = {
 }
 _STORED = "台账里已有"
 _IN_UPLOAD = "这次上传的另一张表里"
-Settle = Callable[[list[Draft]], None]
+Settle = Callable[[list[RowDraft]], None]
 
 
 class _Matter(NamedTuple):
     text: str
-    source: Source | str  # the row of this upload that gives it, or else its place in words
+    source: LineAddress | str  # the row of this upload that gives it, or else its place in words
     pk: int | None  # of a stored record that a row may be joined to
 
 
@@ -66,8 +66,8 @@ class NearMatters:
     """Remembers the matters of one import and the stored ones, by day and people."""
 
     context: ImportContext
-    merge: Merge
-    decisions: Decisions
+    merge: MergeState
+    decisions: RowDecisions
     _known: dict[tuple[Any, ...], list[_Matter]] = field(default_factory=lambda: defaultdict(list))
     # The newest stored matters: all of them, and those that lack their day or their people.
     _newest: dict[type[Model], tuple[dict[Model, str], dict[Model, str]]] = field(
@@ -80,7 +80,7 @@ class NearMatters:
         self._events = NearEvents(self.context)
         self._disputes = defaultdict[Any, list[tuple[str, _Matter]]](list)  # with parties, by day
 
-    def check(self, lines: Sequence[Examined], settle: Settle) -> None:
+    def check(self, lines: Sequence[ExaminedLine], settle: Settle) -> None:
         """Ask about the settled lines whose new record repeats one of another sheet.
 
         A line that a user has joined to a stored record goes through `settle` again.
@@ -96,7 +96,7 @@ class NearMatters:
             if examined.drafts and type(person := examined.drafts[0].target) is Person:
                 self._check_person(examined, person)
 
-    def _check_person(self, examined: Examined, person: Person) -> None:
+    def _check_person(self, examined: ExaminedLine, person: Person) -> None:
         """Ask about a stored deputy whom the line misspells, or places in another village."""
         if person.pk or not self.context.had_roster:
             return
@@ -112,7 +112,7 @@ class NearMatters:
             if self._ask(examined, "", describe_person(person), other) != OTHER_RECORD:
                 return
 
-    def _check_event(self, examined: Examined, event: Event, settle: Settle | None) -> None:
+    def _check_event(self, examined: ExaminedLine, event: Event, settle: Settle | None) -> None:
         """Ask about the known events that a new one may be, until one is or none is left.
 
         Without `settle` joining is not offered: a line of several events is no one record.
@@ -139,12 +139,12 @@ class NearMatters:
                 settle(self._join(examined, stored, "title"))
             return
 
-    def _is_only_match(self, event: Event, stored: Event, source: Source) -> bool:
+    def _is_only_match(self, event: Event, stored: Event, source: LineAddress) -> bool:
         if not self._events.is_restated(event, stored):
             return False
         return all(other is stored for other in self._events.find(event, source))
 
-    def _check(self, examined: Examined, draft: Draft, settle: Settle) -> None:
+    def _check(self, examined: ExaminedLine, draft: RowDraft, settle: Settle) -> None:
         table, values = type(draft.row), vars(draft.row)
         day, people, text = (values[name] for name in FIELDS[table])
         if not text or values["standing"] != Standing.CONFIRMED:
@@ -224,7 +224,7 @@ class NearMatters:
             if agrees and is_free and not is_equal and not is_renumbered(words, text):
                 yield _Matter(words, _STORED, stored.pk)
 
-    def _join(self, examined: Examined, stored: Model, wording: str) -> list[Draft]:
+    def _join(self, examined: ExaminedLine, stored: Model, wording: str) -> list[RowDraft]:
         """Turn the line's drafts to the stored record, whose own `wording` stays."""
         for draft in examined.drafts:
             row: Any = draft.row
@@ -262,10 +262,10 @@ class NearMatters:
                 for name in _named_people(vars(row)[FIELDS[table][1]]):
                     self._by_person.setdefault((table, name), []).append(row)
 
-    def _is_elsewhere(self, matter: _Matter, draft: Draft) -> bool:
+    def _is_elsewhere(self, matter: _Matter, draft: RowDraft) -> bool:
         """Return whether it is from another sheet; earlier versions are the merge's concern."""
         sheet = draft.source.file, draft.source.sheet
-        if isinstance(matter.source, Source):
+        if isinstance(matter.source, LineAddress):
             return matter.source[:2] != sheet
         return not (
             self.merge.lineage[sheet] and self.merge.owns(sheet, type(draft.row)(matter.pk))
@@ -273,7 +273,7 @@ class NearMatters:
 
     def _ask(
         self,
-        examined: Examined,
+        examined: ExaminedLine,
         scope: str,
         text: str,
         other: _Matter,
@@ -284,8 +284,8 @@ class NearMatters:
         The question names the row and the record as `shown`, or else by their texts.
         """
         new, old = shown or (text[:MAX_SHOWN], other.text[:MAX_SHOWN])
-        problem = Problem(
-            Severity.DOUBTFUL,
+        problem = LineProblem(
+            ProblemSeverity.DOUBTFUL,
             "near_matter",
             f"这一行的“{new}”与{other.source}的“{old}”相近。是同一条吗？",
             cell=examined.line.cell(""),

@@ -12,20 +12,26 @@ from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.import_defaults import Basis
 from daibiao.lib.date_ranges import Month
 from daibiao.office.importing.detect.guesses import ONLY_PLANNED
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.drafts.identity_keys import defaulted_identity
-from daibiao.office.importing.execute.summary import Summariser
-from daibiao.office.importing.layouts.parsers.matrix import Matrix
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.execute.summary import PageSummariser
+from daibiao.office.importing.layouts.parsers.matrix import MatrixParser
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.importing.models import Did
-from daibiao.office.importing.plan.guesses import Guess, GuessKind
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess
 from daibiao.office.importing.resolve.builders.common import YEAR_FACT
 from daibiao.office.importing.resolve.effect import list_changes
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.office.importing.resolve.sheet_checks import numbered
 from daibiao.office.importing.resolve.verdicts import RowState, SheetVerdict
-from daibiao.office.parsing.lines import Line, Page, Problem, Severity, Standing
+from daibiao.office.parsing.lines import (
+    ImportLine,
+    ImportPage,
+    LineProblem,
+    LineStanding,
+    ProblemSeverity,
+)
 from daibiao.office.parsing.origins import FROM_OTHER_CELLS, FROM_TITLE
 from daibiao.office.parsing.undated_steps import undated_steps
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
@@ -41,13 +47,13 @@ class PageState:
     """
 
     file: str
-    page: Page
+    page: ImportPage
     verdict: SheetVerdict
     workbook_id: int | None = None
     rows: dict[int, bool] | None = None
-    guesses: Sequence[Guess] = ()
+    guesses: Sequence[TableGuess] = ()
     facts: dict[int, dict[str, Any]] = field(default_factory=dict)
-    summariser: Summariser | None = None
+    summariser: PageSummariser | None = None
     adds_to_records: bool = False  # its deputies or households come after others that are stored
 
     @property
@@ -63,15 +69,15 @@ class PageState:
     def has_explicit_year(self) -> bool:
         """Whether the sheet gives the year of its dates, instead of assuming the import's."""
         table = self.page.source
-        if not isinstance(table, Table) or "_year" in table.context:
+        if not isinstance(table, TableParser) or "_year" in table.context:
             return True
         return table.body.writes_years(table.match.columns.get(table.kind.day))
 
-    def source(self, row: int) -> Source:
-        return Source(self.file, self.page.sheet, row)
+    def source(self, row: int) -> LineAddress:
+        return LineAddress(self.file, self.page.sheet, row)
 
     @property
-    def lines(self) -> Iterator[Line]:
+    def lines(self) -> Iterator[ImportLine]:
         """The lines to examine, as the answers to the guesses make them."""
         lines, rows = self.page.lines, self.rows
         if left_out := self.left_out_rows:
@@ -84,20 +90,20 @@ class PageState:
     def left_out_rows(self) -> set[int]:
         return {row for guess in self.guesses for row in guess.leaves_out.get(guess.answer, ())}
 
-    def _as_answered(self, line: Line) -> Line:
+    def _as_answered(self, line: ImportLine) -> ImportLine:
         for guess in self.guesses:
             if guess.kind is GuessKind.PLAN_YEAR and guess.is_agreed:
                 line = replace(line, facts=line.facts | {YEAR_FACT: int(guess.answer)})
             if not guess.answer or guess.is_agreed:
                 continue
-            if guess.kind is GuessKind.HELD and line.standing is Standing.CONFIRMED:
-                line = replace(line, standing=Standing.PLANNED)
+            if guess.kind is GuessKind.HELD and line.standing is LineStanding.CONFIRMED:
+                line = replace(line, standing=LineStanding.PLANNED)
             elif guess.kind is GuessKind.EQUAL_LINES and line.row in guess.rows:
                 line = numbered(line, guess.rows.index(line.row) + 2)
         facts = self.facts.get(line.row)
         return replace(line, facts=line.facts | facts) if facts else line
 
-    def holding(self, row: int) -> list[Problem]:
+    def holding(self, row: int) -> list[LineProblem]:
         """Return the questions of the open guesses that keep a row from being written."""
         return [
             guess.as_problem()
@@ -140,21 +146,23 @@ def release_rows(pieces: Iterable[PageState]) -> None:
     """Let plain tables free their rows on the next pass, which is the last."""
     sources = [piece.page.source for piece in pieces]
     tables = [
-        source for source in sources if isinstance(source, Table) and not isinstance(source, Matrix)
+        source
+        for source in sources
+        if isinstance(source, TableParser) and not isinstance(source, MatrixParser)
     ]
     used = Counter(id(table.sheet.rows) for table in tables)
     for table in tables:
         table.releases_rows = used[id(table.sheet.rows)] == 1
 
 
-def restrict_to_filling(examined: Examined, *, written: bool) -> None:
+def restrict_to_filling(examined: ExaminedLine, *, written: bool) -> None:
     """Let an already written line only fill fields that are still empty."""
     if written:
         for draft in examined.drafts:
             draft.fills = True
 
 
-def mark_emptied(examined: Examined, *, revised: bool) -> None:
+def mark_emptied(examined: ExaminedLine, *, revised: bool) -> None:
     """Note the fields that the line leaves empty: its columns, or any under a changed plan."""
     line = examined.line
     names = {c.field for c in BY_CODE[line.register].columns} if revised else set(line.columns)
@@ -166,7 +174,7 @@ def mark_emptied(examined: Examined, *, revised: bool) -> None:
         draft.clears = clears
 
 
-def mark_implied(examined: Examined) -> None:
+def mark_implied(examined: ExaminedLine) -> None:
     """Note the fields that no cell states: undated steps, a title's month, assumptions."""
     line = examined.line
     assumed = (name for name, origin in line.values.guesses() if origin.basis is Basis.ASSUMPTION)
@@ -194,7 +202,7 @@ def _inferable_categories(code: str) -> tuple[str, ...]:
     return tuple(c.field for c in register.columns if c.field in names and c.kind is Kind.CHOICE)
 
 
-def mark_inferred(examined: Examined) -> None:
+def mark_inferred(examined: ExaminedLine) -> None:
     """Note the categories that come from the title, from other columns or from a proposal."""
     line = examined.line
     for name in _inferable_categories(line.register):
@@ -209,7 +217,7 @@ def mark_inferred(examined: Examined) -> None:
                 draft.inferred += (name,)
 
 
-def state_of(examined: Examined) -> RowState:
+def state_of(examined: ExaminedLine) -> RowState:
     """Return the line's state from its drafts, and copy their problems to it."""
     if len(examined.drafts) == 1 and examined.drafts[0].did is Did.ADDED:
         first = examined.drafts[0]
@@ -220,7 +228,9 @@ def state_of(examined: Examined) -> RowState:
         text, name = "；".join(draft.wrong for draft in wrong), wrong[0].wrong_field
         # a table's own field may stand behind a link: name is person__name of the roster
         name = next((c for c in examined.line.columns if c.rpartition("__")[2] == name), "")
-        problem = Problem(Severity.WRONG, "invalid", f"{text}。", name, examined.line.cell(name))
+        problem = LineProblem(
+            ProblemSeverity.WRONG, "invalid", f"{text}。", name, examined.line.cell(name)
+        )
         examined.problems.append((problem, False))
         return RowState.WRONG
     for problem in (problem for draft in examined.drafts for problem in draft.problems):

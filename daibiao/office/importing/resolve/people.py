@@ -11,12 +11,12 @@ from daibiao.lib.surnames import SURNAMES, sounds_like_a_name
 from daibiao.office.importing.layouts.parsers.name_columns import is_name_shaped
 from daibiao.office.importing.resolve.builders.common import OTHERS
 from daibiao.office.importing.resolve.builders.roster import GROUP_FACT
-from daibiao.office.importing.resolve.lookup import Lookup
+from daibiao.office.importing.resolve.lookup import LookupResult
 from daibiao.office.importing.resolve.misspellings import is_another_name
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
 from daibiao.office.parsing.choice_matching import match_choice_codes
 from daibiao.office.parsing.departed_people import DIED
-from daibiao.office.parsing.lines import NAME_COLUMNS_FACT, Name, Severity
+from daibiao.office.parsing.lines import NAME_COLUMNS_FACT, Name, ProblemSeverity
 from daibiao.office.parsing.lookups.groups import group_core
 from daibiao.office.parsing.lookups.people import NOBODY, FoundPerson, PersonHints
 from daibiao.office.parsing.spelling import plain
@@ -51,7 +51,7 @@ _SOMEBODY_ELSE = re.compile(r"[代替原非和与及之的]$|[村区]$")  # a vi
 _FORMER = re.compile(r"^(原|前任?|曾任)")
 
 
-def find_person(lookup: Lookup, column: Column) -> None:
+def find_person(lookup: LookupResult, column: Column) -> None:
     value = lookup.line.values[column.field]
     if (
         isinstance(value, Name)
@@ -100,7 +100,7 @@ def _may_be_one_group(one: str, other: str) -> bool:
     return one in other or other in one or group_core(one) == group_core(other)
 
 
-def _compare_with_roster(lookup: Lookup, column: Column, name: Name) -> None:
+def _compare_with_roster(lookup: LookupResult, column: Column, name: Name) -> None:
     """Give a sitting deputy's line its missing level, and tell of another group or a namesake."""
     context, village = lookup.context, lookup.values.get(ROSTER_VILLAGE)
     found = context.people.only(name.text)
@@ -115,7 +115,7 @@ def _compare_with_roster(lookup: Lookup, column: Column, name: Name) -> None:
         joined = person.group_roles.values_list("group__name", flat=True)
         if joined and not any(_may_be_one_group(plain(one), group) for one in joined):
             message = f"{person}已编在其他小组，“所在小组”没有写入；调整小组请到名册里修改"
-            lookup.add_problem(Severity.REPAIRED, "not_read", message, "group")
+            lookup.add_problem(ProblemSeverity.REPAIRED, "not_read", message, "group")
     details = {name: as_text(lookup.values.get(f"person__{name}")) for name in IDENTIFYING_FIELDS}
     is_another = not context.people.meant_by(Person(name=name.text, village=village, **details))
     if person.pk and is_another and lookup.source not in context.paired_lines:
@@ -123,10 +123,10 @@ def _compare_with_roster(lookup: Lookup, column: Column, name: Name) -> None:
             f"名册里已有{describe_person(person)}，这一行的所在村、性别或出生年月不同，"
             "将登记为同名的另一位代表；是同一人的，请先改成一致"
         )
-        lookup.add_problem(Severity.REPAIRED, "new_namesake", message, column.field)
+        lookup.add_problem(ProblemSeverity.REPAIRED, "new_namesake", message, column.field)
 
 
-def _check_roster_namesakes(lookup: Lookup, column: Column, name: Name) -> None:
+def _check_roster_namesakes(lookup: LookupResult, column: Column, name: Name) -> None:
     """Ask who is meant if a roster line without a village fits two deputies."""
     village = lookup.values.get(ROSTER_VILLAGE)
     if village is None and name.note:
@@ -139,7 +139,7 @@ def _check_roster_namesakes(lookup: Lookup, column: Column, name: Name) -> None:
         _ask_person(lookup, column, name, FoundPerson(several=several))
 
 
-def find_persons(lookup: Lookup, column: Column) -> None:
+def find_persons(lookup: LookupResult, column: Column) -> None:
     value = lookup.values[column.field]
     names = map(_as_name, (value,) if isinstance(value, str | Name) else value)
     persons = [_resolve_name(lookup, column, name) for name in names if _counts_in(column, name)]
@@ -161,7 +161,7 @@ def _as_name(value: Any) -> Name:
     return Name(read.text, read.note) if read else Name(str(value))
 
 
-def _resolve_name(lookup: Lookup, column: Column, name: Name) -> Person | None:
+def _resolve_name(lookup: LookupResult, column: Column, name: Name) -> Person | None:
     if not lookup.context.has_roster and _is_a_name(lookup, column, name):
         _take_role_from_note(lookup, name)
         return _resolve_without_roster(lookup, column, name)
@@ -174,7 +174,7 @@ def _resolve_name(lookup: Lookup, column: Column, name: Name) -> Person | None:
         message = f"{column.heading}“{name.text}”不在代表名册中，是不是“{match.person.name}”？"
         advice = {"suggestion": _name_with_village(match.person), "written": name.text}
         lookup.add_problem(
-            Severity.DOUBTFUL, "deputy_name_unclear", message, column.field, **advice
+            ProblemSeverity.DOUBTFUL, "deputy_name_unclear", message, column.field, **advice
         )
         lookup.lost.append(f"{column.heading}：{as_text(name)}（名册中没有）")
         return None
@@ -182,7 +182,7 @@ def _resolve_name(lookup: Lookup, column: Column, name: Name) -> Person | None:
         message = f"名册中没有“{name.text}”，与“{match.person.name}”只差一字，已按此登记"
         right = match.person.name
         lookup.add_problem(
-            Severity.REPAIRED, "deputy_name_typo", message, column.field, suggestion=right
+            ProblemSeverity.REPAIRED, "deputy_name_typo", message, column.field, suggestion=right
         )
     elif match.several:
         _ask_person(lookup, column, name, match)
@@ -192,7 +192,7 @@ def _resolve_name(lookup: Lookup, column: Column, name: Name) -> Person | None:
         and _is_a_name(lookup, column, name)
     ):
         message = f"现任名册中没有{column.heading}“{name.text}”，按原代表登记"
-        lookup.add_problem(Severity.REPAIRED, "former_deputy", message, column.field)
+        lookup.add_problem(ProblemSeverity.REPAIRED, "former_deputy", message, column.field)
         return lookup.context.former(name.text)
     elif match is NOBODY:
         _report_not_found(lookup, column, name)
@@ -206,7 +206,7 @@ def _is_gone(note: str) -> bool:
     return bool(note and _GONE.search(note) and not _FORMER.match(note))
 
 
-def _match_name(lookup: Lookup, column: Column, name: Name) -> FoundPerson:
+def _match_name(lookup: LookupResult, column: Column, name: Name) -> FoundPerson:
     people = lookup.context.people
     exactly = people.only(name.text) or _match_name_with_village(lookup, name.text)
     match = exactly or people.find(_without_post(lookup, name.text), _hints(lookup, name))
@@ -216,7 +216,7 @@ def _match_name(lookup: Lookup, column: Column, name: Name) -> FoundPerson:
     return NOBODY if match.repaired and is_other else match
 
 
-def _without_post(lookup: Lookup, text: str) -> str:
+def _without_post(lookup: LookupResult, text: str) -> str:
     """The name on the roster with which a longer text ends: 镇中心小学教师孙桂兰."""
     for length in range(len(text) - 2, 1, -1):
         post, name = text[:-length], text[-length:]
@@ -226,7 +226,7 @@ def _without_post(lookup: Lookup, text: str) -> str:
     return text
 
 
-def _match_name_with_village(lookup: Lookup, text: str) -> FoundPerson | None:
+def _match_name_with_village(lookup: LookupResult, text: str) -> FoundPerson | None:
     """铁窑游岑雪 or 幸定国-大坪坝, where a village tells two of them apart."""
     name, _, place = text.partition("-")
     if place and lookup.context.people.is_known(name):
@@ -245,7 +245,7 @@ def _match_name_with_village(lookup: Lookup, text: str) -> FoundPerson | None:
     return None
 
 
-def _is_a_name(lookup: Lookup, column: Column, name: Name) -> bool:
+def _is_a_name(lookup: LookupResult, column: Column, name: Name) -> bool:
     if sounds_like_a_name(name.text):
         return True
     return column.field in lookup.line.facts.get(NAME_COLUMNS_FACT, ()) and is_name_shaped(
@@ -253,7 +253,7 @@ def _is_a_name(lookup: Lookup, column: Column, name: Name) -> bool:
     )
 
 
-def _take_role_from_note(lookup: Lookup, name: Name) -> None:
+def _take_role_from_note(lookup: LookupResult, name: Name) -> None:
     """Take the role in a group from the note after a name: 龚芳（组长）."""
     if lookup.slug == "groups" and name.note and "part" not in lookup.values:
         listed = lookup.line.values.get("members")
@@ -264,27 +264,29 @@ def _take_role_from_note(lookup: Lookup, name: Name) -> None:
             lookup.values["part"] = codes[0]
 
 
-def _resolve_without_roster(lookup: Lookup, column: Column, name: Name) -> Person | None:
+def _resolve_without_roster(lookup: LookupResult, column: Column, name: Name) -> Person | None:
     """Return a placeholder person, or None; names that differ by a character are two people."""
     if lookup.by_name:
         message = f"本乡镇还没有代表名册，{column.heading}先按姓名登记；导入名册后自动对上"
-        lookup.add_problem(Severity.REPAIRED, "named_only", message, column.field)
+        lookup.add_problem(ProblemSeverity.REPAIRED, "named_only", message, column.field)
         return lookup.context.by_name(name.text)
     if _must_be_known(lookup, column):
         message = f"本乡镇还没有代表名册，{column.heading}对不上人；可以先按姓名登记，或先导入名册"
         advice = {"suggestion": BY_NAME, "evidence": "导入名册时，同名的自动对上"}
-        lookup.add_problem(Severity.DOUBTFUL, "deputy_unknown", message, column.field, **advice)
+        lookup.add_problem(
+            ProblemSeverity.DOUBTFUL, "deputy_unknown", message, column.field, **advice
+        )
     else:
         lookup.lost.append(f"{column.heading}：{as_text(name)}（名册中没有）")
     return None
 
 
-def _must_be_known(lookup: Lookup, column: Column) -> bool:
+def _must_be_known(lookup: LookupResult, column: Column) -> bool:
     signed = BY_SLUG[lookup.slug].import_hints.deputy_field == column.field
     return column.required or column.field in GROUP_FIELDS or signed
 
 
-def _hints(lookup: Lookup, name: Name) -> PersonHints:
+def _hints(lookup: LookupResult, name: Name) -> PersonHints:
     line, villages = lookup.line, lookup.context.villages
     if name.note and (named_village := villages.find(name.note).village):  # 李建设（大李庄）
         return PersonHints(own=(named_village,))
@@ -306,14 +308,14 @@ def _hints(lookup: Lookup, name: Name) -> PersonHints:
     )
 
 
-def _ask_person(lookup: Lookup, column: Column, name: Name, looked_up: FoundPerson) -> None:
+def _ask_person(lookup: LookupResult, column: Column, name: Name, looked_up: FoundPerson) -> None:
     labels = [describe_person(person) for person in looked_up.several]
     same = len({person.name for person in looked_up.several}) == 1
     code = "same_name_deputies" if same else "deputy_name_unclear"
     why = f"名册中有{len(labels)}位" if same else f"名册中没有“{name.text}”，相近的有"
     evidence = f"本行写有{looked_up.likely.village}" if looked_up.likely else None
     lookup.add_problem(
-        Severity.DOUBTFUL,
+        ProblemSeverity.DOUBTFUL,
         code,
         f"{column.heading}“{name.text}”：{why}{'、'.join(labels)}，请确定是哪一位",
         column.field,
@@ -331,27 +333,27 @@ def _name_with_village(person: Person) -> Name:
     return Name(person.name, person.village.name if person.village else "")
 
 
-def _report_not_found(lookup: Lookup, column: Column, name: Name) -> None:
+def _report_not_found(lookup: LookupResult, column: Column, name: Name) -> None:
     register, named = lookup.slug, f"{column.heading}“{name.text}”"
     # A sign beside a name (韦永康×) says that the deputy did not come.
     candidates = lookup.context.people.candidates(name.text) if name.text.isalpha() else []
     if name.text in lookup.context.awaited:
         message = f"{named}在名册里的那一行还有问题待答复，答复后自动对上"
-        lookup.add_problem(Severity.DOUBTFUL, "deputy_unknown", message, column.field)
+        lookup.add_problem(ProblemSeverity.DOUBTFUL, "deputy_unknown", message, column.field)
     elif candidates and not _NO_DEPUTY.search(lookup.remark):
         message = (
             f"{named}不在代表名册中，请确定是不是{'、'.join(map(describe_person, candidates))}"
         )
         choices = tuple(map(describe_person, candidates))
         lookup.add_problem(
-            Severity.DOUBTFUL, "deputy_name_unclear", message, column.field, choices=choices
+            ProblemSeverity.DOUBTFUL, "deputy_name_unclear", message, column.field, choices=choices
         )
     elif BY_SLUG[register].import_hints.deputy_field == column.field and lookup.context.has_roster:
         message = f"{named}不在代表名册中：不是代表的人提出的不是代表建议，这一行不登记"
-        lookup.add_problem(Severity.WRONG, "signer_not_deputy", message, column.field)
+        lookup.add_problem(ProblemSeverity.WRONG, "signer_not_deputy", message, column.field)
     elif _must_be_known(lookup, column):
         message = f"{named}不在代表名册中，请核对姓名，或先登记名册"
-        lookup.add_problem(Severity.DOUBTFUL, "deputy_unknown", message, column.field)
+        lookup.add_problem(ProblemSeverity.DOUBTFUL, "deputy_unknown", message, column.field)
     else:
         # Anybody may lead or take part, but under 代表 a stranger's name is a question.
         is_asked = "代表" in lookup.context.headings.get(column.field, "") and sounds_like_a_name(
@@ -361,9 +363,9 @@ def _report_not_found(lookup: Lookup, column: Column, name: Name) -> None:
             message = f"{named}不在代表名册中，请核对姓名"
             advice = {"suggestion": NO_DEPUTY, "evidence": "名册里也没有相近的姓名"}
             lookup.add_problem(
-                Severity.DOUBTFUL, "not_on_the_roster", message, column.field, **advice
+                ProblemSeverity.DOUBTFUL, "not_on_the_roster", message, column.field, **advice
             )
         else:
             message = f"{named}不在代表名册中，不算作代表，姓名留在备注里"
-            lookup.add_problem(Severity.REPAIRED, "not_on_the_roster", message, column.field)
+            lookup.add_problem(ProblemSeverity.REPAIRED, "not_on_the_roster", message, column.field)
         lookup.lost.append(f"{column.heading}：{as_text(name)}（名册中没有）")

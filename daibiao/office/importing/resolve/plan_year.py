@@ -4,15 +4,15 @@ from collections.abc import Iterator
 from typing import Any
 
 from daibiao.lib import dates
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
-from daibiao.office.parsing.lines import Page, RowKind
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
+from daibiao.office.parsing.lines import ImportPage, RowKind
 from daibiao.office.parsing.values import as_text, first_of
 from daibiao.text.prose.periods import read_period
 
 PLAN_SLUG = "plan-items"
 
 
-def find_plan_year(page: Page, year: int) -> Iterator[Guess]:
+def find_plan_year(page: ImportPage, year: int) -> Iterator[TableGuess]:
     """Yield a guess if all dated items name one year other than `year`; its choices are years."""
     lines = [line for line in page.lines if line.kind is RowKind.DATA]
     dated = [(line, named) for line in lines if (named := _year_of(line.values.get("due")))]
@@ -24,7 +24,7 @@ def find_plan_year(page: Page, year: int) -> Iterator[Guess]:
     if is_minority and first.stated_year != other:
         return  # among 全年 and 第三季度, an item of next January is the plan's tail
     contents = [as_text(line.values.get("content")) for line in lines]
-    guess = Guess(
+    guess = TableGuess(
         GuessKind.PLAN_YEAR,
         guess_key(GuessKind.PLAN_YEAR, year, other, contents),
         f"表里的时间都在{other}年，导入的年度是{year}年。这是哪一年的计划",

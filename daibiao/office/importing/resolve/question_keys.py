@@ -7,13 +7,13 @@ from daibiao.core.registers.rules import LEFT_EMPTY, HeadCountRule
 from daibiao.office.importing.layouts.parsers.event_rows import ALL_DEPUTIES
 from daibiao.office.importing.resolve.contrary_words import OTHERS_INCLUDED
 from daibiao.office.parsing.flaws import HIDDEN_ROW
-from daibiao.office.parsing.lines import Problem
+from daibiao.office.parsing.lines import LineProblem
 
 ABOUT_TOTAL = (OTHERS_INCLUDED, HeadCountRule.code)
 _WRITTEN = re.compile("写的是“(.*?)”")
 
 
-def written_in(problem: Problem) -> str:
+def written_in(problem: LineProblem) -> str:
     """The words of the cell that raise the question; empty where it is about none."""
     if problem.written:
         return problem.written
@@ -21,12 +21,12 @@ def written_in(problem: Problem) -> str:
     return match[1] if match else ""
 
 
-def asks_for_deputies(problem: Problem) -> bool:
+def asks_for_deputies(problem: LineProblem) -> bool:
     """Whether a head count is not of deputies alone, and nothing says how many they were."""
     return problem.code in ABOUT_TOTAL and problem.suggestion == LEFT_EMPTY
 
 
-def question_of(register: str, problem: Problem) -> str:
+def question_of(register: str, problem: LineProblem) -> str:
     """Return a key that is the same for every row with this question."""
     if problem.key:
         return problem.key

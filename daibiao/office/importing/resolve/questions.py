@@ -24,7 +24,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.names import ABSENCE, read_names
 from daibiao.office.importing.detect.evidence import is_minor
 from daibiao.office.importing.drafts.context import ImportContext, load_sources
-from daibiao.office.importing.drafts.draft import Source
+from daibiao.office.importing.drafts.draft import LineAddress
 from daibiao.office.importing.layouts.parsers.event_rows import ALL_DEPUTIES
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES
 from daibiao.office.importing.merge.baseline import Baseline
@@ -40,11 +40,11 @@ from daibiao.office.parsing.flaws import NUMBER_FLAWS
 from daibiao.office.parsing.formatting import format_suggestion
 from daibiao.office.parsing.lines import (
     POSSIBLY_UNREAD_FACT,
-    Line,
+    ImportLine,
+    LineProblem,
     Name,
-    Problem,
+    ProblemSeverity,
     RowKind,
-    Severity,
 )
 from daibiao.office.parsing.lookups.spelling import plain
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_TITLE
@@ -59,20 +59,20 @@ NOTHING = (None, "", ())
 # a missing day has a question of its own, and an empty list says that there was nothing
 ASKED_ELSEWHERE = frozenset({Kind.DATE, Kind.ITEMS})
 SESSIONS_SLUG = "sessions"
-STORED = Source("", "", 0)
+STORED = LineAddress("", "", 0)
 # unique key → each distinct text that uses it → the lines with that text
-SourcesByKey = dict[tuple[Any, ...], dict[str, set[Source]]]
+SourcesByKey = dict[tuple[Any, ...], dict[str, set[LineAddress]]]
 
 
 @dataclass(slots=True)
-class Questions:
+class QuestionFinder:
     """Keeps what was seen so far in this import."""
 
     heads: HeadcountIndex
     known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
     _in_office: dict[tuple[date, str], int] = field(default_factory=dict)
 
-    def ask(self, line: Line, resolved: ResolvedLine) -> list[Problem]:
+    def ask(self, line: ImportLine, resolved: ResolvedLine) -> list[LineProblem]:
         """Return further questions, and add other registers' evidence to the line's own."""
         self._suggest_exact_numbers(line, resolved)
         if resolved.standing == Standing.CONFIRMED:
@@ -84,7 +84,9 @@ class Questions:
         missing = _check_required(line, resolved)
         if "person__birth" in line.values and is_minor(line, resolved.context.year):
             message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
-            missing.append(Problem(Severity.WRONG, "under_age", message, name, line.cell(name)))
+            missing.append(
+                LineProblem(ProblemSeverity.WRONG, "under_age", message, name, line.cell(name))
+            )
         if resolved.register == ROSTER_SLUG and (
             level := _ask_about_level(line, resolved) or _ask_about_second_seat(line, resolved)
         ):
@@ -100,11 +102,13 @@ class Questions:
         )
 
     def _ask_about_head_count(
-        self, rule: HeadCountRule, line: Line, resolved: ResolvedLine
+        self, rule: HeadCountRule, line: ImportLine, resolved: ResolvedLine
     ) -> None:
         """Ask about more deputies than were in office, in place of a doubt that offers as many."""
         name, days = rule.fields[0], line.values.get("event__held_on")
-        doubts = [p for p in line.problems if p.field == name and p.kind is not Severity.REPAIRED]
+        doubts = [
+            p for p in line.problems if p.field == name and p.kind is not ProblemSeverity.REPAIRED
+        ]
         count = next((p.suggestion for p in doubts if p.suggestion), line.values.get(name))
         if not isinstance(count, int) or line.values.origin(name) is FROM_ANSWER:
             return
@@ -116,7 +120,7 @@ class Questions:
             text = next((doubt.text for doubt in doubts), str(count))
             line.doubt(rule.code, f"{message}。", field=name, suggestion=rule.advice, text=text)
 
-    def _ask_who_came(self, line: Line, resolved: ResolvedLine) -> None:
+    def _ask_who_came(self, line: ImportLine, resolved: ResolvedLine) -> None:
         """Offer a count for 全体代表, and ask before a name off the roster counts as a deputy."""
         context, name = resolved.context, BY_SLUG[resolved.register].head_count_field
         for problem in line.problems:
@@ -133,7 +137,7 @@ class Questions:
                 )
         names = line.facts.get(ATTENDEES, ())
         others = [one for one in names if not context.people.is_known(one)]
-        is_open = all(p.field != name or p.kind is Severity.REPAIRED for p in line.problems)
+        is_open = all(p.field != name or p.kind is ProblemSeverity.REPAIRED for p in line.problems)
         if context.has_roster and others and is_open and line.values.get(name) == len(names):
             message = f"“{'、'.join(others)}”不在代表名册中。人数只算代表，这一行有几名代表？"
             known, text = len(names) - len(others), str(len(names))
@@ -152,7 +156,7 @@ class Questions:
             self._in_office[day, level] = len(seated) + len(context.awaited)
         return self._in_office[day, level]
 
-    def _suggest_exact_numbers(self, line: Line, resolved: ResolvedLine) -> None:
+    def _suggest_exact_numbers(self, line: ImportLine, resolved: ResolvedLine) -> None:
         for problem in line.problems:
             if problem.code in ROUGH_NUMBER_CODES and problem.suggestion is None:
                 answer = self._suggest_from_other_register(
@@ -166,7 +170,7 @@ class Questions:
                     problem.message = f"{asked}，建议改为{problem.suggestion}。"
 
     def _suggest_from_other_register(
-        self, line: Line, resolved: ResolvedLine, problem: Problem
+        self, line: ImportLine, resolved: ResolvedLine, problem: LineProblem
     ) -> tuple[int, str] | None:
         if PRESENT_FIELD_BY_SLUG.get(resolved.register) != problem.field:
             return None
@@ -178,14 +182,14 @@ class Questions:
             f"{BY_SLUG[head.slug].import_hints.aliases[0]}：{head.title}实到{head.came}人",
         )
 
-    def _check_rules(self, line: Line, resolved: ResolvedLine) -> Iterator[Problem]:
+    def _check_rules(self, line: ImportLine, resolved: ResolvedLine) -> Iterator[LineProblem]:
         """Yield a question for each broken register rule; the reader has checked the sums."""
         register = BY_SLUG[resolved.register]
         rules = import_rules(resolved.register)
         if not rules:
             return
         row = resolved.made = build_row(resolved, register.model)
-        doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        doubted = {p.field for p in line.problems if p.kind is ProblemSeverity.DOUBTFUL}
         for rule in rules:
             if isinstance(rule, Check) and rule.holds(row):
                 continue
@@ -242,7 +246,7 @@ class Questions:
         return self.known_facts[rule.code]
 
 
-def _ask_about_near_heads(line: Line, resolved: ResolvedLine) -> None:
+def _ask_about_near_heads(line: ImportLine, resolved: ResolvedLine) -> None:
     """Ask before a visit misses a household, stored or of this upload, by one character."""
     village, households = resolved.get("village"), resolved.context.households
     for head in heads_of(resolved.get("head")):
@@ -256,7 +260,7 @@ def _ask_about_near_heads(line: Line, resolved: ResolvedLine) -> None:
             line.doubt("head_unclear", message, field="head", suggestion=offer, written=head)
 
 
-def _ask_about_level(line: Line, resolved: ResolvedLine) -> Problem | None:
+def _ask_about_level(line: ImportLine, resolved: ResolvedLine) -> LineProblem | None:
     """Ask whether 县代表 in a roster's remark is a second seat."""
     remark = as_text(line.values.get("remark"))
     own = line.values.get("level") or (resolved.context.level.value,)
@@ -267,12 +271,18 @@ def _ask_about_level(line: Line, resolved: ResolvedLine) -> Problem | None:
         return None
     message, levels = "备注里写了别一级的代表，这位代表是哪几级的代表？", (*own, *more)
     cell = line.cell("remark")
-    return Problem(
-        Severity.DOUBTFUL, "level_in_remark", message, "level", cell, levels, f"备注：{remark}"
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL,
+        "level_in_remark",
+        message,
+        "level",
+        cell,
+        levels,
+        f"备注：{remark}",
     )
 
 
-def _ask_about_second_seat(line: Line, resolved: ResolvedLine) -> Problem | None:
+def _ask_about_second_seat(line: ImportLine, resolved: ResolvedLine) -> LineProblem | None:
     """Ask before a title alone gives a stored deputy a seat at another level."""
     levels, context = line.values.get("level"), resolved.context
     if not levels or line.values.origin("level") is not FROM_TITLE:
@@ -288,10 +298,10 @@ def _ask_about_second_seat(line: Line, resolved: ResolvedLine) -> Problem | None
     old, new = (format_suggestion(line.register, "level", one) for one in (held, levels))
     message = f"名册里已是{old}代表，按表名还要登记为{new}代表。是哪一级的代表？"
     cell = line.cell("person__name")
-    return Problem(Severity.DOUBTFUL, "second_seat", message, "level", cell, levels)
+    return LineProblem(ProblemSeverity.DOUBTFUL, "second_seat", message, "level", cell, levels)
 
 
-def _ask_about_known_session(line: Line, resolved: ResolvedLine) -> list[Problem]:
+def _ask_about_known_session(line: ImportLine, resolved: ResolvedLine) -> list[LineProblem]:
     """Ask before a session that is recorded under its 届 and 次 is added again on another day."""
     context, name = resolved.context, "event__held_on"
     if context.is_first_pass or resolved.source in context.paired_lines:
@@ -308,15 +318,15 @@ def _ask_about_known_session(line: Line, resolved: ResolvedLine) -> list[Problem
         f"已有“{known.title}”，时间是{format_day(known.held_on)}，再登记就是两次。"
         "是同一次会议的，请写同一天；改期的，请先改原来那一条"
     )
-    return [Problem(Severity.DOUBTFUL, "session_known", message, name, line.cell(name))]
+    return [LineProblem(ProblemSeverity.DOUBTFUL, "session_known", message, name, line.cell(name))]
 
 
-def _is_retyped(stored: str, text: str, lines: set[Source]) -> bool:
+def _is_retyped(stored: str, text: str, lines: set[LineAddress]) -> bool:
     """Return whether `text` fixes a typo in an imported record, wherever its row has moved."""
     return {STORED} < lines and compare_text(stored, text) is Similarity.LIKELY
 
 
-def _shares_numbering(line: Source, lines: set[Source]) -> bool:
+def _shares_numbering(line: LineAddress, lines: set[LineAddress]) -> bool:
     """Whether the lines share one numbering; each sheet starts its own."""
     read = lines - {STORED}
     return not read or any(
@@ -341,10 +351,12 @@ def _head_count_rules(slug: str) -> tuple[HeadCountRule, ...]:
     return tuple(rule for rule in BY_SLUG[slug].rules if isinstance(rule, HeadCountRule))
 
 
-def _problem_for_rule(rule: Rule, row: Any, line: Line) -> Problem:
+def _problem_for_rule(rule: Rule, row: Any, line: ImportLine) -> LineProblem:
     name = rule.fields[0]
     advice = (rule.advice or None, rule.evidence.format(row=row) or None)
-    return Problem(Severity.DOUBTFUL, rule.code, rule.describe(row), name, line.cell(name), *advice)
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL, rule.code, rule.describe(row), name, line.cell(name), *advice
+    )
 
 
 @cache
@@ -359,7 +371,7 @@ def required_fields(slug: str) -> tuple[str, ...]:
     )
 
 
-def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
+def _check_required(line: ImportLine, resolved: ResolvedLine) -> list[LineProblem]:
     if line.kind in (RowKind.SECTION, RowKind.NUMBERS) or resolved.get("heads"):
         return []
     lacking = [
@@ -371,7 +383,7 @@ def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
     return [_missing_value_problem(line, resolved, name) for name in lacking if name not in asked]
 
 
-def _missing_value_problem(line: Line, resolved: ResolvedLine, name: str) -> Problem:
+def _missing_value_problem(line: ImportLine, resolved: ResolvedLine, name: str) -> LineProblem:
     register, context = resolved.register, resolved.context
     suggestion, why = BY_SLUG[register].column(name).import_hints.suggested
     if (register, name) == (ROSTER_SLUG, "level") and context.township.is_street:
@@ -380,22 +392,22 @@ def _missing_value_problem(line: Line, resolved: ResolvedLine, name: str) -> Pro
     words = f"没有写{_heading(line, name)}"
     if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):
         words += f"（{format_suggestion(register, name, day)}）"  # each day had an event of its own
-    return Problem(
-        Severity.DOUBTFUL, "missing_value", words, name, line.cell(name), suggestion, why
+    return LineProblem(
+        ProblemSeverity.DOUBTFUL, "missing_value", words, name, line.cell(name), suggestion, why
     )
 
 
-def _heading(line: Line, name: str) -> str:
+def _heading(line: ImportLine, name: str) -> str:
     return BY_CODE[line.register].column(name).heading
 
 
-def _suggest_as_written(line: Line, problem: Problem) -> tuple[Any, str] | None:
+def _suggest_as_written(line: ImportLine, problem: LineProblem) -> tuple[Any, str] | None:
     """The number itself, where it is only rough: 四十左右 is 40 until somebody knows better."""
     number = line.values.get(problem.field)
     return (number, "") if number is not None else None
 
 
-def _suggest_from_total(line: Line, problem: Problem) -> tuple[int, str] | None:
+def _suggest_from_total(line: ImportLine, problem: LineProblem) -> tuple[int, str] | None:
     """The part that is only roughly known, from the total and the other part of the same line."""
     parts = {"deputies": "residents", "residents": "deputies"}
     total, other = line.values.get("attended"), line.values.get(parts.get(problem.field, ""))

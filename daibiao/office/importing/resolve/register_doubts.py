@@ -5,7 +5,7 @@ from itertools import islice
 
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.plan.model import TablePlan
-from daibiao.office.parsing.lines import Name, Page
+from daibiao.office.parsing.lines import ImportPage, Name
 from daibiao.office.parsing.schemas import register_schema
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.subjects import registers_mentioned_in, registers_named_by
@@ -16,7 +16,7 @@ MIN_CONTRADICTED = 2
 
 
 def doubt_register(
-    plan: TablePlan, pages: list[Page], context: ImportContext
+    plan: TablePlan, pages: list[ImportPage], context: ImportContext
 ) -> tuple[str, list[str]] | None:
     """Return why the register is in doubt and the codes to offer, or None."""
     own = next((page for page in pages if page.register == plan.register), None)
@@ -34,7 +34,7 @@ def doubt_register(
     return sentence, [*dict.fromkeys((*named, *plan.alternatives, plan.register))]
 
 
-def _against_title(page: Page, named: list[str]) -> str:
+def _against_title(page: ImportPage, named: list[str]) -> str:
     """The title names another register, and a column that this one needs is left unread."""
     for schema in map(register_schema, named):
         needed = {word for field in schema.fields if field.required for word in field.words}
@@ -44,7 +44,7 @@ def _against_title(page: Page, named: list[str]) -> str:
     return ""
 
 
-def _against_records(page: Page, context: ImportContext) -> str:
+def _against_records(page: ImportPage, context: ImportContext) -> str:
     """Read as a roster, many deputies would get another sex or birth, or several telephones."""
     if "person__name" not in page.headings:
         return ""

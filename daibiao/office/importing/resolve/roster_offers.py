@@ -13,7 +13,7 @@ from daibiao.core.places.models import District
 from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_nothing
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
 from daibiao.office.importing.resolve.builders.groups import BUILT_HOME_FACT
 from daibiao.office.importing.resolve.builders.roster import (
     DISTRICT_FACT,
@@ -22,7 +22,7 @@ from daibiao.office.importing.resolve.builders.roster import (
     NamedDistrict,
 )
 from daibiao.office.importing.resolve.names import A_HOME
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.lookups.groups import find_group
 from daibiao.office.parsing.lookups.spelling import plain
 from daibiao.office.parsing.values import as_text
@@ -45,20 +45,22 @@ _LEADS = re.compile(
 
 
 @dataclass
-class Offer:
+class RosterOffer:
     """A guess, and by row the facts that its acceptance adds to the lines."""
 
-    guess: Guess
+    guess: TableGuess
     facts: dict[int, dict[str, Any]]
 
 
-def find_offers(page: Page, context: ImportContext, uploaded: Collection[Page]) -> Iterator[Offer]:
+def find_offers(
+    page: ImportPage, context: ImportContext, uploaded: Collection[ImportPage]
+) -> Iterator[RosterOffer]:
     """Yield the offers of a page; `uploaded` are all the pages of its import."""
     if _pages_of("groups", [page]) and not (context.has_homes or _pages_of("homes", uploaded)):
         yield from _homes(page)
     if not _pages_of("deputies", [page]):
         return
-    lines = [line for line in page.lines if line.standing is Standing.CONFIRMED]
+    lines = [line for line in page.lines if line.standing is LineStanding.CONFIRMED]
     groups = [line for one in _pages_of("groups", uploaded) for line in one.lines]
     if not any(line.values.get("members") or line.values.get("member") for line in groups):
         yield from _groups(page, lines, context, groups)
@@ -66,17 +68,17 @@ def find_offers(page: Page, context: ImportContext, uploaded: Collection[Page]) 
         yield from _districts(page, lines, context)
 
 
-def _pages_of(slug: str, pages: Collection[Page]) -> list[Page]:
+def _pages_of(slug: str, pages: Collection[ImportPage]) -> list[ImportPage]:
     return [page for page in pages if page.register == BY_SLUG[slug].code]
 
 
-def _homes(page: Page) -> Iterator[Offer]:
+def _homes(page: ImportPage) -> Iterator[RosterOffer]:
     """Offer the homes in which the groups meet as built: a name alone counts in no figure."""
-    lines = (line for line in page.lines if line.standing is Standing.CONFIRMED)
+    lines = (line for line in page.lines if line.standing is LineStanding.CONFIRMED)
     named = [(line, as_text(line.values.get("home"))) for line in lines]
     named = [(line, name) for line, name in named if A_HOME.fullmatch(name)]
     if names := [*dict.fromkeys(name for _, name in named)]:
-        guess = Guess(
+        guess = TableGuess(
             GuessKind.HOMES,
             guess_key(GuessKind.HOMES, sorted(names)),
             f"小组的活动场所写了{_listed(names)}：登记为已建的代表之家吗？只记名称的，不计入个数",
@@ -84,12 +86,12 @@ def _homes(page: Page) -> Iterator[Offer]:
             named[0][0].cell("home"),
             holds=False,
         )
-        yield Offer(guess, {line.row: {BUILT_HOME_FACT: True} for line, _ in named})
+        yield RosterOffer(guess, {line.row: {BUILT_HOME_FACT: True} for line, _ in named})
 
 
 def _groups(
-    page: Page, lines: list[Line], context: ImportContext, table: list[Line]
-) -> Iterator[Offer]:
+    page: ImportPage, lines: list[ImportLine], context: ImportContext, table: list[ImportLine]
+) -> Iterator[RosterOffer]:
     """Offer the memberships; `table` has the lines of uploaded groups, which list no members."""
     named = [(line, text) for line in lines if (text := as_text(line.values.get("group")))]
     roles = GroupRole.objects.filter(group__township=context.township)
@@ -110,7 +112,7 @@ def _groups(
         created = f"建立{new}个小组，" if new else ""
         remarks = {line.row: _remark_of(page, line, text) for line, text in named}
         parts, note = _leading_parts(rows, remarks, context, {group for _, group in leaders})
-        guess = Guess(
+        guess = TableGuess(
             GuessKind.GROUPS,
             guess_key(GuessKind.GROUPS, sorted(names)),
             f"名册写了{_listed(names)}：{created}把{len(rows)}名代表编入小组吗？"
@@ -127,7 +129,7 @@ def _groups(
         facts: dict[int, dict[str, Any]] = {row: {GROUP_FACT: name} for row, name in rows.items()}
         for row, part in parts.items():
             facts[row][GROUP_PART_FACT] = part
-        yield Offer(guess, facts)
+        yield RosterOffer(guess, facts)
 
 
 def _is_new_membership(text: str, roles: list[GroupRole], context: ImportContext) -> bool:
@@ -138,7 +140,7 @@ def _is_new_membership(text: str, roles: list[GroupRole], context: ImportContext
     return not (is_known or is_older or (roles and "、" in text))
 
 
-def _remark_of(page: Page, line: Line, group: str) -> str:
+def _remark_of(page: ImportPage, line: ImportLine, group: str) -> str:
     """Return the remark with 本组 for the name of the line's own group: 第一小组组长."""
     notes = [as_text(line.values.get("remark"))]
     if "组" in page.headings.get(_POST, ""):  # 组内职务; under 职务, 组长 may be a village's
@@ -178,7 +180,7 @@ def _is_led(name: str, context: ImportContext) -> bool:
     return GroupRole.objects.filter(group=group, part=GroupPart.LEADER, left=False).exists()
 
 
-def _names_in_table(named: list[tuple[Line, str]], table: list[Line]) -> dict[str, str]:
+def _names_in_table(named: list[tuple[ImportLine, str]], table: list[ImportLine]) -> dict[str, str]:
     """Return the table's names of groups by plain name, and by the roster's name for them.
 
     A group that the roster does not name is the one in which it lists that group's leader.
@@ -187,25 +189,27 @@ def _names_in_table(named: list[tuple[Line, str]], table: list[Line]) -> dict[st
     written = {_name_of(line): plain(text) for line, text in named if not is_nothing(text)}
     for line in table:
         name = _group_of(line)
-        if name and line.standing is Standing.CONFIRMED and plain(name) not in written.values():
+        if name and line.standing is LineStanding.CONFIRMED and plain(name) not in written.values():
             for leader in _leaders_of(line):
                 if leader in written:
                     names.setdefault(written[leader], name)
     return names
 
 
-def _group_of(line: Line) -> str:
+def _group_of(line: ImportLine) -> str:
     return as_text(line.values.get("name"))
 
 
-def _leaders_of(line: Line) -> Iterator[str]:
+def _leaders_of(line: ImportLine) -> Iterator[str]:
     for column in ("leader", "vice"):
         value = line.values.get(column) or ()
         for name in value if type(value) is tuple else (value,):
             yield str(getattr(name, "text", name))
 
 
-def _districts(page: Page, lines: list[Line], context: ImportContext) -> Iterator[Offer]:
+def _districts(
+    page: ImportPage, lines: list[ImportLine], context: ImportContext
+) -> Iterator[RosterOffer]:
     rows: dict[str, list[int]] = defaultdict(list)
     for line in lines:
         levels = line.values.get("level") or (context.level,)
@@ -220,7 +224,7 @@ def _districts(page: Page, lines: list[Line], context: ImportContext) -> Iterato
             f"其中{crowded}个的代表多于{MAX_SEATS}名，而一个选区最多选{MAX_SEATS}名："
             f"应选名额先记{MAX_SEATS}名，写入后请到“选区登记”核对、更正"
         )
-    guess = Guess(
+    guess = TableGuess(
         GuessKind.DISTRICTS,
         guess_key(GuessKind.DISTRICTS, sorted(rows)),
         sentence,
@@ -236,10 +240,10 @@ def _districts(page: Page, lines: list[Line], context: ImportContext) -> Iterato
         for name, number in zip(rows, numbers, strict=True)
         for row in rows[name]
     }
-    yield Offer(guess, facts)
+    yield RosterOffer(guess, facts)
 
 
-def _district_of(page: Page, line: Line) -> str:
+def _district_of(page: ImportPage, line: ImportLine) -> str:
     """Return the cell under a heading that ends with 选区, whether or not it gave the village."""
     cells = [
         (heading, text) for heading, _, text in (c.partition("：") for c in line.unmapped_cells)
@@ -248,7 +252,7 @@ def _district_of(page: Page, line: Line) -> str:
     return next((text for name, text in cells if name.endswith(DISTRICT_HEADINGS)), "")
 
 
-def _name_of(line: Line) -> str:
+def _name_of(line: ImportLine) -> str:
     name = line.values.get("person__name")
     return str(getattr(name, "text", name))
 

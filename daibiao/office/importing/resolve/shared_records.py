@@ -13,7 +13,7 @@ from django.db.models import Model
 
 from daibiao.core.registers.registry import register_of
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import LOOKED_UP
 from daibiao.office.importing.merge.line_joining import (
     compare_drafts,
@@ -25,10 +25,10 @@ from daibiao.office.importing.merge.questions import EARLIER_LINE, LATER_LINE, S
 from daibiao.office.importing.merge.similarity import have_other_leads
 from daibiao.office.importing.plan.guesses import guess_key
 from daibiao.office.importing.plan.weighty_fields import weighty_fields
-from daibiao.office.importing.resolve.decisions import Decisions
-from daibiao.office.importing.resolve.line import Examined, Examiner
+from daibiao.office.importing.resolve.decisions import RowDecisions
+from daibiao.office.importing.resolve.line import ExaminedLine, LineExaminer
 from daibiao.office.importing.resolve.verdicts import RowState
-from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.office.parsing.lines import ImportLine, LineProblem, ProblemSeverity
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.events.models import Event
 from daibiao.records.households.models import Household
@@ -41,8 +41,8 @@ MAX_LISTED_FIELDS = 3
 class _Claim(NamedTuple):
     """A line's draft for a record. `chunk` counts the chunks; only the newest can be changed."""
 
-    line: Line
-    draft: Draft
+    line: ImportLine
+    draft: RowDraft
     chunk: int
 
 
@@ -51,14 +51,14 @@ class SharedRecords:
     """Remembers which line gave each record. `count_stored` counts a draft's stored namesakes."""
 
     context: ImportContext
-    decisions: Decisions
-    count_stored: Callable[[Draft], int]
+    decisions: RowDecisions
+    count_stored: Callable[[RowDraft], int]
     _claims: dict[int, list[_Claim]] = field(default_factory=dict)
     _hashes: dict[type[Model], dict[int, int]] = field(default_factory=lambda: defaultdict(dict))
     _chunk: int = 0
     _kept: list[int] = field(default_factory=list)
 
-    def check(self, examined: Examined, examiner: Examiner) -> None:
+    def check(self, examined: ExaminedLine, examiner: LineExaminer) -> None:
         """Join the line to an earlier one, set it apart from that, or hold it for a question."""
         taken: list[int | None] = []
         while (met := self._settle(examined)) is not None:
@@ -80,7 +80,7 @@ class SharedRecords:
                 self._hashes[type(draft.row)][mark] = _hash_values(line)
         del self._kept[MAX_KEPT_RECORDS:]
 
-    def _settle(self, examined: Examined) -> Model | None:
+    def _settle(self, examined: ExaminedLine) -> Model | None:
         """Compare each draft with earlier lines; return a looked-up record that it must not be."""
         drafts = examined.drafts
         if BY_CODE[examined.line.register].slug == "receptions":
@@ -109,7 +109,7 @@ class SharedRecords:
                 draft.is_separate = True
         return None
 
-    def _compare(self, examined: Examined, draft: Draft, claims: list[_Claim]) -> str | None:
+    def _compare(self, examined: ExaminedLine, draft: RowDraft, claims: list[_Claim]) -> str | None:
         """Return the answer about lines that differ ("" while it is open), or None if none do."""
         table = type(draft.row)
         if table in LOOKED_UP or draft.known is not None:  # a later sheet brings them up to date
@@ -147,7 +147,7 @@ class SharedRecords:
             self._note_joined(examined, draft, first)
         return answer
 
-    def _differences(self, first: _Claim, line: Line, draft: Draft) -> list[str]:
+    def _differences(self, first: _Claim, line: ImportLine, draft: RowDraft) -> list[str]:
         """Return the fields in which two drafts cannot be joined."""
         conflicts, additions = compare_drafts(
             self.context, (first.line, first.draft), (line, draft)
@@ -160,7 +160,9 @@ class SharedRecords:
         weighty = weighty_fields(line.register)
         return [name for name in conflicts if name in weighty]
 
-    def _is_surely_separate(self, examined: Examined, draft: Draft, firsts: list[_Claim]) -> bool:
+    def _is_surely_separate(
+        self, examined: ExaminedLine, draft: RowDraft, firsts: list[_Claim]
+    ) -> bool:
         """Whether a standing, another lead or the stored records already tell the lines apart."""
         if _looked_up_record(draft) or not _may_be_separate(examined.line, draft):
             return False
@@ -171,13 +173,13 @@ class SharedRecords:
             for other in others
         )
 
-    def _paper(self, draft: Draft) -> dict[str, object]:
+    def _paper(self, draft: RowDraft) -> dict[str, object]:
         lead = self.context.uid(draft.row._state.fields_cache.get("lead"))
         values = vars(draft.row)
         return {"standing": values.get("standing"), "number": values.get("number"), "lead_id": lead}
 
     def _ask(
-        self, examined: Examined, draft: Draft, where: str, details: str, *, is_open: bool
+        self, examined: ExaminedLine, draft: RowDraft, where: str, details: str, *, is_open: bool
     ) -> str:
         """Add the question to the line, and return its answer or ""."""
         line, register = examined.line, BY_CODE[examined.line.register]
@@ -185,8 +187,8 @@ class SharedRecords:
         identity = [(name, str(line.values.get(name))) for name in names]
         choices = [SEPARATE_RECORDS] if _may_be_separate(line, draft) else []
         choices += [EARLIER_LINE, LATER_LINE] if is_open else [EARLIER_LINE]
-        problem = Problem(
-            Severity.DOUBTFUL,
+        problem = LineProblem(
+            ProblemSeverity.DOUBTFUL,
             "lines_differ",
             f"第{line.row}行与{where}像是同一条，但{details or '有的栏目不同'}。",
             cell=line.cell(""),
@@ -198,23 +200,25 @@ class SharedRecords:
             examined.problems.append((problem, bool(answer)))
         return answer
 
-    def _hold(self, examined: Examined) -> None:
+    def _hold(self, examined: ExaminedLine) -> None:
         for draft in examined.drafts:
             if draft.known is None:
                 self.context.forget(draft.row)
         examined.drafts, examined.state = [], RowState.DOUBTFUL
 
-    def _note_joined(self, examined: Examined, draft: Draft, first: _Claim) -> None:
+    def _note_joined(self, examined: ExaminedLine, draft: RowDraft, first: _Claim) -> None:
         register = BY_CODE[examined.line.register]
         if type(draft.row) is register.model and not register.is_titled_by_section:
             draft.is_repeat = draft.is_repeat or first.draft.known is None
             where = _place_of(first.draft.source, draft.source)
-            notice = Problem(Severity.REPAIRED, "lines_joined", f"与{where}是同一条，已合并")
+            notice = LineProblem(
+                ProblemSeverity.REPAIRED, "lines_joined", f"与{where}是同一条，已合并"
+            )
             notice.cell = examined.line.cell("")
             examined.problems.append((notice, False))
 
 
-def _continues_rota(line: Line, draft: Draft, differing: list[str]) -> bool:
+def _continues_rota(line: ImportLine, draft: RowDraft, differing: list[str]) -> bool:
     """Whether the line only names more deputies for a reception day, and counts nothing itself."""
     if BY_CODE[line.register].slug != "receptions" or not differing:
         return False
@@ -222,11 +226,11 @@ def _continues_rota(line: Line, draft: Draft, differing: list[str]) -> bool:
     return not has_counts and all(name in draft.many for name in differing)
 
 
-def _hash_values(line: Line) -> int:
+def _hash_values(line: ImportLine) -> int:
     return hash(tuple(line.values.items()))
 
 
-def _looked_up_record(draft: Draft) -> Model | None:
+def _looked_up_record(draft: RowDraft) -> Model | None:
     """Return the event or household that a builder found for the draft, or None."""
     if type(draft.row) in LOOKED_UP:
         return draft.target
@@ -234,7 +238,7 @@ def _looked_up_record(draft: Draft) -> Model | None:
     return draft.row._state.fields_cache.get("event") if register and register.event_kind else None
 
 
-def _may_be_separate(line: Line, draft: Draft) -> bool:
+def _may_be_separate(line: ImportLine, draft: RowDraft) -> bool:
     """Whether the table can hold two records of one identity."""
     register, table = BY_CODE[line.register], type(draft.row)
     if register.event_kind and table in (Event, register.model):
@@ -244,9 +248,9 @@ def _may_be_separate(line: Line, draft: Draft) -> bool:
     return table is register.model and not table._meta.total_unique_constraints
 
 
-def _place_of(earlier: Source, own: Source) -> str:
+def _place_of(earlier: LineAddress, own: LineAddress) -> str:
     return f"第{earlier.line}行" if earlier[:2] == own[:2] else str(earlier)
 
 
-def _describe(first: Draft, later: Draft, names: list[str]) -> str:
+def _describe(first: RowDraft, later: RowDraft, names: list[str]) -> str:
     return "，".join(describe_difference(first, later, name) for name in names[:MAX_LISTED_FIELDS])

@@ -10,12 +10,12 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.other_towns import find_other_town
 from daibiao.office.importing.layouts.parsers.totals import TOLERANCE
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
 from daibiao.office.importing.resolve.plan_year import PLAN_SLUG, find_plan_year
 from daibiao.office.importing.resolve.subtotals import find_subtotals
 from daibiao.office.importing.resolve.unread_words import find_unread_words
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.lines import Line, Page, RowKind, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding, RowKind
 from daibiao.office.parsing.origins import FROM_ANSWER
 from daibiao.office.parsing.values import as_text
 from daibiao.records.catalogue import BY_CODE
@@ -31,7 +31,7 @@ _STATED_DEPUTIES = re.compile(r"共计?\s*(\d{1,4})\s*[名人]")
 _SUMS = {"funds": ("income", "expense"), "subsidies": ("amount",)}
 
 
-def check_page(page: Page, year: int) -> Iterator[Guess]:
+def check_page(page: ImportPage, year: int) -> Iterator[TableGuess]:
     """Yield the guesses that a page raises in an import of `year`; its figures may settle them."""
     slug = BY_CODE[page.register or ""].slug
     yield from find_unread_words(page)
@@ -53,7 +53,7 @@ def check_page(page: Page, year: int) -> Iterator[Guess]:
     problems = [p for line in lines for p in line.problems]
     if differing := [p for p in problems if p.code == TOTAL_DIFFERS and p.field not in explained]:
         messages = [p.message.removesuffix("，请核对。") for p in differing[:MAX_LISTED_ROWS]]
-        yield Guess(
+        yield TableGuess(
             GuessKind.TOTAL,
             guess_key(GuessKind.TOTAL, page.register, messages),
             "；".join(messages),
@@ -63,10 +63,10 @@ def check_page(page: Page, year: int) -> Iterator[Guess]:
         )
 
 
-def ask_about_other_town(page: Page, title: str, town: str) -> Iterator[Guess]:
+def ask_about_other_town(page: ImportPage, title: str, town: str) -> Iterator[TableGuess]:
     """Yield a guess that holds all the page's lines if its title names another township."""
     if other := find_other_town(title, town):
-        yield Guess(
+        yield TableGuess(
             GuessKind.OTHER_TOWN,
             guess_key(GuessKind.OTHER_TOWN, page.register, title),
             f"表名写的是“{other}”，不是{town}。这张表要登记吗？",
@@ -76,21 +76,21 @@ def ask_about_other_town(page: Page, title: str, town: str) -> Iterator[Guess]:
         )
 
 
-def _stated_headcount(page: Page) -> Iterator[Guess]:
+def _stated_headcount(page: ImportPage) -> Iterator[TableGuess]:
     """Yield a notice if 共11名 above a roster is not the number of deputies that were read."""
     above = [cell for row in page.top[: page.header or 0] for cell in row]
     stated = _STATED_DEPUTIES.findall(" ".join(above))
     if len(stated) != 1:
         return
     lines = [line for line in page.lines if line.kind is RowKind.DATA]
-    sitting = sum(line.standing is Standing.CONFIRMED for line in lines)
+    sitting = sum(line.standing is LineStanding.CONFIRMED for line in lines)
     if int(stated[0]) not in (len(lines), sitting):
         sentence = f"表上方写的是共{stated[0]}名，读到{len(lines)}名"
         key = guess_key(GuessKind.TOTAL, sentence)
-        yield Guess(GuessKind.TOTAL, key, sentence, (BY_LINES,), "A1", holds=False)
+        yield TableGuess(GuessKind.TOTAL, key, sentence, (BY_LINES,), "A1", holds=False)
 
 
-def numbered(line: Line, nth: int) -> Line:
+def numbered(line: ImportLine, nth: int) -> ImportLine:
     """Return a copy of the `nth` of some equal lines that is stored as a record of its own."""
     name = _text_field(line.register)
     unit = "笔" if BY_CODE[line.register].slug in _SUMS else "条"
@@ -110,17 +110,17 @@ def _text_field(code: str) -> str:
     return register.title if register.title in texts else next(iter(texts), "")
 
 
-def _equal_lines(lines: Sequence[Line]) -> list[list[Line]]:
+def _equal_lines(lines: Sequence[ImportLine]) -> list[list[ImportLine]]:
     """Return the groups of rows that would be stored as one record."""
-    groups: dict[str, dict[int, Line]] = defaultdict(dict)
+    groups: dict[str, dict[int, ImportLine]] = defaultdict(dict)
     for line in lines:
-        is_record = line.kind is RowKind.DATA and line.standing is Standing.CONFIRMED
+        is_record = line.kind is RowKind.DATA and line.standing is LineStanding.CONFIRMED
         if is_record and _text_field(line.register):
             groups[_content(line)].setdefault(line.row, line)
     return [list(group.values()) for group in groups.values() if len(group) > 1]
 
 
-def _content(line: Line) -> str:
+def _content(line: ImportLine) -> str:
     register = BY_CODE[line.register]
     if register.slug not in _SUMS:
         return repr((sorted(line.values.items()), line.unmapped_cells))
@@ -129,11 +129,11 @@ def _content(line: Line) -> str:
     return repr(([line.values.get(name) for name in register.import_hints.identity], payee))
 
 
-def _equal_records(groups: list[list[Line]]) -> Guess:
+def _equal_records(groups: list[list[ImportLine]]) -> TableGuess:
     repeats = sorted((line.row, group[0].row) for group in groups for line in group[1:])
     pairs = "，".join(f"第{row}行与第{first}行" for row, first in repeats[:MAX_LISTED_ROWS])
     more = f"等{len(repeats)}行" if repeats[MAX_LISTED_ROWS:] else ""
-    return Guess(
+    return TableGuess(
         GuessKind.EQUAL_LINES,
         guess_key(GuessKind.EQUAL_LINES, sorted(_content(group[0]) for group in groups)),
         f"{pairs}{more}完全相同",
@@ -145,12 +145,16 @@ def _equal_records(groups: list[list[Line]]) -> Guess:
 
 
 def _equal_payments(
-    page: Page, lines: list[Line], group: list[Line], groups: list[list[Line]], explained: set[str]
-) -> Guess:
+    page: ImportPage,
+    lines: list[ImportLine],
+    group: list[ImportLine],
+    groups: list[list[ImportLine]],
+    explained: set[str],
+) -> TableGuess:
     """Ask about equal payments unless balance or total decide; note totals that this explains."""
     first, *repeats = group
     listed = "、".join(str(line.row) for line in repeats)
-    guess = Guess(
+    guess = TableGuess(
         GuessKind.EQUAL_LINES,
         guess_key(GuessKind.EQUAL_LINES, _content(first), len(group)),
         f"第{listed}行与第{first.row}行的日期和事由相同",
@@ -165,7 +169,7 @@ def _equal_payments(
         guess.evidence = "余额每一行都有变动" if is_moved else "余额没有变动"
     for name in _SUMS[BY_CODE[first.register].slug]:
         if name in page.totals and first.values.get(name):
-            every = _sum([line for line in lines if line.standing is Standing.CONFIRMED], name)
+            every = _sum([line for line in lines if line.standing is LineStanding.CONFIRMED], name)
             once = every - _sum([line for one in groups for line in one[1:]], name)
             if abs(once - page.totals[name]) < TOLERANCE and guess.answer != COUNT_EACH:
                 guess.answer, guess.evidence = COUNT_ONCE, "合计只算了一次"
@@ -176,6 +180,6 @@ def _equal_payments(
     return guess
 
 
-def _sum(lines: Sequence[Line], name: str) -> float:
+def _sum(lines: Sequence[ImportLine], name: str) -> float:
     values: list[Any] = [line.values.get(name) or 0 for line in lines]
     return float(sum(map(float, values)))

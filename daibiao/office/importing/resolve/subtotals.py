@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from daibiao.core.registers.columns import Kind
 from daibiao.office.importing.layouts.parsers.column import is_added_up
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
-from daibiao.office.parsing.lines import Line, RowKind
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess, guess_key
+from daibiao.office.parsing.lines import ImportLine, RowKind
 from daibiao.office.parsing.schemas import register_schema
 
 IS_SUBTOTAL = "是小计，不登记"
@@ -13,13 +13,13 @@ IS_RECORD = "是一条记录，照常登记"
 MAX_LISTED_ROWS = 6
 
 
-def find_subtotals(code: str, lines: Sequence[Line]) -> Iterator[Guess]:
+def find_subtotals(code: str, lines: Sequence[ImportLine]) -> Iterator[TableGuess]:
     """Yield one guess for the undated lines whose numbers are the sums of their neighbours."""
     kind = register_schema(code)
     summed = [field for field in kind.fields if is_added_up(code, field)]
     records = [line for line in lines if line.kind is RowKind.DATA]
     undated = [at for at, line in enumerate(records) if kind.day not in line.values]
-    found: list[tuple[Line, Sequence[Line]]] = []
+    found: list[tuple[ImportLine, Sequence[ImportLine]]] = []
     bounds = [-1, *undated, len(records)]
     for before, at, after in zip(bounds, undated, bounds[2:], strict=False):
         names = [field.name for field in summed if records[at].values.get(field.name)]
@@ -34,7 +34,7 @@ def find_subtotals(code: str, lines: Sequence[Line]) -> Iterator[Guess]:
     filled = [field for field in summed if line.values.get(field.name)]
     # A single small count may equal a sum by chance.
     is_telling = len(filled) > 1 or filled[0].kind is Kind.MONEY
-    yield Guess(
+    yield TableGuess(
         GuessKind.SUBTOTAL,
         guess_key(GuessKind.SUBTOTAL, code, [sorted(one.values.items()) for one, _ in found]),
         f"第{listed}行没有日期，数字像是相邻几行的小计。是一条记录吗？",
@@ -46,7 +46,7 @@ def find_subtotals(code: str, lines: Sequence[Line]) -> Iterator[Guess]:
     )
 
 
-def _adds_up(line: Line, run: Sequence[Line], names: Sequence[str]) -> bool:
+def _adds_up(line: ImportLine, run: Sequence[ImportLine], names: Sequence[str]) -> bool:
     return bool(names) and all(
         sum(other.values.get(name, 0) for other in run) == line.values[name] for name in names
     )

@@ -5,12 +5,12 @@ from collections.abc import Iterable, Sequence
 
 from daibiao.core.registers.incomplete_rows import find_missing_headings
 from daibiao.core.registers.standing import Standing
-from daibiao.office.importing.drafts.draft import Draft
-from daibiao.office.importing.resolve.verdicts import SheetVerdict, Uncounted
+from daibiao.office.importing.drafts.draft import RowDraft
+from daibiao.office.importing.resolve.verdicts import SheetVerdict, UncountedRows
 from daibiao.records.catalogue import BY_SLUG
 
 
-def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[Draft]) -> None:
+def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[RowDraft]) -> None:
     """Note on `verdict` if a line is written but not counted, for its standing or a blank."""
     standings = (vars(draft.row).get("standing") for draft in drafts)
     if standing := next((one for one in standings if one and one != Standing.CONFIRMED), None):
@@ -19,7 +19,7 @@ def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[
         verdict.lacking[why] += 1
 
 
-def _describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
+def _describe_lacking(slug: str, drafts: Iterable[RowDraft]) -> str:
     """Return the missing headings that keep a line out of every figure, or ""."""
     register = BY_SLUG[slug]
     headings: tuple[str, ...] = ()
@@ -31,7 +31,7 @@ def _describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
     return "、".join(f"“{heading}”" for heading in headings)
 
 
-def summarize_uncounted(reasons: Counter[str]) -> Uncounted | None:
+def summarize_uncounted(reasons: Counter[str]) -> UncountedRows | None:
     """One sentence for a whole sheet."""
     if not reasons:
         return None
@@ -40,4 +40,4 @@ def summarize_uncounted(reasons: Counter[str]) -> Uncounted | None:
     else:
         parts = (f"{rows}行没有{headings}" for headings, rows in reasons.most_common())
         why = f"{'，'.join(parts)}，补上后即计入"
-    return Uncounted(reasons.total(), why)
+    return UncountedRows(reasons.total(), why)

@@ -4,14 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from daibiao.office.importing.layouts.parsers.unmapped_columns import says_failure
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, guess_key
-from daibiao.office.parsing.lines import Page, Standing, UnreadColumn
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess, guess_key
+from daibiao.office.parsing.lines import ImportPage, LineStanding, UnreadColumn
 from daibiao.records.catalogue import BY_CODE
 
 TAKE_ALL = "各行都登记"
 
 
-def find_unread_words(page: Page) -> Iterator[Guess]:
+def find_unread_words(page: ImportPage) -> Iterator[TableGuess]:
     """Yield a guess for each such column; only those rows wait for its answer."""
     if BY_CODE[page.register or ""].state:
         return  # where a matter has a state of its own, a failure is no reason to leave it out
@@ -22,27 +22,27 @@ def find_unread_words(page: Page) -> Iterator[Guess]:
             yield _guess(page, column, rows, failures)
 
 
-def _counted_rows(page: Page, column: UnreadColumn) -> dict[str, list[int]]:
+def _counted_rows(page: ImportPage, column: UnreadColumn) -> dict[str, list[int]]:
     """Return the rows of each word, without those that do not count anyway."""
     words = {f"{column.label}：{word}": word for word, _ in column.words}
     rows: dict[str, list[int]] = defaultdict(list)
     for line in page.lines:
-        if line.standing is Standing.CONFIRMED:
+        if line.standing is LineStanding.CONFIRMED:
             for cell in words.keys() & line.unmapped_cells:
                 rows[words[cell]].append(line.row)
     return dict(rows)
 
 
 def _guess(
-    page: Page, column: UnreadColumn, rows: dict[str, list[int]], failures: list[str]
-) -> Guess:
+    page: ImportPage, column: UnreadColumn, rows: dict[str, list[int]], failures: list[str]
+) -> TableGuess:
     counts = "、".join(f"{word}（{count}行）" for word, count in column.words)
     groups = [failures, *([word] for word in failures)]
     leaves_out = {
         f"不登记“{'”“'.join(words)}”的行": [row for word in words for row in rows[word]]
         for words in groups
     }
-    return Guess(
+    return TableGuess(
         GuessKind.UNREAD_WORDS,
         # A new word of failure is a new question.
         guess_key(GuessKind.UNREAD_WORDS, page.register, column.heading, sorted(failures)),

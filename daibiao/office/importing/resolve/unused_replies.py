@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from daibiao.office.importing.resolve.decisions import Place, all_rows_place
 from daibiao.office.importing.resolve.verdicts import SheetVerdict
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 
 
 def describe_unused_replies(
@@ -17,7 +17,7 @@ def describe_unused_replies(
     settled = {(asked.row, asked.problem.cell) for asked in sheet.problems if asked.answered}
     first_rows: dict[str, int] = {}
     for asked in sheet.problems:
-        if asked.answered or asked.problem.kind is Severity.REPAIRED:
+        if asked.answered or asked.problem.kind is ProblemSeverity.REPAIRED:
             continue
         spot = asked.row, asked.problem.cell
         own = None if spot in settled else answers.get((file, sheet.sheet, *spot))

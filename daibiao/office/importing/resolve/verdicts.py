@@ -9,18 +9,18 @@ from typing import Any
 
 from daibiao.lib.sheets.model import GridLines
 from daibiao.office.importing.execute.summary import USE_LABELS, TableSummary
-from daibiao.office.importing.merge.missing import Missing
-from daibiao.office.importing.plan.guesses import Guess
+from daibiao.office.importing.merge.missing import MissingRecord
+from daibiao.office.importing.plan.guesses import TableGuess
 from daibiao.office.importing.plan.model import EXTRA, UNWANTED, SheetPlan
-from daibiao.office.importing.resolve.effect import Effect
+from daibiao.office.importing.resolve.effect import ChangeEffect
 from daibiao.office.importing.resolve.question_keys import question_of
 from daibiao.office.parsing.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
 from daibiao.office.parsing.formatting import format_suggestion
 from daibiao.office.parsing.lines import (
     FILLED_DOWN,
     PROPOSED,
-    Problem,
-    Severity,
+    LineProblem,
+    ProblemSeverity,
     SheetOverview,
     columns_not_stored,
 )
@@ -63,7 +63,7 @@ class RowProblem:
 
     row: int
     column: str
-    problem: Problem
+    problem: LineProblem
     answered: bool = False
     register: str = ""
 
@@ -98,7 +98,7 @@ class RowProblem:
 
 
 @dataclass(frozen=True, slots=True)
-class Uncounted:
+class UncountedRows:
     """Rows that are written but counted in no figure, and how to fix that."""
 
     rows: int
@@ -128,13 +128,13 @@ class SheetVerdict:
     page: SheetOverview = field(default_factory=SheetOverview)
     remark_cells: Counter[str] = field(default_factory=Counter)  # by heading
     lacking: Counter[str] = field(default_factory=Counter)
-    uncounted: Uncounted | None = None
+    uncounted: UncountedRows | None = None
     left_out: bool = False
     cuts: GridLines | None = None
     table: int = 0  # its place in the sheet's plan
     doubt: str = ""  # why a user must confirm the table
-    missing: list[Missing] = field(default_factory=list)
-    guesses: list[Guess] = field(default_factory=list)
+    missing: list[MissingRecord] = field(default_factory=list)
+    guesses: list[TableGuess] = field(default_factory=list)
     recalled: Counter[str] = field(default_factory=Counter)  # rows, by the meaning of a word
     unused_replies: list[str] = field(default_factory=list)  # a sentence for each
     incomplete: set[int] = field(default_factory=set)
@@ -143,7 +143,7 @@ class SheetVerdict:
     below_village: int = 0  # rows whose address has a 组, which no field holds
     set_aside: dict[int, str] = field(default_factory=dict)  # by row: 取消, 计划 or the like
     published: int = 0  # rows that get a day from which everybody can read them
-    effect: Effect = field(default_factory=Effect)
+    effect: ChangeEffect = field(default_factory=ChangeEffect)
     added_to_stored: defaultdict[str, set[int]] = field(default_factory=lambda: defaultdict(set))
 
     @property
@@ -160,7 +160,9 @@ class SheetVerdict:
     def notices(self) -> list[str]:
         """The first few different things that were left empty, or taken for something near."""
         alike = [asked for asked in self.problems if asked.problem.code in _ASSUMED]
-        repaired = (asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED)
+        repaired = (
+            asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
+        )
         strangers = [asked for asked in repaired if asked.problem.code == "not_on_the_roster"]
         listed = (*self.emptied, *self.filled_down, *alike, *strangers)
         messages = dict.fromkeys(asked.problem.message for asked in listed)
@@ -245,7 +247,9 @@ class SheetVerdict:
     @property
     def emptied(self) -> list[RowProblem]:
         """Cells that could not be read and were left empty, though their rows are written."""
-        repaired = [asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED]
+        repaired = [
+            asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
+        ]
         lost = EMPTIED_FLAWS - {"says_nothing"} | {"not_a_number"}
         return [asked for asked in repaired if asked.problem.code in lost]
 
@@ -339,7 +343,7 @@ class FileVerdict:
 
 
 @dataclass(slots=True)
-class Verdict:
+class ImportVerdict:
     """The result of a whole import.
 
     `along` holds the earlier workbooks read again for their waiting lines; `years` counts the rows'

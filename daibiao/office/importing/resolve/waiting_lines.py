@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Source
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.drafts.draft import LineAddress
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.office.importing.resolve.verdicts import RowState
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 
 # somebody or something is named that is not known
@@ -32,7 +32,7 @@ class WaitingLine:
     `workbook_id` is the index of its stored workbook, or None for a new upload.
     """
 
-    source: Source
+    source: LineAddress
     register: str
     written: bool
     workbook_id: int | None = None
@@ -47,7 +47,7 @@ class WaitingTracker:
     _dependent: list[tuple[str, WaitingLine]] = field(default_factory=list)
 
     def note(
-        self, register: str, examined: Examined, state: RowState, workbook_id: int | None = None
+        self, register: str, examined: ExaminedLine, state: RowState, workbook_id: int | None = None
     ) -> None:
         if state is RowState.IGNORED:
             return
@@ -89,8 +89,8 @@ class WaitingTracker:
         return waiting
 
 
-def _may_resolve_later(problem: Problem) -> bool:
-    if problem.kind is Severity.REPAIRED:
+def _may_resolve_later(problem: LineProblem) -> bool:
+    if problem.kind is ProblemSeverity.REPAIRED:
         return False
     return problem.code in UNKNOWN_NAME_CODES or (
         problem.code in UNCLEAR_VALUE_CODES

@@ -10,7 +10,7 @@ from daibiao.core.places.models import County, Township
 from daibiao.core.registers.author import Author
 from daibiao.office.importing.models import CountyWord, ImportBatch
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.lines import Problem
+from daibiao.office.parsing.lines import LineProblem
 from daibiao.office.parsing.schemas import register_schema
 
 MARK = "word"
@@ -41,7 +41,7 @@ class WordMeaning(NamedTuple):
         }
 
 
-def mark_of_word(register: str, problem: Problem) -> str:
+def mark_of_word(register: str, problem: LineProblem) -> str:
     """Return the key under which a word's meaning is stored, or "" for other questions."""
     if not problem.written:
         return ""

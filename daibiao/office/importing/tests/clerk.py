@@ -21,7 +21,7 @@ from daibiao.office.importing.plan.files import dump_plans, load_plans
 from daibiao.office.importing.plan.model import SheetPlan
 from daibiao.office.importing.plan.reuse import PlanLibrary
 from daibiao.office.importing.resolve.decisions import all_rows_place
-from daibiao.office.importing.resolve.verdicts import RowProblem, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowProblem
 from daibiao.office.importing.review.editor.changes import PlanEditor
 from daibiao.office.importing.write.import_run import build_workbook_context, with_file_name
 from daibiao.office.importing.write.retained_workbooks import digest_of
@@ -41,7 +41,7 @@ class Clerk:
         path.write_text("\n".join(rows), encoding="utf-8")
         return path
 
-    def load(self, file: Path, *changes: Change, answer: str = "", **more: Any) -> Verdict:
+    def load(self, file: Path, *changes: Change, answer: str = "", **more: Any) -> ImportVerdict:
         """Import a file after those changes to its plan, giving every question that answer."""
         plans = {} if is_archive(file) else edited_plans(self.town, 2025, file, None, *changes)
         import_request = replace(desk.import_request(self.town, file), **{"plans": plans, **more})
@@ -89,10 +89,10 @@ def edited_plans(
     return plans
 
 
-def counts(verdict: Verdict) -> dict[str, int]:
+def counts(verdict: ImportVerdict) -> dict[str, int]:
     return {state: count for state, count in verdict.counts.items() if count and state != "ignored"}
 
 
-def questions(verdict: Verdict) -> list[RowProblem]:
+def questions(verdict: ImportVerdict) -> list[RowProblem]:
     every = (asked for file in verdict.files for sheet in file.sheets for asked in sheet.problems)
     return [asked for asked in every if asked.problem.kind == "doubtful" and not asked.answered]

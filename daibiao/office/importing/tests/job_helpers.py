@@ -11,7 +11,7 @@ from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.office.importing.jobs import lifecycle
-from daibiao.office.importing.jobs.lifecycle import Upload
+from daibiao.office.importing.jobs.lifecycle import ImportUpload
 from daibiao.office.importing.models import ImportJob
 from tests.support import desk
 
@@ -37,8 +37,8 @@ def clerk(town: Township) -> Author:
     return author_of(user)
 
 
-def as_upload(path: Path) -> Upload:
-    return Upload(path.name, path.stat().st_size, lambda: [path.read_bytes()])
+def as_upload(path: Path) -> ImportUpload:
+    return ImportUpload(path.name, path.stat().st_size, lambda: [path.read_bytes()])
 
 
 def start_job(town: Township, by: Author, *files: Path, ticket: str = "t1") -> ImportJob:

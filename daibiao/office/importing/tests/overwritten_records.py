@@ -13,7 +13,7 @@ from daibiao.office.importing.tests.correction_samples import (
     import_sheet,
 )
 from daibiao.office.importing.write import import_run
-from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.importing.write.rows.writer import BatchWriter
 from daibiao.records.matters.models import Opinion
 
 OTHER = "2025.12.8,马兰,东坡村,垃圾乱倒"
@@ -29,7 +29,7 @@ def overwrite(row: Model, folder: Path, sheet: str, line: str) -> None:
 
     with (
         patch.object(import_run, "settle_pairings", by_position),
-        patch.object(Writer, "_note_deliberate"),
+        patch.object(BatchWriter, "_note_deliberate"),
     ):
         assert import_sheet(folder, sheet, line) == {"changed": 1}
     row.refresh_from_db()

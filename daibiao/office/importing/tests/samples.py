@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.office.parsing.lines import Line, Page, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, ImportPage, WorkbookContext
 from tests.support.single_sheets import sheet_pages
 
 CONTEXT = WorkbookContext(
@@ -100,12 +100,12 @@ NAMES: dict[str, dict[str, str]] = {
 }
 
 
-def page(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> Page:
+def page(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> ImportPage:
     """The first page of a sheet of these rows."""
     return next(iter(sheet_pages(Sheet(tab, [list(row) for row in rows], **marks), CONTEXT)))
 
 
-def lines(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> list[Line]:
+def lines(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> list[ImportLine]:
     """All lines of a sheet of these rows."""
     return [
         line

@@ -6,14 +6,14 @@ import pytest
 
 from daibiao.office.importing.tests.clerk import Clerk, counts
 from daibiao.office.importing.tests.samples import lines
-from daibiao.office.parsing.lines import FILLED_DOWN, Line
+from daibiao.office.parsing.lines import FILLED_DOWN, ImportLine
 
 GROUPS = "代表小组 小组名称,组长,活动场所 第一小组,张德明,镇代表之家"
 PROJECTS = "民生实事项目 项目名称,实施地点,计划投资(万元),责任单位"
 OPINIONS = "群众意见登记簿 日期,反映人,所在村,反映内容"
 
 
-def read(text: str) -> list[Line]:
+def read(text: str) -> list[ImportLine]:
     """Return the lines of a sheet, given as its name and its rows with spaces between them."""
     name, *rows = text.split()
     return lines([row.split(",") for row in rows], name)

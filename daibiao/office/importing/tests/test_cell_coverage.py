@@ -11,7 +11,7 @@ from daibiao.office.importing.layouts.parsers.unmapped_columns import is_auxilia
 from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.samples import TOWNS, lines, page, town
 from daibiao.office.parsing.cells import as_text
-from daibiao.office.parsing.lines import Line, Page, UnreadColumn
+from daibiao.office.parsing.lines import ImportLine, ImportPage, UnreadColumn
 from tests.support.shared_samples import shared
 
 ROWS = [
@@ -42,7 +42,7 @@ def test_every_filled_cell_is_accounted_for(name: str) -> None:
     assert lost == []
 
 
-def _lost(read_page: Page, rows: list[list[Any]]) -> Iterator[tuple[int, str, Any]]:
+def _lost(read_page: ImportPage, rows: list[list[Any]]) -> Iterator[tuple[int, str, Any]]:
     table: Any = read_page.source
     headings = {heading.column: heading for heading in table.header.headings}
     for line in read_page.lines:
@@ -61,12 +61,12 @@ def _is_mark(text: str) -> bool:
     return is_nothing(text) or is_ditto(text)
 
 
-def _ends(line: Line, name: str) -> bool:
+def _ends(line: ImportLine, name: str) -> bool:
     """In its field, or in a question."""
     return name in line.values or any(problem.field == name for problem in line.problems)
 
 
-def _stays(line: Line, value: Any) -> bool:
+def _stays(line: ImportLine, value: Any) -> bool:
     return any(text.endswith(f"：{as_text(value)}") for text in line.unmapped_cells)
 
 

@@ -9,8 +9,8 @@ from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.informal_sheets import read_sheet
 from daibiao.office.importing.tests.samples import CONTEXT
 from daibiao.office.importing.tests.small_tables import field_values
-from daibiao.office.parsing.codes import Codes
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.codes import CodeTables
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from daibiao.office.parsing.values import as_text
 
 CODES: list[list[Any]] = [
@@ -22,10 +22,12 @@ CODES: list[list[Any]] = [
 ]
 
 
-def together(**sheets: list[list[Any]]) -> list[tuple[Page, list[Line]]]:
+def together(**sheets: list[list[Any]]) -> list[tuple[ImportPage, list[ImportLine]]]:
     """The pages of a workbook with these sheets, which knows no codes before."""
     workbook = Workbook([Sheet(name, rows) for name, rows in sheets.items()], "xlsx")
-    return [(page, list(page.lines)) for page in pages(workbook, replace(CONTEXT, codes=Codes()))]
+    return [
+        (page, list(page.lines)) for page in pages(workbook, replace(CONTEXT, codes=CodeTables()))
+    ]
 
 
 def test_a_sheet_of_codes_explains_those_of_the_other_sheets() -> None:

@@ -14,8 +14,8 @@ from daibiao.core.places.queries import period_of
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.lib.sheets import read
-from daibiao.office.importing.resolve.verdicts import Verdict
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
+from daibiao.office.parsing.lines import ProblemSeverity
 from tests.support.shared_samples import SAMPLES
 from tools.evaluate.workbooks import imported, town
 
@@ -69,7 +69,7 @@ def change_columns(rows: Rows, header: int, how: str, chance: random.Random) -> 
     return top + table, heading
 
 
-def read_figures(here: Township, rows: Rows, path: Path) -> tuple[dict[str, Any], Verdict]:
+def read_figures(here: Township, rows: Rows, path: Path) -> tuple[dict[str, Any], ImportVerdict]:
     """Import the rows, count the figures of their registers that are not 0, and roll back."""
     with path.open("w", encoding="utf-8", newline="") as file:
         csv.writer(file).writerows(rows)
@@ -83,11 +83,11 @@ def read_figures(here: Township, rows: Rows, path: Path) -> tuple[dict[str, Any]
     return {code: one.value for code, one in counted.items() if one.value}, verdict
 
 
-def doubts_of(verdict: Verdict) -> set[tuple[object, ...]]:
+def doubts_of(verdict: ImportVerdict) -> set[tuple[object, ...]]:
     """Return what is asked or guessed, without the cells' addresses, which a change moves."""
     doubts: set[tuple[object, ...]] = set()
     for sheet in verdict.files[0].sheets:
-        asked = (one for one in sheet.problems if one.problem.kind is not Severity.REPAIRED)
+        asked = (one for one in sheet.problems if one.problem.kind is not ProblemSeverity.REPAIRED)
         doubts |= {(one.row, one.problem.code, one.problem.field) for one in asked}
         doubts |= {(guess.kind, guess.subject) for guess in sheet.guesses}
         if sheet.is_unknown:
@@ -95,7 +95,7 @@ def doubts_of(verdict: Verdict) -> set[tuple[object, ...]]:
     return doubts
 
 
-def is_named_as_unread(verdict: Verdict, heading: str) -> bool:
+def is_named_as_unread(verdict: ImportVerdict, heading: str) -> bool:
     return any(heading in dict(sheet.unread + sheet.in_remark) for sheet in verdict.files[0].sheets)
 
 

@@ -6,7 +6,7 @@ from daibiao.office.importing.detect.scoring.matching import match_as, measure_c
 from daibiao.office.importing.layouts.tables.column_fit import sample_column
 from daibiao.office.importing.tests.informal_sheets import read_sheet
 from daibiao.office.importing.tests.small_tables import field_values
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import schemas_by_code
 
 
@@ -42,7 +42,7 @@ def test_foreign_vocabulary_counts_against_a_register(
     words: tuple[str, str], strange: float
 ) -> None:
     rows = [[word] for word in words * 4]
-    match = match_as(schemas_by_code()["G17"], [Heading(0, "类型")], rows)
+    match = match_as(schemas_by_code()["G17"], [ColumnHeading(0, "类型")], rows)
     assert measure_contradiction(match, {0: sample_column(rows, 0)}) == strange
 
 

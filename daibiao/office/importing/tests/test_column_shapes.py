@@ -8,7 +8,7 @@ import pytest
 from daibiao.office.importing.detect.totals import is_summary_table
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.importing.tests.samples import CONTEXT, lines, page
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 
 
 def read(*rows: list[Any], tab: str = "Sheet1") -> list[dict[str, Any]]:
@@ -69,7 +69,10 @@ def test_plan_without_date_or_attendees_is_read_as_not_held() -> None:
     rows = [[f"{month}月6日", "种菜技术", "村部", 10 + month, 20] for month in (2, 3, 4, 5)]
     head = ["日期", "培训题目", "地点", "代表人数", "群众人数"]
     trainings = lines([head, *rows, ["", "普法", "村部", "", ""]])
-    assert [line.standing for line in trainings][-2:] == [Standing.CONFIRMED, Standing.PLANNED]
+    assert [line.standing for line in trainings][-2:] == [
+        LineStanding.CONFIRMED,
+        LineStanding.PLANNED,
+    ]
 
 
 def test_monthly_counts_are_read_as_visits_not_attendance() -> None:

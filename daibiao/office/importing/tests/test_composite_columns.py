@@ -6,11 +6,11 @@ from typing import Any
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from tests.support.single_sheets import sheet_pages
 
 
-def column_of(lines: list[Line], name: str) -> list[Any]:
+def column_of(lines: list[ImportLine], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 

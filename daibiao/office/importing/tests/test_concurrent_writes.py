@@ -15,7 +15,7 @@ from daibiao.core.registers.actions import save
 from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.write import import_run, interrupted_batches
-from daibiao.office.importing.write.job_files import Interrupted, Stopped
+from daibiao.office.importing.write.job_files import JobInterrupted, JobStopped
 from daibiao.ops.checks.imports import check_interrupted_imports
 from daibiao.records.matters.models import Opinion
 from tests.support import desk
@@ -86,7 +86,7 @@ def many(tmp_path: Path) -> Path:
     return desk.opinions(tmp_path / "意见.xlsx", *rows)
 
 
-@pytest.mark.parametrize("end", [Interrupted, Stopped])
+@pytest.mark.parametrize("end", [JobInterrupted, JobStopped])
 def test_interrupted_import_is_never_partly_visible(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, end: type[Exception]
 ) -> None:

@@ -8,15 +8,15 @@ import pytest
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.tests.samples import CONTEXT
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 from tests.support.single_sheets import sheet_pages
 
 
-def pages(name: str, *rows: list[Any]) -> list[Page]:
+def pages(name: str, *rows: list[Any]) -> list[ImportPage]:
     return [page for page in sheet_pages(Sheet(name, list(rows)), CONTEXT) if page.register]
 
 
-def values_of(page: Page, *names: str) -> list[tuple[Any, ...]]:
+def values_of(page: ImportPage, *names: str) -> list[tuple[Any, ...]]:
     return [tuple(line.values.get(name) for name in names) for line in page.lines]
 
 

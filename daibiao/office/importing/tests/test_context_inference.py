@@ -8,9 +8,9 @@ from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.importing.tests.samples import CONTEXT, page
 from daibiao.office.importing.tests.small_tables import field_values, read_table
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.office.parsing.lines import Standing
-from daibiao.office.parsing.lookups.homes import Homes
-from daibiao.office.parsing.lookups.villages import Villages
+from daibiao.office.parsing.lines import LineStanding
+from daibiao.office.parsing.lookups.homes import HomeLookup
+from daibiao.office.parsing.lookups.villages import VillageLookup
 from tests.support.single_sheets import sheet_pages
 
 
@@ -35,7 +35,7 @@ def test_an_entry_and_its_reversal_are_both_void() -> None:
         ["3月9日", "记3", "冲红记1号", -1499],
         name="活动经费",
     )
-    assert [line.standing is Standing.VOID for line in lines] == [True, False, True]
+    assert [line.standing is LineStanding.VOID for line in lines] == [True, False, True]
 
 
 def test_a_table_explains_its_own_signs() -> None:
@@ -106,18 +106,18 @@ def test_negated_word_is_read_as_no() -> None:
 
 
 def test_village_and_community_of_one_name_are_distinct() -> None:
-    villages = Villages([Village(name="沙坪村"), Village(name="沙坪社区")])
+    villages = VillageLookup([Village(name="沙坪村"), Village(name="沙坪社区")])
     assert [str(villages.find(name).village) for name in ("沙坪村委会", "沙坪社区")] == [
         "沙坪村",
         "沙坪社区",
     ]
     assert len(villages.find("沙坪").several) == 2
-    homes = Homes([Home(name="沙坪村联络站", level=HomeLevel.VILLAGE)])
+    homes = HomeLookup([Home(name="沙坪村联络站", level=HomeLevel.VILLAGE)])
     assert homes.named("沙坪社区联络站") is None
 
 
 def test_homes_known_by_name_alone_are_never_taken_for_one_another() -> None:
-    assert Homes([Home(name="蟹塘村代表之家")]).find("莲塘村代表之家") is None
+    assert HomeLookup([Home(name="蟹塘村代表之家")]).find("莲塘村代表之家") is None
 
 
 def test_a_withdrawn_event_without_attendees_was_not_held() -> None:
@@ -129,8 +129,8 @@ def test_a_withdrawn_event_without_attendees_was_not_held() -> None:
         ["3月10日", "松坪村联络站", 0, 0, "未启动"],
         name="接待记录",
     )
-    assert [line.standing for line in lines][-2:] != [Standing.CONFIRMED] * 2
-    assert lines[-1].standing is Standing.CANCELLED
+    assert [line.standing for line in lines][-2:] != [LineStanding.CONFIRMED] * 2
+    assert lines[-1].standing is LineStanding.CANCELLED
 
 
 def test_the_chinese_half_of_two_languages_is_read() -> None:

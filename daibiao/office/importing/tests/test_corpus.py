@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.office.importing.tests.samples import TOWNS
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 from tests.support.sample_pages import pages_of
 from tests.support.shared_samples import shared
 
@@ -53,7 +53,7 @@ def test_every_row_is_classified_correctly(folder: Path) -> None:
 
 
 def _wrong_kinds(
-    file: str, sheet_truth: dict[str, Any], pages: list[Page]
+    file: str, sheet_truth: dict[str, Any], pages: list[ImportPage]
 ) -> Iterator[tuple[Any, ...]]:
     kinds = {row: kind.value for page in pages for row, kind in page.kinds.items()}
     for kind, spans in sheet_truth["rows"].items():

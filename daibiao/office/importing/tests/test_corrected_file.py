@@ -31,7 +31,7 @@ def results_of(job: ImportJob, number: int, file: str) -> list[Any]:
 @pytest.mark.parametrize("town", truth.ONE_TOWN)
 def test_each_file_alone_gives_the_results_of_the_whole_upload(town: str) -> None:
     uploads = [
-        lifecycle.Upload(name, path.stat().st_size, lambda path=path: [path.read_bytes()])
+        lifecycle.ImportUpload(name, path.stat().st_size, lambda path=path: [path.read_bytes()])
         for name, path in towns.files_of(town)
     ]
     job = lifecycle.start(

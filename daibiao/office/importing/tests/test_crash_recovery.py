@@ -21,7 +21,7 @@ from daibiao.office.importing.tests.job_helpers import (
     uploads,
 )
 from daibiao.office.importing.write import job_files
-from daibiao.office.importing.write.job_files import Ending, Interrupted
+from daibiao.office.importing.write.job_files import JobInterrupted, ShutdownFlag
 from daibiao.records.matters.models.opinions import Opinion
 
 __all__ = ["clerk", "town", "uploads"]  # fixtures
@@ -33,11 +33,11 @@ def test_a_job_that_was_cut_off_is_taken_up_again(
 ) -> None:
     job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user)
-    monkeypatch.setattr(Ending, "now", True)
-    with pytest.raises(Interrupted):
+    monkeypatch.setattr(ShutdownFlag, "now", True)
+    with pytest.raises(JobInterrupted):
         tasks.write.call(job.pk)
     assert (reload_job(job).state, Opinion.objects.count()) == (JobState.WRITING, 0)
-    monkeypatch.setattr(Ending, "now", False)
+    monkeypatch.setattr(ShutdownFlag, "now", False)
     assert crash_recovery.resume() == 1
     assert (reload_job(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
 

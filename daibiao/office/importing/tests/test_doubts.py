@@ -7,19 +7,19 @@ import pytest
 
 from daibiao.office.importing.tests.samples import lines
 from daibiao.office.parsing import remarks
-from daibiao.office.parsing.lines import Line, Problem, Severity, Standing
+from daibiao.office.parsing.lines import ImportLine, LineProblem, LineStanding, ProblemSeverity
 
 HEAD = ["序号", "活动时间", "活动主题", "活动类型", "活动地点", "应到", "实到", "备注"]
 
 
-def activity_line(*cells: Any, **marks: Any) -> Line:
+def activity_line(*cells: Any, **marks: Any) -> ImportLine:
     """One activity between two ordinary ones; marks count rows from 0, it stands in row 2."""
     before = [1, "2023.3.1", "座谈", "座谈", "松坪村", 9, 9, ""]
     after = [3, "2023.9.1", "座谈", "座谈", "松坪村", 9, 9, ""]
     return lines([HEAD, before, [2, *cells], after], **marks)[1]
 
 
-def asked(line: Line) -> Problem:
+def asked(line: ImportLine) -> LineProblem:
     assert len(line.problems) == 1
     return line.problems[0]
 
@@ -27,7 +27,7 @@ def asked(line: Line) -> Problem:
 def test_an_ordinary_line_asks_nothing() -> None:
     line = activity_line("5月3日", "义务植树", "志愿服务", "松坪村", 9, "8人", "")
     assert line.problems == []
-    assert line.standing is Standing.CONFIRMED
+    assert line.standing is LineStanding.CONFIRMED
     assert line.values["event__held_on"] == dt.date(2023, 5, 3)
 
 
@@ -97,7 +97,7 @@ def test_outlier_year_between_neighbours_is_asked_about(remark: str) -> None:
 def test_a_month_is_repaired_but_asked_about_where_the_period_ends() -> None:
     assert (
         asked(activity_line("2023年5月", "植树", "志愿服务", "松坪村", 9, 9, "")).kind
-        is Severity.REPAIRED
+        is ProblemSeverity.REPAIRED
     )
     late = asked(activity_line("2023年12月", "植树", "志愿服务", "松坪村", 9, 9, "实际时间12月5日"))
     assert (late.code, late.suggestion) == ("month_only_at_cutoff", dt.date(2023, 12, 5))
@@ -105,12 +105,12 @@ def test_a_month_is_repaired_but_asked_about_where_the_period_ends() -> None:
 
 def test_row_already_dated_to_its_postponed_day_is_not_asked_about() -> None:
     line = activity_line("2023.5.26", "植树", "志愿服务", "松坪村", 9, 9, "改期至5月26日，已开展")
-    assert (line.problems, line.standing) == ([], Standing.CONFIRMED)
+    assert (line.problems, line.standing) == ([], LineStanding.CONFIRMED)
 
 
 def test_postponed_and_held_event_is_asked_with_the_new_date() -> None:
     line = activity_line("5月3日", "植树", "志愿服务", "松坪村", 9, 9, "因雨延期，已于5月26日补开")
-    assert line.standing is Standing.CONFIRMED
+    assert line.standing is LineStanding.CONFIRMED
     assert (asked(line).code, asked(line).suggestion) == (
         "postponed_and_held",
         dt.date(2023, 5, 26),
@@ -120,19 +120,21 @@ def test_postponed_and_held_event_is_asked_with_the_new_date() -> None:
 @pytest.mark.parametrize(
     ("remark", "standing"),
     [
-        ("改期至10月26日", Standing.POSTPONED),
-        ("因雨取消", Standing.CANCELLED),
-        ("未开展", Standing.CANCELLED),
-        ("登记有误，作废", Standing.VOID),
-        ("拟12月召开", Standing.PLANNED),
-        ("待述职", Standing.PLANNED),
-        ("重复登记", Standing.VOID),
-        ("推迟举行", Standing.POSTPONED),
-        ("暴雨，未开班", Standing.CANCELLED),
-        ("效果很好", Standing.CONFIRMED),
+        ("改期至10月26日", LineStanding.POSTPONED),
+        ("因雨取消", LineStanding.CANCELLED),
+        ("未开展", LineStanding.CANCELLED),
+        ("登记有误，作废", LineStanding.VOID),
+        ("拟12月召开", LineStanding.PLANNED),
+        ("待述职", LineStanding.PLANNED),
+        ("重复登记", LineStanding.VOID),
+        ("推迟举行", LineStanding.POSTPONED),
+        ("暴雨，未开班", LineStanding.CANCELLED),
+        ("效果很好", LineStanding.CONFIRMED),
     ],
 )
-def test_remark_sets_the_row_standing_without_a_question(remark: str, standing: Standing) -> None:
+def test_remark_sets_the_row_standing_without_a_question(
+    remark: str, standing: LineStanding
+) -> None:
     line = activity_line("5月3日", "植树", "志愿服务", "松坪村", "/", "", remark)
     assert line.standing is standing
     assert line.problems == []
@@ -141,17 +143,17 @@ def test_remark_sets_the_row_standing_without_a_question(remark: str, standing: 
 def test_struck_row_is_asked_about_unless_its_remark_voids_it() -> None:
     marks = {"struck": {(2, c) for c in range(8)}}
     silent = activity_line("5月3日", "植树", "志愿服务", "松坪村", 9, 9, "", **marks)
-    assert (asked(silent).code, asked(silent).suggestion) == ("strikethrough", Standing.VOID)
+    assert (asked(silent).code, asked(silent).suggestion) == ("strikethrough", LineStanding.VOID)
     void = activity_line("5月3日", "植树", "志愿服务", "松坪村", 9, 9, "作废", **marks)
-    assert (void.standing, void.problems) == (Standing.VOID, [])
+    assert (void.standing, void.problems) == (LineStanding.VOID, [])
 
 
 def test_a_hidden_row_is_offered_as_real_but_not_in_bulk() -> None:
     line = activity_line(
         "5月3日", "植树", "志愿服务", "松坪村", 9, 9, "", hidden_rows=frozenset({2})
     )
-    assert (asked(line).kind, asked(line).code) == (Severity.DOUBTFUL, "hidden_row")
-    assert (asked(line).suggestion, asked(line).evidence) == (Standing.CONFIRMED, None)
+    assert (asked(line).kind, asked(line).code) == (ProblemSeverity.DOUBTFUL, "hidden_row")
+    assert (asked(line).suggestion, asked(line).evidence) == (LineStanding.CONFIRMED, None)
 
 
 def test_several_days_on_one_line_are_several_sessions() -> None:
@@ -220,6 +222,6 @@ def test_unknown_deputy_attribute_is_left_empty_and_reported() -> None:
     ]
     line = lines(rows)[1]
     problem = asked(line)
-    assert (problem.kind, problem.code) == (Severity.REPAIRED, "unknown_word")
+    assert (problem.kind, problem.code) == (ProblemSeverity.REPAIRED, "unknown_word")
     assert "person__party" not in line.values
-    assert line.standing is Standing.CONFIRMED
+    assert line.standing is LineStanding.CONFIRMED

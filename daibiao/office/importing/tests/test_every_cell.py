@@ -10,7 +10,7 @@ import pytest
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.samples import CONTEXT
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from tests.support.shared_samples import SAMPLES
 
 TABLES = tomllib.loads((SAMPLES / "ordinary_tables.toml").read_text("utf-8"))["tables"]
@@ -53,7 +53,7 @@ COLUMNS = [
 ]
 
 
-def read(title: str, heading: str, cells: list[Any]) -> list[Line]:
+def read(title: str, heading: str, cells: list[Any]) -> list[ImportLine]:
     frame = FRAMES[title]
     rows = [[title], [*frame, heading], *([*frame.values(), cell] for cell in cells)]
     return list(next(pages(Workbook([Sheet("Sheet1", rows)], "xlsx"), CONTEXT)).lines)

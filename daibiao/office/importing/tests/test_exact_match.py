@@ -3,7 +3,7 @@
 import pytest
 
 from daibiao.office.importing.detect.scoring.matching import choose
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 
 DEPUTIES = ("编号", "代表姓名", "性别", "有无固定工资收入", "所在村", "任职时间")
 ROWS = [[n, name, "男", "无", "东沟村", "2021年1月8日"] for n, name in enumerate(("赵竹", "钱荞"))]
@@ -17,7 +17,7 @@ def test_an_unknown_heading_or_another_title_prevents_an_exact_match(
     title: str, last: str, others: int
 ) -> None:
     """Then those that come near are named."""
-    headings = [Heading(at, text) for at, text in enumerate((*DEPUTIES[:-1], last))]
+    headings = [ColumnHeading(at, text) for at, text in enumerate((*DEPUTIES[:-1], last))]
     choice = choose(headings, ROWS, title)
     assert len(choice.nearest) >= others
     assert bool(choice.nearest) is bool(others)

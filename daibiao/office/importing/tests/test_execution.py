@@ -13,7 +13,7 @@ from daibiao.office.importing.plan.files import dump_plans, load_plans
 from daibiao.office.importing.plan.model import IGNORE, REMARK
 from daibiao.office.importing.plan.reuse import PlanLibrary
 from daibiao.office.importing.review.editor.changes import PlanEditor
-from daibiao.office.importing.review.editor.overlay import Overlay
+from daibiao.office.importing.review.editor.overlay import PlanOverlay
 from daibiao.office.importing.tests.clerk import Change
 from daibiao.office.parsing.lines import WorkbookContext
 
@@ -69,7 +69,9 @@ def test_a_rule_is_shown_and_runs_only_if_the_plan_names_it(
 ) -> None:
     reading = read(text)
     assert values(reading, "village")[1] == "东坡村"
-    assert sentence in next(one.label for one in Overlay(reading, 0).switches if one.name == rule)
+    assert sentence in next(
+        one.label for one in PlanOverlay(reading, 0).switches if one.name == rule
+    )
     (page,) = execute(reading.source, replace(reading.plan.tables[0], rules=[]))
     assert "village" not in list(page.lines)[1].values
     assert values(read(text, switch_off(rule)), "village")[1] is None
@@ -81,19 +83,19 @@ def test_a_rule_is_shown_and_runs_only_if_the_plan_names_it(
     [(TITLED, {"title:village": 2, "title:home": 2}), (CARRIED, {"carry:village": 4})],
 )
 def test_only_rules_that_change_cells_are_listed(text: str, listed: dict[str, int]) -> None:
-    switches = Overlay(read(text), 0).switches
+    switches = PlanOverlay(read(text), 0).switches
     assert {one.name: one.cells for one in switches if one.is_listed} == listed
 
 
 def test_a_value_from_the_title_is_an_added_column() -> None:
-    overlay = Overlay(read(TITLED), 0)
+    overlay = PlanOverlay(read(TITLED), 0)
     rows = list(overlay.rows(slice(0, 4)))
     at = overlay.supply(rows).index("所在村")
     assert [row.supplied[at] for row in rows] == ["", "", "东坡村", "东坡村"]
 
 
 def test_a_carried_value_is_shown_in_its_empty_cell() -> None:
-    overlay = Overlay(read(CARRIED), 0)
+    overlay = PlanOverlay(read(CARRIED), 0)
     rows = list(overlay.rows(slice(2, 3)))
     assert "所在村" not in overlay.supply(rows)
     assert rows[0].cells[1].meaning == "东坡村"
@@ -140,7 +142,7 @@ def test_the_fields_and_words_of_a_form_can_be_changed() -> None:
     assert reading.plan.tables[0].layout == "forms"
     assert values(reading, "speaker") + values(reading, "result") == [None, "open"]
     assert next(reading.pages[0][0].lines).cell("result") == "D3"
-    (row,) = Overlay(reading, 0).rows(slice(1, 2))
+    (row,) = PlanOverlay(reading, 0).rows(slice(1, 2))
     assert [cell.role for cell in row.cells] == ["header", "ignored", "header", "read"]
 
 
@@ -153,7 +155,7 @@ def test_repeated_blocks_follow_the_first_and_can_differ_from_it() -> None:
 
 def test_the_detected_reading_is_the_best_alternative_to_a_wrong_one() -> None:
     wrong = do("set_register", "G23")
-    best, _, mapped = Overlay(read(TITLED, wrong), 0).alternatives[0]
+    best, _, mapped = PlanOverlay(read(TITLED, wrong), 0).alternatives[0]
     assert (best.register, mapped) == ("G13", 4)
     again = read(TITLED, wrong, do("choose_alternative", best.register, best.layout))
     assert values(again, "content") == [("水窖漏水",), ("路灯不亮",)]

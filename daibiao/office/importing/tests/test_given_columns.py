@@ -8,13 +8,13 @@ from daibiao.office.importing.plan.files import load_plans, validate
 from daibiao.office.importing.plan.model import ColumnPlan, SheetPlan, TablePlan
 from daibiao.office.importing.plan.reuse import PlanLibrary
 from daibiao.office.importing.tests.samples import CONTEXT
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 
 HEADING = "类别1.县代表2.镇代表"
 ROWS = [["姓名", "性别", HEADING], ["秦国栋", "男", "1"], ["汤月娥", "女", "2"]]
 
 
-def read_with(*columns: ColumnPlan) -> Page:
+def read_with(*columns: ColumnPlan) -> ImportPage:
     plan = SheetPlan("名册", tables=[TablePlan("G01", columns=[*columns], edited=True)])
     workbook = Workbook([Sheet("名册", [[*row] for row in ROWS])], "xlsx")
     (reading,) = read_workbook(workbook, CONTEXT, PlanLibrary([plan]))

@@ -7,12 +7,12 @@ from daibiao.office.importing.layouts.legends.glossaries import expand_glossarie
 from daibiao.office.importing.layouts.legends.short_forms import fill_corner_heading
 from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.informal_sheets import CONTEXT, read_sheet
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 RESULTS = "“结果”：成，办成了；释，办不了，讲清楚了；空着的还在办。“满意”：好，满意；中，基本满意。"
 
 
-def read_sheet_lines(name: str, *rows: list[object]) -> dict[str, list[Line]]:
+def read_sheet_lines(name: str, *rows: list[object]) -> dict[str, list[ImportLine]]:
     width = max(map(len, rows))
     filled = [[*row, *[""] * (width - len(row))] for row in rows]
     found = pages(Workbook([Sheet(name, filled)], "xlsx"), CONTEXT)

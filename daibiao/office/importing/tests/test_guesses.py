@@ -14,11 +14,11 @@ from daibiao.core.places.models import District, TownshipKind
 from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.detect.guesses import ONLY_PLANNED
 from daibiao.office.importing.merge.questions import OTHER_RECORD, SAME_MATTER
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess
 from daibiao.office.importing.resolve.decisions import all_rows_place
 from daibiao.office.importing.resolve.roster_offers import CREATE_THEM
 from daibiao.office.importing.resolve.sheet_checks import COUNT_EACH
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.ops.import_report import summary
 from daibiao.records.activities.models import Training
@@ -35,7 +35,7 @@ CAR = "2025.4.12,视察租车,,600"
 DISPUTES = ("矛盾纠纷排查化解台账", "排查时间,当事人,主要事实,调解结果")
 
 
-def guesses(verdict: Verdict) -> list[Guess]:
+def guesses(verdict: ImportVerdict) -> list[TableGuess]:
     """Return them without the day from which new deputies count, which every roster here has."""
     every = (guess for file in verdict.files for sheet in file.sheets for guess in sheet.guesses)
     return [guess for guess in every if guess.kind is not GuessKind.CHANGE_DAY]

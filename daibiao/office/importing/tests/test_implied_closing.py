@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.merge.implied_closing import follow_rating
 from daibiao.records.matters.models import Round, Suggestion
 
-SOURCE, RATED = Source("建议.xlsx", "表", 2), {"satisfaction": ""}
+SOURCE, RATED = LineAddress("建议.xlsx", "表", 2), {"satisfaction": ""}
 
 
 @pytest.mark.parametrize(
@@ -24,9 +24,9 @@ SOURCE, RATED = Source("建议.xlsx", "表", 2), {"satisfaction": ""}
 )
 def test_the_year_of_closing(before: Any, again: Any, year: Any, *, is_open: bool) -> None:
     paper = Suggestion(replied_on=date(2024, 5, 6), satisfaction="satisfied")
-    draft = Draft(paper, (), SOURCE, known=before and paper, leaves_closing_open=is_open)
+    draft = RowDraft(paper, (), SOURCE, known=before and paper, leaves_closing_open=is_open)
     draft.before = dict(before or {})
-    draft.dependents = (Draft(Round(replied_on=again), (), SOURCE),) if again else ()
+    draft.dependents = (RowDraft(Round(replied_on=again), (), SOURCE),) if again else ()
     follow_rating(draft)
     assert (paper.concluded_on and paper.concluded_on.year, paper.year_only) == (
         year,

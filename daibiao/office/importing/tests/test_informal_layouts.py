@@ -2,7 +2,7 @@
 
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.tests.informal_sheets import CONTEXT, read_sheet
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 from tests.support.single_sheets import sheet_pages
 
 
@@ -15,7 +15,7 @@ def test_questions_as_headings_and_stages_as_states() -> None:
         ["3.8", "测试", "西沟村", "测试", ""],
     )["G13"]
     assert [line.values.get("result") for line in lines] == ["closed", "open", None, None]
-    assert [line.standing for line in lines[2:]] == [Standing.VOID, Standing.VOID]
+    assert [line.standing for line in lines[2:]] == [LineStanding.VOID, LineStanding.VOID]
     assert str(lines[0].values["village"]) == "东沟村"
 
 

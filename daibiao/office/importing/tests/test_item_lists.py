@@ -4,16 +4,16 @@ from typing import Any
 
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.tests.samples import CONTEXT
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from tests.support.single_sheets import sheet_pages
 
 
-def pages(name: str, *rows: list[Any]) -> list[Page]:
+def pages(name: str, *rows: list[Any]) -> list[ImportPage]:
     return [page for page in sheet_pages(Sheet(name, list(rows)), CONTEXT) if page.register]
 
 
-def values_of(page: Page, *names: str) -> list[tuple[Any, ...]]:
-    lines: list[Line] = [*page.lines]
+def values_of(page: ImportPage, *names: str) -> list[tuple[Any, ...]]:
+    lines: list[ImportLine] = [*page.lines]
     return [tuple(line.values.get(name) for name in names) for line in lines]
 
 

@@ -11,7 +11,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.office.importing import tasks
 from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.jobs.answers import NotUnderstood, answer
-from daibiao.office.importing.jobs.lifecycle import NotNow, NotUploaded, Upload
+from daibiao.office.importing.jobs.lifecycle import ImportUpload, NotNow, NotUploaded
 from daibiao.office.importing.models import ImportBatch, ImportJob, JobRow, JobState
 from daibiao.office.importing.tests.job_helpers import (
     GOOD,
@@ -164,8 +164,8 @@ def test_two_jobs_for_one_workbook_write_it_once(
 
 
 def test_too_many_oversized_or_no_files_are_refused(town: Township, clerk: Author) -> None:
-    small = Upload("a.xlsx", 1, lambda: [b"x"])
-    large = Upload("b.xlsx", lifecycle.MAX_FILE_BYTES + 1, list)
+    small = ImportUpload("a.xlsx", 1, lambda: [b"x"])
+    large = ImportUpload("b.xlsx", lifecycle.MAX_FILE_BYTES + 1, list)
     for files in ([], [small] * (lifecycle.MAX_FILES + 1), [small, large]):
         with pytest.raises(NotUploaded):
             lifecycle.start(township=town, year=2025, uploads=files, ticket="t", by=clerk)

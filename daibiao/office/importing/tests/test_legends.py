@@ -7,7 +7,7 @@ import pytest
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.samples import CONTEXT
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 
 LEGEND = [
     ["群众说的事怎么看", "", ""],
@@ -29,11 +29,11 @@ ROWS = [
 ]
 
 
-def read(*sheets: Sheet) -> list[tuple[Page, list[Line]]]:
+def read(*sheets: Sheet) -> list[tuple[ImportPage, list[ImportLine]]]:
     return [(page, list(page.lines)) for page in pages(Workbook([*sheets], "xlsx"), CONTEXT)]
 
 
-def values(lines: list[Line], name: str) -> list[Any]:
+def values(lines: list[ImportLine], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 

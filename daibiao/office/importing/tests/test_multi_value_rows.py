@@ -13,7 +13,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.office.exports.sheet import export
 from daibiao.office.importing.tests.samples import CONTEXT
 from daibiao.office.importing.tests.small_tables import field_values, read_table
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.homes.models.boards import WallBoard
 from daibiao.records.households.models.pairings import Pairing
@@ -37,7 +37,7 @@ def test_a_second_state_column_fills_gaps_in_the_first() -> None:
     )
     assert page.register == "G22"
     assert field_values(lines, "outcome") == ["written", "oral", "transferred", "failed", "open"]
-    assert {line.standing for line in lines} == {Standing.CONFIRMED}
+    assert {line.standing for line in lines} == {LineStanding.CONFIRMED}
 
 
 def test_household_list_also_gives_visits() -> None:

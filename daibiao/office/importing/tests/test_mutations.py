@@ -7,19 +7,19 @@ import pytest
 
 from daibiao.lib.sheets import Sheet, read
 from daibiao.office.importing.detect.scoring.matching import choose
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.boundaries import find_headers
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.tests.samples import TOWNS, town
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField
 from tests.support.shared_samples import shared
 from tests.support.single_sheets import sheet_pages
 
 pytestmark = pytest.mark.slow
 
 
-def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:
+def tables(folder: Path) -> list[tuple[TableHeader, list[list[object]], RegisterMatch]]:
     read_tables = []
     for path in sorted((folder / "registers").iterdir()):
         for sheet in read(path):
@@ -31,7 +31,9 @@ def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:
     return read_tables
 
 
-def other_words(header: Header, known: Match, dice: random.Random) -> list[Heading]:
+def other_words(
+    header: TableHeader, known: RegisterMatch, dice: random.Random
+) -> list[ColumnHeading]:
     """Each heading replaced by a synonym that only its field has."""
     field_at = {column: name for name, column in known.columns.items()}
     return [
@@ -40,14 +42,16 @@ def other_words(header: Header, known: Match, dice: random.Random) -> list[Headi
     ]
 
 
-def _other(heading: Heading, field: Field | None, known: Match, dice: random.Random) -> Heading:
+def _other(
+    heading: ColumnHeading, field: ImportField | None, known: RegisterMatch, dice: random.Random
+) -> ColumnHeading:
     if field is None or field.name.endswith("remark"):
         return heading
     words = [
         w for w in field.words if len(w) > 1 and sum(w in f.words for f in known.kind.fields) == 1
     ]
     unit = "（万元）" if "万" in heading.unit else ""
-    return Heading(heading.column, dice.choice(sorted(words)) + unit) if words else heading
+    return ColumnHeading(heading.column, dice.choice(sorted(words)) + unit) if words else heading
 
 
 @pytest.mark.parametrize("name", TOWNS)

@@ -5,7 +5,7 @@ import datetime as dt
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.detect.unknown_sheets import LETTER
 from daibiao.office.importing.tests.informal_sheets import CONTEXT, read_sheet
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 from tests.support.single_sheets import sheet_pages
 
 
@@ -56,7 +56,7 @@ def test_one_row_pays_each_person_named() -> None:
         ("马守信", 100),
         ("苏进福", 100),
     ]
-    assert all(line.standing is Standing.CONFIRMED and not line.problems for line in lines)
+    assert all(line.standing is LineStanding.CONFIRMED and not line.problems for line in lines)
 
 
 def test_votes_in_a_sentence() -> None:

@@ -11,7 +11,7 @@ from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.lib.sheets.model import trim_rows
 from daibiao.office.importing.layouts.tables.boundaries import find_headers
 from daibiao.office.importing.pipeline import pages
-from daibiao.office.parsing.lines import Page, RowKind, WorkbookContext
+from daibiao.office.parsing.lines import ImportPage, RowKind, WorkbookContext
 from daibiao.office.parsing.schemas import schemas_by_code
 from tests.support import truth
 from tests.support.table_variants import VARIANTS, Rows, Table
@@ -20,11 +20,11 @@ SAMPLE_ROWS = 24
 MIN_RECORDS = 3
 
 
-def parse(name: str, rows: Rows, context: WorkbookContext) -> list[Page]:
+def parse(name: str, rows: Rows, context: WorkbookContext) -> list[ImportPage]:
     return list(pages(Workbook([Sheet(name, trim_rows(rows))], "xlsx"), context))
 
 
-def count_values(parsed: list[Page]) -> Counter[tuple[str, str, str]]:
+def count_values(parsed: list[ImportPage]) -> Counter[tuple[str, str, str]]:
     return Counter(
         (line.register, field, str(value))
         for page in parsed

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from daibiao.office.importing.actions import ImportRequest
-from daibiao.office.importing.plan.model import IGNORE, Edit, Step
-from daibiao.office.importing.review.editor.changes import Frame
+from daibiao.office.importing.plan.model import IGNORE, PlanEdit, ReshapingStep
+from daibiao.office.importing.review.editor.changes import TableFrame
 from daibiao.office.importing.tests.clerk import edited_plans, questions
 from tests.support import towns, truth
 
@@ -19,14 +19,14 @@ SETTLED_ON = ["G22", do("set_columns", {"哪天": "settled_on"})]
 
 
 def step(op: Any, *columns: str, text: str = "") -> Any:
-    return do("add_step", Step(op, list(columns), text))
+    return do("add_step", ReshapingStep(op, list(columns), text))
 
 
 def equipment(home: str) -> list[Any]:
     """One row of things, each followed by its tick."""
     return [
         do("add_table"),
-        do("set_frame", Frame("table", 5, 5, 1, None, 0)),
+        do("set_frame", TableFrame("table", 5, 5, 1, None, 0)),
         do("set_register", "G05"),
         step("pivot", *(f"{letter}列" for letter in "ABCDEFGHIJ")),
         step("unpivot", *THINGS),
@@ -42,7 +42,7 @@ CHANGES: dict[str, list[tuple[str, str | None, list[Any]]]] = {
             "05",
             "5-4接待日",
             [
-                do("set_frame", Frame("table", 2, 26, 2, 15, 1)),
+                do("set_frame", TableFrame("table", 2, 26, 2, 15, 1)),
                 do("set_register", "G14"),
                 step("fill_down", "站室"),
                 step("unpivot", *MONTHS),
@@ -52,8 +52,10 @@ CHANGES: dict[str, list[tuple[str, str | None, list[Any]]]] = {
             ],
         )
     ],
-    "jinyuan": [("4", "群众意见", [do("edit", Edit(29, 8, "镇教育办"))])],
-    "chaqing": [("人大全部", "帮扶", [do("edit", Edit(row, action="skip")) for row in (20, 21)])],
+    "jinyuan": [("4", "群众意见", [do("edit", PlanEdit(29, 8, "镇教育办"))])],
+    "chaqing": [
+        ("人大全部", "帮扶", [do("edit", PlanEdit(row, action="skip")) for row in (20, 21)])
+    ],
     "chahuaqing": [
         (
             "群众意见收集",
@@ -80,12 +82,18 @@ CHANGES: dict[str, list[tuple[str, str | None, list[Any]]]] = {
             ],
         ),
     ],
-    "huapidian": [("16", "误工补贴", [do("edit", Edit(45, column)) for column in (2, 3, 4, 5)])],
+    "huapidian": [
+        ("16", "误工补贴", [do("edit", PlanEdit(45, column)) for column in (2, 3, 4, 5)])
+    ],
     "maiduoying": [],
     "nanqi": [],
     "nongtong": [
         ("人大工作", "乡机关之家", equipment("乡机关")),
-        ("人大工作", "弄桐社区", [*equipment("弄桐社区"), do("edit", Edit(50, 1, "2024-03-16"))]),
+        (
+            "人大工作",
+            "弄桐社区",
+            [*equipment("弄桐社区"), do("edit", PlanEdit(50, 1, "2024-03-16"))],
+        ),
         *(("人大工作", name, equipment(name)) for name in ("那贡村", "古棉村", "上岜村")),
         *(("人大工作", name, SETTLED_ON) for name in ("陇岩村", "六汤村", "下岜村")),
     ],

@@ -11,7 +11,7 @@ from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.samples import CONTEXT, lines, page, values
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.cells import elected_in
-from daibiao.office.parsing.lines import POSSIBLY_UNREAD_FACT, Standing
+from daibiao.office.parsing.lines import POSSIBLY_UNREAD_FACT, LineStanding
 
 ROSTER = [["代表底册"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]
 
@@ -85,7 +85,7 @@ def test_omitted_topic_is_not_copied_from_the_row_above() -> None:
 def test_remark_about_its_own_row_voids_it_or_raises_a_question(remark: str) -> None:
     header = ["反映时间", "反映内容", "所在村", "备注"]
     (line,) = lines([["群众意见登记簿"], header, ["2023.5.6", "路灯不亮", "松坪村", remark]])
-    assert line.standing is Standing.VOID or "remark_unclear" in {p.code for p in line.problems}
+    assert line.standing is LineStanding.VOID or "remark_unclear" in {p.code for p in line.problems}
 
 
 @pytest.mark.parametrize(

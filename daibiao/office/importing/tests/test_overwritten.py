@@ -17,7 +17,7 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.office.importing.actions import undo
 from daibiao.office.importing.models import ImportBatch
-from daibiao.office.importing.review.recovery.restore import Outcome, dismiss, restore
+from daibiao.office.importing.review.recovery.restore import RestoreOutcome, dismiss, restore
 from daibiao.office.importing.tests.correction_samples import (
     OPINIONS,
     THREE,
@@ -62,8 +62,8 @@ def owners() -> dict[str, str]:
 
 def test_restoring_keeps_both_records_and_happens_once(tmp_path: Path) -> None:
     number = an_overwritten_opinion(tmp_path)
-    assert restore(numbers=[number], by=desk.BY) == Outcome(1)
-    assert restore(numbers=[number], by=desk.BY) == Outcome(0)
+    assert restore(numbers=[number], by=desk.BY) == RestoreOutcome(1)
+    assert restore(numbers=[number], by=desk.BY) == RestoreOutcome(0)
     assert [row.speaker for row in Opinion.objects.all()] == ["高田", "马兰"]
     assert not numbers()
     assert "所在村可能沿用自原记录" in Entry.objects.latest("pk").change["why"]
@@ -82,7 +82,7 @@ def test_edits_and_files_go_to_the_record_they_were_meant_for(tmp_path: Path) ->
     row.remark = "已联系保洁"
     save(row=row, township=row.township_id, by=desk.BY)
     add_file(row, "b.pdf")
-    assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
+    assert restore(numbers=numbers(), by=desk.BY) == RestoreOutcome(1)
     assert list(Opinion.objects.values_list("speaker", "result", "answer", "remark")) == [
         ("高田", "closed", "已修好", ""),
         ("马兰", "open", "", "已联系保洁"),
@@ -98,7 +98,7 @@ def test_a_row_overwritten_twice(tmp_path: Path, order: int) -> None:
         add_file(row, name)
         overwrite(row, tmp_path, OPINIONS, line)
     for number in numbers()[::order]:
-        assert restore(numbers=[number], by=desk.BY) == Outcome(1)
+        assert restore(numbers=[number], by=desk.BY) == RestoreOutcome(1)
     assert owners() == {"a.pdf": "高田", "b.pdf": "何苗"}
     assert import_sheet(tmp_path, OPINIONS, *THREE) == {"same": 3}
 
@@ -112,7 +112,7 @@ def test_a_training_returns_with_its_attendance(tmp_path: Path, office: Township
         by=desk.BY,
     )
     overwrite(event, tmp_path, TRAININGS, "2025.3.4,苹果修剪,镇政府,12,法律法规")
-    assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
+    assert restore(numbers=numbers(), by=desk.BY) == RestoreOutcome(1)
     assert dict(Training.objects.values_list("event__title", "deputies")) == {
         "代表法": 30,
         "苹果修剪": 12,
@@ -124,7 +124,7 @@ def test_a_suggestion_returns_with_its_cosponsors(tmp_path: Path) -> None:
     sheet = "代表建议:编号,提出日期,建议标题,领衔代表,附议代表"
     import_sheet(tmp_path, sheet, "1,2025.3.4,硬化村道,王春生,李二梅")
     overwrite(Suggestion.objects.get(), tmp_path, sheet, "1,2025.3.4,增设路灯,王春生,赵铁柱")
-    assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
+    assert restore(numbers=numbers(), by=desk.BY) == RestoreOutcome(1)
     assert set(Suggestion.objects.values_list("title", "cosponsors__name")) == {
         ("硬化村道", "李二梅"),
         ("增设路灯", "赵铁柱"),
@@ -134,7 +134,7 @@ def test_a_suggestion_returns_with_its_cosponsors(tmp_path: Path) -> None:
 def test_last_months_visit_is_found(tmp_path: Path) -> None:
     import_sheet(tmp_path, VISITS, visits(3)[0])
     overwrite(Visit.objects.get(), tmp_path, VISITS, visits(4)[0])
-    assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
+    assert restore(numbers=numbers(), by=desk.BY) == RestoreOutcome(1)
     assert sorted(Visit.objects.values_list("visited_on__month", flat=True)) == [3, 4]
 
 
@@ -150,7 +150,7 @@ def test_a_settled_overwrite_is_not_reported(tmp_path: Path, office: Township, h
     else:
         save(row=Opinion.objects.get(), township=office.pk, by=desk.BY, verb="forget")
     assert not numbers()
-    assert restore(numbers=[number], by=desk.BY) == Outcome(0)
+    assert restore(numbers=[number], by=desk.BY) == RestoreOutcome(0)
 
 
 def test_a_refused_restore_changes_nothing(tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.core.people.models import Mandate, Person
 from daibiao.lib.dates import PartialDate
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.questions.grouping import group_questions
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.office.parsing.remarks import parse_remark
@@ -36,7 +36,7 @@ def sheet(clerk: Clerk, tab: str, *rows: str) -> Path:
     return file
 
 
-def notices(verdict: Verdict) -> list[str]:
+def notices(verdict: ImportVerdict) -> list[str]:
     return [text for table in verdict.files[0].sheets for text in table.table_notices]
 
 

@@ -6,13 +6,13 @@ import pytest
 
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
-from daibiao.office.parsing.lines import Line, Page, Standing, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding, WorkbookContext
 
 CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 VOTES = ["满意", "基本满意", "不满意"]
 
 
-def read(*tables: list[list[Any]], names: tuple[str, ...] = ("Sheet1",)) -> list[Page]:
+def read(*tables: list[list[Any]], names: tuple[str, ...] = ("Sheet1",)) -> list[ImportPage]:
     sheets = []
     for name, rows in zip(names, tables, strict=True):
         width = max(map(len, rows))
@@ -20,7 +20,7 @@ def read(*tables: list[list[Any]], names: tuple[str, ...] = ("Sheet1",)) -> list
     return list(pages(Workbook(sheets, "xlsx"), CONTEXT))
 
 
-def texts_of(lines: list[Line], *names: str) -> list[tuple[str, ...]]:
+def texts_of(lines: list[ImportLine], *names: str) -> list[tuple[str, ...]]:
     values = ([line.values.get(name) for name in names] for line in lines)
     return [tuple(str(getattr(value, "text", value)) for value in line) for line in values]
 
@@ -60,7 +60,7 @@ def test_a_column_for_each_year_holds_its_reports(headings: list[Any]) -> None:
     days = {(line.row, str(line.values.get("event__held_on"))) for line in lines}
     assert page.register == "G20"
     assert {(2, "2024-09-12"), (2, "2025-10-08"), (4, "2024-12-05")} <= days
-    assert [line.row for line in lines if line.standing is Standing.PLANNED] == [4]
+    assert [line.row for line in lines if line.standing is LineStanding.PLANNED] == [4]
 
 
 def test_months_marked_as_planned_and_done() -> None:
@@ -120,5 +120,5 @@ def test_an_ending_in_the_post_column() -> None:
         ],
         names=("代表名册",),
     )
-    ended = [line.standing is Standing.ENDED for line in page.lines]
+    ended = [line.standing is LineStanding.ENDED for line in page.lines]
     assert ended == [False, True, True, False]

@@ -15,17 +15,17 @@ from daibiao.office.importing import pipeline
 from daibiao.office.importing.actions import undo
 from daibiao.office.importing.detect.evidence import IMPORT_IT
 from daibiao.office.importing.detect.tables import detect
-from daibiao.office.importing.execute.operators import Grid, GridRow, run_step
+from daibiao.office.importing.execute.operators import GridRow, ReshapingGrid, run_step
 from daibiao.office.importing.models import SavedPlan
 from daibiao.office.importing.plan.files import read_plan_file, write_plan_file
-from daibiao.office.importing.plan.model import IGNORE, Edit, PlanError, Step
+from daibiao.office.importing.plan.model import IGNORE, PlanEdit, PlanError, ReshapingStep
 from daibiao.office.importing.plan.reuse import PlanLibrary
-from daibiao.office.importing.review.editor.changes import Frame
+from daibiao.office.importing.review.editor.changes import TableFrame
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.office.importing.tests.samples import CONTEXT, page
 from daibiao.office.importing.write.saved_choices import forget, list_remembered, share_plan
 from daibiao.office.importing.write.source_workbooks import current_sources
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.ops.commands import import_
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.matters.models import Opinion, Suggestion
@@ -50,22 +50,26 @@ def stored(code: str, *names: str) -> list[Any]:
 @pytest.mark.parametrize(
     ("step", "before", "after"),
     [
-        (Step("fill_down", ["a"]), "x|1 |2", "x|1 x|2"),
-        (Step("section_to_column"), "s| x|1", "x|1|s"),
-        (Step("split_column", ["b"], "/"), "x|1/2", "x|1|2"),
-        (Step("merge_columns", ["a", "b"], "-"), "x|y |z", "x-y z"),
-        (Step("sum_columns", ["a", "b"]), "1|2 |4", "3 4"),
-        (Step("split_rows", ["b"]), "x|1、2", "x|1 x|2"),
-        (Step("group_rows", ["a"]), "x|1 y|2 x|3", "x|1、3|2 y|2|1"),
-        (Step("drop_rows", ["a"], "x"), "x|1 y|2", "y|2"),
-        (Step("keep_rows", ["a"], "x"), "x|1 y|2", "x|1"),
-        (Step("unpivot", ["a", "b"]), "1|2 |3", "a|1 b|2 b|3"),
-        (Step("pivot", ["a", "b"]), "x|1 y|2 x|3", "1|2 3|"),
+        (ReshapingStep("fill_down", ["a"]), "x|1 |2", "x|1 x|2"),
+        (ReshapingStep("section_to_column"), "s| x|1", "x|1|s"),
+        (ReshapingStep("split_column", ["b"], "/"), "x|1/2", "x|1|2"),
+        (ReshapingStep("merge_columns", ["a", "b"], "-"), "x|y |z", "x-y z"),
+        (ReshapingStep("sum_columns", ["a", "b"]), "1|2 |4", "3 4"),
+        (ReshapingStep("split_rows", ["b"]), "x|1、2", "x|1 x|2"),
+        (ReshapingStep("group_rows", ["a"]), "x|1 y|2 x|3", "x|1、3|2 y|2|1"),
+        (ReshapingStep("drop_rows", ["a"], "x"), "x|1 y|2", "y|2"),
+        (ReshapingStep("keep_rows", ["a"], "x"), "x|1 y|2", "x|1"),
+        (ReshapingStep("unpivot", ["a", "b"]), "1|2 |3", "a|1 b|2 b|3"),
+        (ReshapingStep("pivot", ["a", "b"]), "x|1 y|2 x|3", "1|2 3|"),
     ],
 )
-def test_operators(step: Step, before: str, after: str) -> None:
+def test_operators(step: ReshapingStep, before: str, after: str) -> None:
     cells = [{at: c for at, c in enumerate(row.split("|")) if c} for row in before.split()]
-    grid = Grid([Heading(0, "a"), Heading(1, "b")], [GridRow(*row) for row in enumerate(cells)], 2)
+    grid = ReshapingGrid(
+        [ColumnHeading(0, "a"), ColumnHeading(1, "b")],
+        [GridRow(*row) for row in enumerate(cells)],
+        2,
+    )
     run_step(grid, step)
     assert [
         "|".join(row.text(h.column) for h in grid.headings) for row in grid.records
@@ -129,7 +133,7 @@ def test_the_other_column_of_a_pair_can_be_chosen(clerk: Clerk) -> None:
     clerk.load(
         file,
         lambda e: e.add_step(
-            Step("unpivot", [f"{h}/{w}" for h in homes for w in ("实有", "完好")])
+            ReshapingStep("unpivot", [f"{h}/{w}" for h in homes for w in ("实有", "完好")])
         ),
         lambda e: e.set_columns({"原列名": "home", "实有": "quantity", "完好": "@remark"}),
     )
@@ -148,7 +152,7 @@ def test_a_sideways_table_is_corrected(clerk: Clerk) -> None:
     clerk.load(file)
     verdict = clerk.load(
         file,
-        lambda e: e.set_frame(Frame("sideways", 2, None, 1, 3, 1)),
+        lambda e: e.set_frame(TableFrame("sideways", 2, None, 1, 3, 1)),
         lambda e: e.set_columns({"来了几人": "present"}),
     )
     assert stored("G09", "present", "number") == [(6, None), (7, None)]
@@ -158,7 +162,7 @@ def test_a_sideways_table_is_corrected(clerk: Clerk) -> None:
 def test_a_table_without_a_header(clerk: Clerk) -> None:
     clerk.load(
         clerk.file("杂项", "高田,水窖漏水严重", "何苗,村口路灯不亮"),
-        lambda e: e.set_frame(Frame("table", 1, None, 1, None, 0)),
+        lambda e: e.set_frame(TableFrame("table", 1, None, 1, None, 0)),
         lambda e: e.set_register("G13"),
         lambda e: e.set_columns({"A列": "speaker", "B列": "content"}),
         lambda e: e.set_constant("received_on", "2025年3月4日"),
@@ -208,8 +212,8 @@ def test_choices_follow_their_rows_and_columns_into_the_next_version(clerk: Cler
     clerk.load(
         clerk.file("意见", *OPINIONS),
         lambda e: e.set_words("办理结果", {"已答复": "正在办理"}),
-        lambda e: e.edit(Edit(2, 2, "高天")),
-        lambda e: e.edit(Edit(3, action="skip")),
+        lambda e: e.edit(PlanEdit(2, 2, "高天")),
+        lambda e: e.edit(PlanEdit(3, action="skip")),
     )
     rows = ("2025.4.1,马兰,东坡村,垃圾无人清运,已答复", *OPINIONS[:0:-1])
     later = clerk.file(
@@ -247,7 +251,7 @@ def test_a_county_hands_a_plan_to_its_towns(clerk: Clerk) -> None:
     clerk.load(
         file,
         lambda e: e.set_words("办理结果", {"已答复": "正在办理"}),
-        lambda e: e.edit(Edit(2, 2, "高天")),
+        lambda e: e.edit(PlanEdit(2, 2, "高天")),
     )
     share_plan(county=county, saved=SavedPlan.objects.get().pk, by=desk.BY)
     other.load(file)

@@ -5,11 +5,11 @@ from typing import Any
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.tests.samples import CONTEXT
 from daibiao.office.importing.tests.small_tables import read_table
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from tests.support.single_sheets import sheet_pages
 
 
-def lines(name: str, *rows: list[Any], merged: list[tuple[int, int, int, int]]) -> list[Line]:
+def lines(name: str, *rows: list[Any], merged: list[tuple[int, int, int, int]]) -> list[ImportLine]:
     sheet = Sheet(name, list(rows), merged=merged)
     return [line for page in sheet_pages(sheet, CONTEXT) for line in page.lines]
 

@@ -1,13 +1,15 @@
 """Choices offered beside an import question."""
 
 from daibiao.office.importing.review.questions.preview_store import serialize_problem
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 MESSAGE = "“日期”写的是“{}”，说不清。"
 
 
 def offered(code: str, written: str) -> list[str]:
-    asked = Problem(Severity.DOUBTFUL, code, MESSAGE.format(written), "received_on", "B3")
+    asked = LineProblem(
+        ProblemSeverity.DOUBTFUL, code, MESSAGE.format(written), "received_on", "B3"
+    )
     choices: list[str] = serialize_problem("G13", asked, answered=False)["choices"]
     return choices
 

@@ -18,7 +18,7 @@ from daibiao.office.importing.review.questions.question_workbook import (
     write_questions,
 )
 from daibiao.office.parsing.formatting import labels_of
-from daibiao.office.parsing.lines import Line, Problem, Severity, Standing
+from daibiao.office.parsing.lines import ImportLine, LineProblem, LineStanding, ProblemSeverity
 from daibiao.records.matters.models.opinions import Opinion
 from daibiao.records.matters.models.suggestions import Suggestion
 from daibiao.records.money.models.subsidies import Subsidy
@@ -80,8 +80,8 @@ def test_two_papers_under_one_number_are_not_asked_about_again(tmp_path: Path) -
 def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> None:
     words = labels_of("G16", "category")
     line, problem = (
-        Line("G16", 3, {}, {}),
-        Problem(Severity.DOUBTFUL, "unknown_word", "", "category"),
+        ImportLine("G16", 3, {}, {}),
+        LineProblem(ProblemSeverity.DOUBTFUL, "unknown_word", "", "category"),
     )
     for code, label in words.items():
         suggesting = replace(problem, suggestion=code)
@@ -92,7 +92,7 @@ def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> Non
 
 
 def test_suggested_standing_is_shown_by_its_label() -> None:
-    struck = Problem(Severity.DOUBTFUL, "strikethrough", "", "", "A3", Standing.VOID)
+    struck = LineProblem(ProblemSeverity.DOUBTFUL, "strikethrough", "", "", "A3", LineStanding.VOID)
     assert RowProblem(3, "", struck, register="G13").suggestion == "作废"
 
 

@@ -9,7 +9,7 @@ from daibiao.office.importing.layouts.parsers.section_values import SECTION_TITL
 from daibiao.office.importing.tests.samples import lines, page, values
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Severity, Standing
+from daibiao.office.parsing.lines import LineStanding, ProblemSeverity
 from daibiao.office.parsing.synonyms import find_known_variant
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰")
@@ -89,8 +89,10 @@ def test_suggestion_refusal_synonyms_are_recognised(text: str) -> None:
 def test_a_remark_that_may_end_a_pairing_is_asked_about() -> None:
     rows = [[1, "张三", "松坪村", 3, "随子女进城定居"], [2, "李四", "松坪村", 3, "全户迁走"]]
     first, second = lines([["联系户台账"], [*HOUSEHOLDS, "备注"], *rows])
-    assert [(p.kind, p.suggestion) for p in first.problems] == [(Severity.DOUBTFUL, Standing.ENDED)]
-    assert second.standing is Standing.ENDED
+    assert [(p.kind, p.suggestion) for p in first.problems] == [
+        (ProblemSeverity.DOUBTFUL, LineStanding.ENDED)
+    ]
+    assert second.standing is LineStanding.ENDED
 
 
 @pytest.mark.slow
@@ -161,9 +163,9 @@ def test_leave_lookalikes_are_not_matched(word: str) -> None:
 
 @pytest.mark.parametrize(
     ("text", "standing"),
-    [("取消，不再补办", Standing.CANCELLED), ("延期，还没补办", Standing.POSTPONED)],
+    [("取消，不再补办", LineStanding.CANCELLED), ("延期，还没补办", LineStanding.POSTPONED)],
 )
-def test_remark_about_no_make_up_date_sets_the_standing(text: str, standing: Standing) -> None:
+def test_remark_about_no_make_up_date_sets_the_standing(text: str, standing: LineStanding) -> None:
     assert remarks.parse_remark(text).standing is standing
 
 

@@ -3,14 +3,17 @@
 import pytest
 
 from daibiao.office.importing.tests.samples import lines, page
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 
 
 def test_empty_month_in_a_reception_list_is_cancelled() -> None:
     head = ["月份", "接待代表", "来访选民（人）", "收到意见（条）", "备注"]
     rows = [[f"{month}月", "张培英", 6, 3, ""] for month in (1, 3, 4)]
     receptions = lines([["代表之家2023年接待登记"], head, *rows, ["5月", "", "", "", "农忙"]])
-    assert [line.standing for line in receptions][-2:] == [Standing.CONFIRMED, Standing.CANCELLED]
+    assert [line.standing for line in receptions][-2:] == [
+        LineStanding.CONFIRMED,
+        LineStanding.CANCELLED,
+    ]
 
 
 def test_many_numbered_meetings_are_those_of_the_presidium() -> None:

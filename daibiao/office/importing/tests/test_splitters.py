@@ -4,7 +4,7 @@ import datetime as dt
 
 from daibiao.office.importing.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.office.importing.tests.small_tables import field_values
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 from daibiao.office.parsing.values import as_text
 
 
@@ -61,5 +61,5 @@ def test_a_by_election_without_a_predecessor_is_void_with_a_notice() -> None:
         ["马杏", "6月6日", "补选", ""],
         ["杜松", "6月6日", "补选", ""],
     )["G03"]
-    assert (as_text(alone.values["deputy"]), alone.standing) == ("杜松", Standing.VOID)
+    assert (as_text(alone.values["deputy"]), alone.standing) == ("杜松", LineStanding.VOID)
     assert "by_election" in [problem.code for problem in alone.problems]

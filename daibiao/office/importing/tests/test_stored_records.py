@@ -13,7 +13,7 @@ from daibiao.office.importing.execute.choices import parse_value
 from daibiao.office.importing.merge.questions import OTHER_RECORD, SAME_RECORD
 from daibiao.office.importing.plan.model import PlanError
 from daibiao.office.importing.resolve.decisions import all_rows_place
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.tests.clerk import Clerk, counts, questions
 from daibiao.office.importing.write.rows.dated_columns import WAS_WRONG
 from daibiao.records.households.models import Pairing
@@ -149,7 +149,7 @@ def test_a_year_can_be_filled_in_and_a_refusal_says_what_can() -> None:
 
 def household(
     clerk: Clerk, year: int, members: int, deputy: str = "王春生", **more: Any
-) -> Verdict:
+) -> ImportVerdict:
     row = f"祁永禄,东坡村,{members},监测户,{deputy},2024-03-01"
     return clerk.load(clerk.file(f"联系户{year}", HOUSEHOLDS, row), year=year, **more)
 

@@ -8,7 +8,7 @@ from django.test import Client
 
 from daibiao.core.people.models import HandlingUnit, Person, Role
 from daibiao.office.importing.actions import confirm, undo
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.merge.questions import (
     FURTHER_REPLY,
     OTHER_RECORD,
@@ -112,7 +112,7 @@ def test_a_titles_month_leaves_the_stored_day(clerk: Clerk) -> None:
 def test_the_preview_shows_no_mark_of_precision() -> None:
     project = LivelihoodProject(collected_on=FIRST)
     before = {"collected_on": FIRST.replace(day=1), "known_by_month": "collected_on"}
-    draft = Draft(project, (), Source("", "", 1), project, did=Did.CHANGED, before=before)
+    draft = RowDraft(project, (), LineAddress("", "", 1), project, did=Did.CHANGED, before=before)
     assert [label for label, *_ in describe_changes([draft], set())[1]] == ["征集时间"]
 
 

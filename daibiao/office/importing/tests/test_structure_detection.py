@@ -5,12 +5,12 @@ from typing import Any
 
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
-from daibiao.office.parsing.lines import Line, Standing, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, LineStanding, WorkbookContext
 
 CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 
 
-def read(*rows: list[Any], called: str = "Sheet1") -> dict[str, list[Line]]:
+def read(*rows: list[Any], called: str = "Sheet1") -> dict[str, list[ImportLine]]:
     width = max(map(len, rows))
     sheet = Sheet(called, [[*row, *[""] * (width - len(row))] for row in rows])
     found = pages(Workbook([sheet], "xlsx"), CONTEXT)
@@ -157,7 +157,7 @@ def test_a_missed_visit_does_not_count_and_keeps_its_text() -> None:
         ["2025-03-05", "秦风", "李桂英", "问收入", ""],
         ["2025-03-06", "秦风", "王大山", "问收入", "农户外出，未见到"],
     )["G23"]
-    assert [line.standing for line in visits] == [Standing.CONFIRMED, Standing.CANCELLED]
+    assert [line.standing for line in visits] == [LineStanding.CONFIRMED, LineStanding.CANCELLED]
     opinions = read(
         ["群众意见登记"],
         ["反映日期", "反映人", "所在村", "反映内容", "办理结果", "备注"],
@@ -165,4 +165,4 @@ def test_a_missed_visit_does_not_count_and_keeps_its_text() -> None:
         ["2025-03-06", "王大山", "西沟村", "垃圾没人拉", "已办结", "上门三次，未见到人"],
         ["2025-03-07", "赵有田", "西沟村", "水压太低", "已办结", "催过，工作人员未入户"],
     )["G13"]
-    assert [line.standing for line in opinions] == [Standing.CONFIRMED] * 3
+    assert [line.standing for line in opinions] == [LineStanding.CONFIRMED] * 3

@@ -9,7 +9,7 @@ from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
 from daibiao.office.importing.tests.samples import CONTEXT, lines, page, values
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
 VILLAGES = ("松坪", "槐崖", "上滩", "下滩", "松坪", "槐崖")
@@ -98,7 +98,7 @@ def test_unknown_status_without_a_date_is_asked_about() -> None:
     rows = [["年度工作计划"], ["工作内容", "计划时间", "完成时间", "完成情况"], *done]
     last = lines([*rows, ["外出考察", "5月", "", "已剥离"]])[-1]
     assert "state" not in last.values
-    assert [problem.kind for problem in last.problems] == [Severity.DOUBTFUL]
+    assert [problem.kind for problem in last.problems] == [ProblemSeverity.DOUBTFUL]
 
 
 def test_year_before_a_meeting_number_is_ignored() -> None:
@@ -133,7 +133,7 @@ VISITS = [["走访记录"], ["走访日期", "走访代表", "村", "户主", "�
 )
 def test_remark_that_may_void_its_row_is_asked_about(remark: str) -> None:
     (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
-    assert [(p.code, p.evidence) for p in line.problems if p.kind is Severity.DOUBTFUL] == [
+    assert [(p.code, p.evidence) for p in line.problems if p.kind is ProblemSeverity.DOUBTFUL] == [
         ("remark_unclear", None)
     ]
 
@@ -142,7 +142,7 @@ def test_remark_that_may_void_its_row_is_asked_about(remark: str) -> None:
 def test_other_remarks_with_the_same_characters_are_not_asked_about(remark: str) -> None:
     (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
     assert line.standing == "confirmed"
-    assert all(problem.kind is not Severity.DOUBTFUL for problem in line.problems)
+    assert all(problem.kind is not ProblemSeverity.DOUBTFUL for problem in line.problems)
 
 
 def test_not_held_on_schedule_is_read_as_postponed() -> None:
@@ -193,7 +193,9 @@ def test_a_meeting_without_numbers_is_asked_about_where_its_remark_is_strange() 
     held = [[n, f"2023.{n}.9", 9, 8, "研究工作", ""] for n in range(1, 10)]
     rows = [["会议次序", "召开时间", "应到", "实到", "议题", "备注"], *held]
     last = lines([*rows, [10, "2023.10.9", "", "", "研究工作", "搁一搁"]], "主席团会议")[-1]
-    assert [p.code for p in last.problems if p.kind is Severity.DOUBTFUL] == ["remark_unclear"]
+    assert [p.code for p in last.problems if p.kind is ProblemSeverity.DOUBTFUL] == [
+        "remark_unclear"
+    ]
 
 
 @pytest.mark.parametrize(

@@ -4,10 +4,10 @@ from typing import Any
 
 from daibiao.office.importing.tests.informal_sheets import read_sheet
 from daibiao.office.importing.tests.small_tables import field_values
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 
-def visits(*marks: list[Any]) -> list[Line]:
+def visits(*marks: list[Any]) -> list[ImportLine]:
     """Three visits with these cells under 上门, 电话 and 其他."""
     who = [["3月5日", "李椿", "王一"], ["3月6日", "许蒿", "王二"], ["3月7日", "马杏", "王三"]]
     return read_sheet(

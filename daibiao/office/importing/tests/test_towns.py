@@ -6,7 +6,7 @@ from daibiao.core.registers.author import Author
 from daibiao.office.importing.actions import undo
 from daibiao.office.importing.models import KeptBook
 from daibiao.office.importing.resolve.verdicts import RowState
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 from tests.support import towns, truth
 from tests.support.towns import Imported
 
@@ -23,8 +23,8 @@ def test_every_figure_is_true_after_one_import(
 
 @EVERY_TOWN
 def test_repaired_values_are_reported(town: str, sample_towns: dict[str, Imported]) -> None:
-    repaired = towns.problems_by_place(sample_towns[town].verdict, Severity.REPAIRED)
-    asked = towns.problems_by_place(sample_towns[town].verdict, Severity.DOUBTFUL)
+    repaired = towns.problems_by_place(sample_towns[town].verdict, ProblemSeverity.REPAIRED)
+    asked = towns.problems_by_place(sample_towns[town].verdict, ProblemSeverity.DOUBTFUL)
     for entry in towns.truth_entries(town, "confirm"):
         shown = asked if entry["reason"] == "hidden_row" else repaired
         assert any(place in shown for place in towns.places(entry)), entry

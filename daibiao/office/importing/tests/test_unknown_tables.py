@@ -6,14 +6,14 @@ import pytest
 
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.office.importing.pipeline import pages
-from daibiao.office.parsing.lines import Line, Standing, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, LineStanding, WorkbookContext
 
 CONTEXT = WorkbookContext(
     town="云台镇", year=2025, villages=("东沟村", "西沟村", "南沟村", "北沟村")
 )
 
 
-def read(*rows: list[Any], title: str = "Sheet1") -> dict[str, list[Line]]:
+def read(*rows: list[Any], title: str = "Sheet1") -> dict[str, list[ImportLine]]:
     width = max(map(len, rows))
     sheet = Sheet(title, [[*row, *[""] * (width - len(row))] for row in rows])
     return {
@@ -64,7 +64,7 @@ def test_income_and_expense_side_by_side() -> None:
         "2025-02",
         "2025-03",
     }
-    assert lines[-1].standing is Standing.VOID
+    assert lines[-1].standing is LineStanding.VOID
 
 
 def test_bracketed_text_explains_a_heading() -> None:

@@ -11,9 +11,9 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.resolve.question_keys import question_of
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.resolve.word_meanings import hand_down, meanings
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 from daibiao.records.events.models import Event
 from daibiao.records.households.models.visits import Visit
 from daibiao.records.matters.models.opinions import Opinion
@@ -111,7 +111,7 @@ def test_a_default_is_applied_and_reported_once(tmp_path: Path) -> None:
     shown = [
         problem for problem in problems(desk.imported(here, visits)) if problem.code == "usual"
     ]
-    assert [problem.kind for problem in shown] == [Severity.REPAIRED]
+    assert [problem.kind for problem in shown] == [ProblemSeverity.REPAIRED]
     assert set(Visit.objects.values_list("form", flat=True)) == {"home"}
     desk.imported(here, plan)
     done = PlanItem.objects.get(state="done").done_on
@@ -147,5 +147,5 @@ def test_uncounted_rows_are_reported_once_per_sheet(tmp_path: Path) -> None:
     assert (uncounted.rows, "时间" in uncounted.why) == (3, True)
 
 
-def problems(verdict: Verdict) -> list[Problem]:
+def problems(verdict: ImportVerdict) -> list[LineProblem]:
     return [asked.problem for asked in desk.problems(verdict)]

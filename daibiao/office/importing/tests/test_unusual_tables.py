@@ -3,7 +3,7 @@
 import datetime as dt
 
 from daibiao.office.importing.tests.small_tables import YEAR, field_values, read_table
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 
 
 def test_pasted_sign_up_chain_is_read_as_attendance() -> None:
@@ -80,7 +80,7 @@ def test_status_column_marks_cancelled_rows() -> None:
         ["义诊", "3月5日", "溪口村", 12, "已完成"],
         ["送戏下乡", "6月1日", "西坞村", "", "已取消"],
     )
-    assert [line.standing for line in lines] == [Standing.CONFIRMED, Standing.CANCELLED]
+    assert [line.standing for line in lines] == [LineStanding.CONFIRMED, LineStanding.CANCELLED]
 
 
 def test_a_day_on_which_an_answer_is_due_is_not_the_day_of_the_answer() -> None:

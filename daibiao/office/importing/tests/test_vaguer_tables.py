@@ -5,7 +5,7 @@ import pytest
 from daibiao.office.importing.detect.guesses import ONLY_PLANNED, WERE_HELD
 from daibiao.office.importing.layouts.tables.title_kinds import is_raised_in_session
 from daibiao.office.importing.merge.questions import KEEP_RECORD, SAME_RECORD, TAKE_FILE
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.tests.clerk import Clerk, counts
 from daibiao.ops.import_report import summary
 from daibiao.records.activities.models import Training
@@ -25,7 +25,7 @@ def load_training(clerk: Clerk, parts: str) -> None:
     clerk.load(clerk.file("学习培训登记簿", f"{COURSE},代表人数,群众人数", f"{LAW},{parts}"))
 
 
-def load_total(clerk: Clerk, title: str, total: int, answer: str = "") -> Verdict:
+def load_total(clerk: Clerk, title: str, total: int, answer: str = "") -> ImportVerdict:
     file = clerk.file("统计", title, f"{COURSE},参训人数", f"{LAW},{total}")
     if title == FOR_ANYBODY:
         return clerk.load(file, answer=str(total))  # asked: are they all residents?
@@ -69,7 +69,7 @@ def test_another_total_is_not_added_beside_the_deputies(clerk: Clerk) -> None:
     assert head_counts() == (46, None)
 
 
-def load_deputies(clerk: Clerk, deputies: int) -> Verdict:
+def load_deputies(clerk: Clerk, deputies: int) -> ImportVerdict:
     return clerk.load(clerk.file("培训台账", f"{COURSE},代表人数", f"{LAW},{deputies}"))
 
 

@@ -5,7 +5,7 @@ import datetime as dt
 from daibiao.lib.surnames import may_be_names
 from daibiao.office.importing.tests.small_tables import YEAR, field_values, read_table
 from daibiao.office.parsing import remarks
-from daibiao.office.parsing.lines import Standing
+from daibiao.office.parsing.lines import LineStanding
 
 LEDGER = ["日期", "摘要", "借方", "贷方", "余额"]
 
@@ -83,7 +83,7 @@ def test_pending_plan_item_stays_and_a_cancelled_one_is_cancelled() -> None:
         ["外出学习", "王一", "8月", "", "压减外出，取消"],
         name="工作要点任务分解表",
     )
-    assert [line.standing for line in lines] == [Standing.CONFIRMED, Standing.CANCELLED]
+    assert [line.standing for line in lines] == [LineStanding.CONFIRMED, LineStanding.CANCELLED]
 
 
 def test_a_deadline_given_as_a_month_is_its_end() -> None:

@@ -10,11 +10,11 @@ from daibiao.lib import amounts
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.importing.tests.informal_sheets import read_sheet
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Line, Standing
-from daibiao.office.parsing.lookups.homes import Homes
+from daibiao.office.parsing.lines import ImportLine, LineStanding
+from daibiao.office.parsing.lookups.homes import HomeLookup
 
 
-def values(lines: list[Line], name: str) -> list[Any]:
+def values(lines: list[ImportLine], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 
@@ -41,7 +41,7 @@ def test_attendance_and_cancellation_are_read_from_a_sentence() -> None:
         ["2025.8.19", "政策宣传", "东片小组", "原定宣传医保，下雨取消"],
     )["G15"]
     assert values(lines, "present") == [6, 7, 8, 9, 10, 11, 12, None]
-    assert lines[-1].standing is Standing.CANCELLED
+    assert lines[-1].standing is LineStanding.CANCELLED
 
 
 def test_two_numbers_in_a_cell_under_strange_words() -> None:
@@ -126,4 +126,4 @@ def test_mixed_ten_thousand_and_thousand_amount_is_parsed() -> None:
 def test_home_is_found_by_an_abbreviated_name() -> None:
     farm = Home(name="恒泉果品合作社人大代表之家", state=HomeState.BUILT)
     others = Home(name="东沟村人大代表之家", state=HomeState.BUILT)
-    assert Homes([farm, others]).find("恒泉合作社人大之家") is farm
+    assert HomeLookup([farm, others]).find("恒泉合作社人大之家") is farm

@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.office.importing.actions import confirm, undo
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.records.matters.models import Letter, Opinion, Suggestion
 from tests.support.desk import BY, codes, import_request, imported, office, problems, write_workbook
 
@@ -48,7 +48,7 @@ def contents() -> list[str]:
     return list(Opinion.objects.order_by("pk").values_list("content", flat=True))
 
 
-def answered(town: Township, file: Path, answer: str) -> Verdict:
+def answered(town: Township, file: Path, answer: str) -> ImportVerdict:
     (question,) = problems(imported(town, file))
     request = import_request(town, file)
     return confirm(wish=replace(request, answers={("", "", 0, question.question): answer}), by=BY)

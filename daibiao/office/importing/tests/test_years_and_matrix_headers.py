@@ -7,11 +7,11 @@ from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.sections import parse_event
 from daibiao.office.importing.tests.samples import CONTEXT
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from tests.support.single_sheets import sheet_pages
 
 
-def read(*rows: list[Any]) -> tuple[str | None, list[Line]]:
+def read(*rows: list[Any]) -> tuple[str | None, list[ImportLine]]:
     """The register and the lines of one sheet."""
     page = next(iter(sheet_pages(Sheet("Sheet1", [list(row) for row in rows]), CONTEXT)))
     return page.register, list(page.lines)

@@ -11,31 +11,31 @@ from django_tasks_db.utils import is_locked_database_exception
 from daibiao.core.audit.queries import newest_entry
 from daibiao.core.registers.author import Author
 from daibiao.office.importing.models import ImportBatch
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.write.before_roster import retain_until_roster
 from daibiao.office.importing.write.evaluation import EvaluatedImport, ImportRequest
 from daibiao.office.importing.write.report_years import find_main_years, open_years
 from daibiao.office.importing.write.retained_workbooks import record_waiting
-from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.importing.write.rows.writer import BatchWriter
 from daibiao.office.importing.write.saved_choices import save_plans
 from daibiao.office.importing.write.source_workbooks import record_sources
 from daibiao.office.importing.write.unwritten_rows import record_leftovers
 
-OnWritten = Callable[[Verdict], None]
+OnWritten = Callable[[ImportVerdict], None]
 LOCK_TIMEOUT = 900  # seconds
 
 
 def write_batch(
-    judged: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
-) -> Verdict:
+    evaluated: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
+) -> ImportVerdict:
     """Write the import and return its verdict; call within a transaction."""
     batch = ImportBatch.objects.create(
         township=request.township, year=request.year, made_by=by.name
     )
-    writer = Writer(judged.context, batch, by)
-    while judged.prepared.write_next(writer):
+    writer = BatchWriter(evaluated.context, batch, by)
+    while evaluated.prepared.write_next(writer):
         request.progress("写入")
-    return _finish(judged, batch, by, also)
+    return _finish(evaluated, batch, by, also)
 
 
 def run_with_lock_retry[T](work: Callable[[], T]) -> T:
@@ -55,18 +55,22 @@ def run_with_lock_retry[T](work: Callable[[], T]) -> T:
                 raise
 
 
-def _finish(judged: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWritten) -> Verdict:
-    verdict, writer = judged.verdict, Writer(judged.context, batch, by)
-    judged.prepared.settle(writer, judged.context)
-    save_plans(batch, judged.plans_to_save)
-    record_sources(batch, verdict, judged.workbooks, judged.merge)
-    record_waiting(batch, judged.waiting, judged.workbooks, judged.along, verdict.wrote_along)
-    record_leftovers(batch, verdict, judged.workbooks, judged.along)
+def _finish(
+    evaluated: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWritten
+) -> ImportVerdict:
+    verdict, writer = evaluated.verdict, BatchWriter(evaluated.context, batch, by)
+    evaluated.prepared.settle(writer, evaluated.context)
+    save_plans(batch, evaluated.plans_to_save)
+    record_sources(batch, verdict, evaluated.workbooks, evaluated.merge)
+    record_waiting(
+        batch, evaluated.waiting, evaluated.workbooks, evaluated.along, verdict.wrote_along
+    )
+    record_leftovers(batch, verdict, evaluated.workbooks, evaluated.along)
     years = find_main_years(verdict.years, batch.year)
     open_years(batch.township, years, by)
-    batch.answers = judged.decisions.fresh
+    batch.answers = evaluated.decisions.fresh
     batch.told = batch.told | summarise_batch(verdict) | {"years": years}
-    retain_until_roster(batch, judged.context, judged.workbooks)
+    retain_until_roster(batch, evaluated.context, evaluated.workbooks)
     batch.last_entry = newest_entry()
     batch.save(update_fields=["answers", "told", "last_entry"])
     verdict.committed, verdict.batch = True, batch.pk
@@ -74,7 +78,7 @@ def _finish(judged: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWri
     return verdict
 
 
-def summarise_batch(verdict: Verdict) -> dict[str, Any]:
+def summarise_batch(verdict: ImportVerdict) -> dict[str, Any]:
     """Return the summary stored on a batch: its files and the row counts by register."""
     registers: dict[str, Counter[str]] = defaultdict(Counter)
     for file in (*verdict.files, *verdict.along):

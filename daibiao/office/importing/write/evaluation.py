@@ -8,15 +8,15 @@ from daibiao.core.audit.queries import newest_entry
 from daibiao.core.places.models import Township
 from daibiao.office.importing.detect.tables import detect
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.pipeline import Detector
 from daibiao.office.importing.plan.model import SheetPlan
 from daibiao.office.importing.plan.reuse import PlanLibrary
-from daibiao.office.importing.resolve.decisions import Decisions, Place
-from daibiao.office.importing.resolve.verdicts import Verdict
+from daibiao.office.importing.resolve.decisions import Place, RowDecisions
+from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.resolve.waiting_lines import WaitingLine
 from daibiao.office.importing.resolve.word_meanings import load_remembered_answers
-from daibiao.office.importing.write.import_run import Listener, Run
+from daibiao.office.importing.write.import_run import ImportRun, Listener
 from daibiao.office.importing.write.retained_workbooks import (
     PackedFile,
     RetainedWorkbook,
@@ -60,18 +60,18 @@ class EvaluatedImport:
     """Everything needed to write an import; `since` is the last audit entry before it."""
 
     context: ImportContext
-    decisions: Decisions
+    decisions: RowDecisions
     prepared: PendingWrites
-    verdict: Verdict
+    verdict: ImportVerdict
     along: list[RetainedWorkbook]
     waiting: list[WaitingLine]
     workbooks: dict[str, PackedFile]
     since: int
-    merge: Merge
+    merge: MergeState
     plans_to_save: list[SheetPlan]
 
 
-def preview_import(request: ImportRequest) -> Verdict:
+def preview_import(request: ImportRequest) -> ImportVerdict:
     """Return what an import would do. Raises UnreadableFile."""
     files = list(request.files)
     run = _create_run(request, _decisions(request), _retained_workbooks(request, files), None)
@@ -105,11 +105,11 @@ def evaluate_import(
 
 def _create_run(
     request: ImportRequest,
-    decisions: Decisions,
+    decisions: RowDecisions,
     retained: list[RetainedWorkbook],
     prepared: PendingWrites | None,
-) -> Run:
-    return Run(
+) -> ImportRun:
+    return ImportRun(
         ImportContext(request.township, request.year, takes_names=request.accept),
         decisions,
         prepared,
@@ -131,8 +131,8 @@ def _retained_workbooks(
     return load_retained(request.township, request.year, given)
 
 
-def _decisions(request: ImportRequest) -> Decisions:
-    return Decisions(
+def _decisions(request: ImportRequest) -> RowDecisions:
+    return RowDecisions(
         request.accept,
         request.answers,
         load_remembered_answers(request.township) | request.recalled,

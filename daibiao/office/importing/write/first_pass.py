@@ -1,6 +1,6 @@
 """A first pass over a re-imported upload, to find which rows correct stored records.
 
-Rows are judged in chunks, but whether a record is missing is only known after the last row.
+Rows are checked in chunks, but whether a record is missing is only known after the last row.
 """
 
 from collections.abc import Callable, Sequence
@@ -8,17 +8,17 @@ from copy import copy
 from dataclasses import replace
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.agreement import AgreeingRecords
-from daibiao.office.importing.merge.pairing import PairFinder, Pairings, correction_key
+from daibiao.office.importing.merge.pairing import DraftPairings, PairFinder, correction_key
 from daibiao.office.importing.merge.questions import SAME_RECORD, joined_wordings, pairing_question
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import ImportedRow
-from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.headcounts import HeadcountIndex
-from daibiao.office.importing.resolve.line import Examiner
+from daibiao.office.importing.resolve.line import LineExaminer
 from daibiao.office.importing.resolve.page_state import PageState
-from daibiao.office.importing.resolve.questions import Questions
+from daibiao.office.importing.resolve.questions import QuestionFinder
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 
 PROGRESS_EVERY = 4000
@@ -28,24 +28,24 @@ def find_pairings(
     pieces: Sequence[PageState],
     context: ImportContext,
     finder: PairFinder,
-    decisions: Decisions,
+    decisions: RowDecisions,
     heads: HeadcountIndex,
     progress: Callable[[str], None],
-) -> Pairings:
+) -> DraftPairings:
     """Return how the uploaded rows pair with imported records. Only `finder` is modified."""
     tables = {BY_SLUG[piece.slug].model._meta.label for piece in pieces}
     earlier = ImportedRow.objects.filter(batch__township=context.township, batch__undone_at=None)
     if not earlier.filter(table__in=tables).exists():
-        return Pairings()
+        return DraftPairings()
     scratch = ImportContext(context.township, context.year, takes_names=context.takes_names)
     scratch.stages, scratch.listed = {slug: {} for slug in context.stages}, context.listed
     scratch.is_first_pass = True
-    questions, decisions = Questions(heads), replace(decisions, fresh={})
+    questions, decisions = QuestionFinder(heads), replace(decisions, fresh={})
     # Kept copies are paired apart: they do not show that a record is still in the upload.
     retained_finder = PairFinder(finder.baseline, {})
     records = AgreeingRecords(scratch)
     for piece in pieces:
-        examiner = Examiner(scratch, questions, decisions)
+        examiner = LineExaminer(scratch, questions, decisions)
         scratch.headings = piece.page.headings
         for count, line in enumerate(piece.lines):
             if count % PROGRESS_EVERY == 0:
@@ -68,11 +68,11 @@ def find_pairings(
     return pairings
 
 
-def settle_pairings(pairings: Pairings, context: ImportContext, merge: Merge) -> None:
+def settle_pairings(pairings: DraftPairings, context: ImportContext, merge: MergeState) -> None:
     """Turn certain and confirmed pairs into corrections, and open ones into questions."""
     pairs = list(pairings.certain)
     taken = {(type(draft.row), pk) for draft, pk in pairs}
-    settled, unanswered = set[Draft](), []
+    settled, unanswered = set[RowDraft](), []
     for draft, pk in pairings.unsure:
         table = type(draft.row)
         stored = table._default_manager.get(pk=pk)

@@ -10,15 +10,15 @@ from daibiao.office.importing.detect.guesses import find_guesses
 from daibiao.office.importing.detect.related import ROSTER
 from daibiao.office.importing.execute.tables import execute
 from daibiao.office.importing.pipeline import SheetReading, report_unread_cells
-from daibiao.office.importing.plan.guesses import Guess, GuessKind
+from daibiao.office.importing.plan.guesses import GuessKind, TableGuess
 from daibiao.office.importing.plan.model import REMARK, UNWANTED, TablePlan
-from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.roster_offers import DISTRICT_HEADINGS
 
 _ABOUT_COLUMNS = (GuessKind.COLUMN, GuessKind.UNFIT_COLUMN)
 
 
-def settle_guesses(reading: SheetReading, at: int, decisions: Decisions) -> list[Guess]:
+def settle_guesses(reading: SheetReading, at: int, decisions: RowDecisions) -> list[TableGuess]:
     """Return the guesses of a table's plan with their answers, and update its plan and pages.
 
     Only answers change the plan: what is still open stays in it, to be asked again.
@@ -45,17 +45,17 @@ def settle_guesses(reading: SheetReading, at: int, decisions: Decisions) -> list
     return guesses
 
 
-def _is_about_districts(guess: Guess) -> bool:
+def _is_about_districts(guess: TableGuess) -> bool:
     """A roster's districts have no field, but an offer of their own."""
     return guess.kind is GuessKind.UNDECIDED_COLUMN and guess.subject.endswith(DISTRICT_HEADINGS)
 
 
-def _is_tried_while_open(guess: Guess) -> bool:
+def _is_tried_while_open(guess: TableGuess) -> bool:
     """Whether the rows that wait for it are checked as if it were confirmed."""
     return guess.holds and not guess.answer and guess.kind is not GuessKind.UNFIT_COLUMN
 
 
-def _changes_reading(guess: Guess) -> bool:
+def _changes_reading(guess: TableGuess) -> bool:
     if guess.kind is GuessKind.DAY:
         return bool(guess.answer)
     if guess.kind is GuessKind.UNIT:
@@ -65,7 +65,7 @@ def _changes_reading(guess: Guess) -> bool:
     return not (guess.is_agreed or _is_tried_while_open(guess) or guess.kind is GuessKind.HELD)
 
 
-def _apply(guess: Guess, plan: TablePlan) -> None:
+def _apply(guess: TableGuess, plan: TablePlan) -> None:
     """Change the plan as the answer says; no answer counts as no."""
     if guess.kind is GuessKind.DAY:
         plan.constants[guess.subject] = guess.answer

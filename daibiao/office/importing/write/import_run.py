@@ -11,26 +11,31 @@ from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
 from daibiao.office.importing.detect.tables import detect
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import defaulted_identity
 from daibiao.office.importing.layouts.legends.code_tables import may_define_codes
 from daibiao.office.importing.layouts.parsers.written_texts import BELOW_VILLAGE
 from daibiao.office.importing.merge.baseline import Baseline
-from daibiao.office.importing.merge.pairing import Origin, PairFinder, SheetId, correction_key
+from daibiao.office.importing.merge.pairing import (
+    ImportedSheet,
+    PairFinder,
+    SheetId,
+    correction_key,
+)
 from daibiao.office.importing.merge.questions import FURTHER_REPLY, OTHER_RECORD
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.pipeline import PARSER_ERRORS, Detector, SheetReading, read_workbook
-from daibiao.office.importing.plan.guesses import Guess
+from daibiao.office.importing.plan.guesses import TableGuess
 from daibiao.office.importing.plan.model import SheetPlan
 from daibiao.office.importing.plan.reuse import PlanLibrary
 from daibiao.office.importing.resolve.builders import AFTER_REGISTER, ORDER
 from daibiao.office.importing.resolve.builders.roster import levels_listed
 from daibiao.office.importing.resolve.builders.stages import detect_stages
-from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.effect import is_published_by, name_addition
 from daibiao.office.importing.resolve.headcounts import HEAD_COUNTS, HeadcountIndex
-from daibiao.office.importing.resolve.line import Examined, Examiner
+from daibiao.office.importing.resolve.line import ExaminedLine, LineExaminer
 from daibiao.office.importing.resolve.near_matters import NearMatters
 from daibiao.office.importing.resolve.page_state import (
     PageState,
@@ -43,7 +48,7 @@ from daibiao.office.importing.resolve.page_state import (
     restrict_to_filling,
     state_of,
 )
-from daibiao.office.importing.resolve.questions import Questions
+from daibiao.office.importing.resolve.questions import QuestionFinder
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
 from daibiao.office.importing.resolve.shared_records import SharedRecords
 from daibiao.office.importing.resolve.sheet_checks import check_page
@@ -51,10 +56,10 @@ from daibiao.office.importing.resolve.uncounted_rows import note_uncounted, summ
 from daibiao.office.importing.resolve.unused_replies import describe_unused_replies
 from daibiao.office.importing.resolve.verdicts import (
     FileVerdict,
+    ImportVerdict,
     RowProblem,
     RowState,
     SheetVerdict,
-    Verdict,
 )
 from daibiao.office.importing.resolve.waiting_lines import MAY_WAIT, WaitingTracker
 from daibiao.office.importing.write.first_pass import find_pairings, settle_pairings
@@ -62,14 +67,14 @@ from daibiao.office.importing.write.guess_answers import settle_guesses
 from daibiao.office.importing.write.removed_rows import Withdrawals
 from daibiao.office.importing.write.report_years import sets_year
 from daibiao.office.importing.write.retained_workbooks import RetainedWorkbook, digest_of
-from daibiao.office.importing.write.rows.comparison import Store
+from daibiao.office.importing.write.rows.comparison import RowMatcher
 from daibiao.office.importing.write.rows.dated_columns import date_changes
 from daibiao.office.importing.write.rows.new_records import has_earlier_records
 from daibiao.office.importing.write.rows.pending_writes import PendingWrites
-from daibiao.office.importing.write.source_workbooks import Reread, find_rereads, find_versions
+from daibiao.office.importing.write.source_workbooks import RereadSheet, find_rereads, find_versions
 from daibiao.office.importing.write.table_screening import screen
 from daibiao.office.parsing.defaults import last_day
-from daibiao.office.parsing.lines import Name, Page, RowKind, Severity, WorkbookContext
+from daibiao.office.parsing.lines import ImportPage, Name, ProblemSeverity, RowKind, WorkbookContext
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 from daibiao.records.homes.queries import required_equipment
 
@@ -77,11 +82,11 @@ log = logging.getLogger(__name__)
 NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"
 CHUNK = 4000
 Progress = Callable[[str], None]
-Listener = Callable[["PageState", "Sequence[Examined]", "Sequence[RowState]"], None]
+Listener = Callable[["PageState", "Sequence[ExaminedLine]", "Sequence[RowState]"], None]
 
 
 @dataclass(slots=True)
-class Run:
+class ImportRun:
     """The state of one import while it reads and examines; it never writes a row.
 
     Rows to write go into `prepared`, if given. `expect` receives the total number of rows and
@@ -89,10 +94,10 @@ class Run:
     """
 
     context: ImportContext
-    decisions: Decisions = field(default_factory=Decisions)
+    decisions: RowDecisions = field(default_factory=RowDecisions)
     prepared: PendingWrites | None = None
     progress: Progress = lambda _: None
-    verdict: Verdict = field(default_factory=Verdict)
+    verdict: ImportVerdict = field(default_factory=ImportVerdict)
     heads: HeadcountIndex = field(default_factory=HeadcountIndex)
     along: Sequence[RetainedWorkbook] = ()
     waiting: WaitingTracker = field(default_factory=WaitingTracker)
@@ -104,17 +109,17 @@ class Run:
     library: PlanLibrary = field(default_factory=PlanLibrary)
     plans_to_save: list[SheetPlan] = field(default_factory=list)
     detector: Detector = detect
-    merge: Merge = field(init=False)
+    merge: MergeState = field(init=False)
     withdrawals: Withdrawals = field(init=False)
     near: NearMatters = field(init=False)
     shared: SharedRecords = field(init=False)
 
     def __post_init__(self) -> None:
-        self.merge = Merge(Baseline(self.context.township.pk), self.decisions.choice)
+        self.merge = MergeState(Baseline(self.context.township.pk), self.decisions.choice)
         self.withdrawals = Withdrawals(self.merge, self.decisions)
         self.near = NearMatters(self.context, self.merge, self.decisions)
 
-    def run(self, files: Iterable[tuple[str, Path]]) -> Verdict:
+    def run(self, files: Iterable[tuple[str, Path]]) -> ImportVerdict:
         """Raises UnreadableFile; then nothing is written."""
         pieces = drop_redundant_logs([*self._read(files), *self._read_retained()])
         pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
@@ -128,14 +133,14 @@ class Run:
         rereads = self._pair(pieces)
         pieces = [piece for piece in pieces if not self._is_superseded(piece)]
         release_rows(pieces)
-        store = Store(self.context, self.merge)
+        store = RowMatcher(self.context, self.merge)
         self.shared = SharedRecords(self.context, self.decisions, store.count_stored)
-        questions = Questions(self.heads)
+        questions = QuestionFinder(self.heads)
         for slug, same in groupby(pieces, key=lambda piece: piece.slug):
             for piece in same:
                 held = self.merge.questions if piece.workbook_id is None else {}
                 self._process_piece(
-                    piece, Examiner(self.context, questions, self.decisions, held), store
+                    piece, LineExaminer(self.context, questions, self.decisions, held), store
                 )
             if slug in AFTER_REGISTER:  # one sheet counts who came, another names who stayed away
                 drafts = AFTER_REGISTER[slug](self.context)
@@ -150,7 +155,7 @@ class Run:
         self._find_missing(rereads)
         return self.verdict
 
-    def _pair(self, pieces: list[PageState]) -> dict[SheetId, Reread]:
+    def _pair(self, pieces: list[PageState]) -> dict[SheetId, RereadSheet]:
         """Pair the upload with what was imported before; return the sheets that are reread."""
         context = self.context
         rereads = find_rereads(context.township, context.year, self.verdict, self.merge)
@@ -167,10 +172,10 @@ class Run:
         """Return whether the piece is from a kept copy of a sheet that has come again."""
         if piece.workbook_id is None:
             return False
-        origin = Origin(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
+        origin = ImportedSheet(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
         return any(origin in origins for origins in self.merge.lineage.values())
 
-    def _find_missing(self, rereads: dict[SheetId, Reread]) -> None:
+    def _find_missing(self, rereads: dict[SheetId, RereadSheet]) -> None:
         for file in self.verdict.files:
             for name, verdicts in groupby(file.sheets, key=lambda verdict: verdict.sheet):
                 sheet = (file.path, name)
@@ -255,13 +260,13 @@ class Run:
 
     def _settled_pages(
         self, readings: Iterable[SheetReading]
-    ) -> Iterator[tuple[Page, list[Guess]]]:
+    ) -> Iterator[tuple[ImportPage, list[TableGuess]]]:
         for reading in readings:
             for at in range(len(reading.pages)):
                 guesses = settle_guesses(reading, at, self.decisions)
                 yield from ((page, guesses) for page in reading.pages[at])
 
-    def _process_piece(self, piece: PageState, examiner: Examiner, store: Store) -> None:
+    def _process_piece(self, piece: PageState, examiner: LineExaminer, store: RowMatcher) -> None:
         lines, register = piece.lines, BY_SLUG[piece.slug]
         day = register.day if sets_year(register) and piece.has_explicit_year else ""
         self.context.headings = piece.page.headings
@@ -320,7 +325,7 @@ class Run:
             piece.verdict.ignored = sum(row not in data_rows for row in piece.page.kinds)
 
     def _process_chunk(
-        self, piece: PageState, examined_lines: list[Examined], store: Store
+        self, piece: PageState, examined_lines: list[ExaminedLine], store: RowMatcher
     ) -> None:
         store.settle([draft for examined in examined_lines for draft in examined.drafts])
         examined_lines = self._without_outdated(piece, examined_lines)
@@ -335,7 +340,7 @@ class Run:
         _summarise(piece, examined_lines, states)
         self.listener(piece, examined_lines, states)
         self.withdrawals.hold(examined for examined in examined_lines if examined.state)
-        writable: list[Draft] = []
+        writable: list[RowDraft] = []
         slug = piece.slug
         for examined, state in zip(examined_lines, states, strict=True):
             if state is not RowState.WRONG:
@@ -366,7 +371,9 @@ class Run:
             ]
         )
 
-    def _without_outdated(self, piece: PageState, examined_lines: list[Examined]) -> list[Examined]:
+    def _without_outdated(
+        self, piece: PageState, examined_lines: list[ExaminedLine]
+    ) -> list[ExaminedLine]:
         """Drop the lines of a kept copy whose records this or an earlier upload has reworded.
 
         They would write the old values back, or wait on and return later as duplicates.
@@ -374,7 +381,7 @@ class Run:
         corrections = self.context.corrections
         if piece.workbook_id is None:
             return examined_lines
-        origin = Origin(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
+        origin = ImportedSheet(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
         examined_lines = [
             examined
             for examined in examined_lines
@@ -382,14 +389,14 @@ class Run:
         ]
         corrected = {(key[0], pk) for key, pk in corrections.items()}
 
-        def is_outdated(draft: Draft) -> bool:
+        def is_outdated(draft: RowDraft) -> bool:
             return (type(draft.row), draft.target.pk) in corrected and correction_key(
                 draft.row, draft.source
             ) not in corrections
 
         return [line for line in examined_lines if not any(map(is_outdated, line.drafts))]
 
-    def _drop_wrong_lines(self, examined_lines: list[Examined], states: list[RowState]) -> None:
+    def _drop_wrong_lines(self, examined_lines: list[ExaminedLine], states: list[RowState]) -> None:
         """A wrong line takes with it the new rows that it proposed, and what points at them."""
         if RowState.WRONG not in states:
             return
@@ -405,13 +412,13 @@ class Run:
                         lost.add(id(draft.row))
                         self.context.forget(draft.row)
 
-    def _prepare(self, drafts: list[Draft]) -> None:
+    def _prepare(self, drafts: list[RowDraft]) -> None:
         if self.prepared is not None:
             self.prepared.add(drafts)
 
 
 def _has_lost_its_record(
-    piece: PageState, examined: Examined, origin: Origin, baseline: Baseline
+    piece: PageState, examined: ExaminedLine, origin: ImportedSheet, baseline: Baseline
 ) -> bool:
     """Whether a line that gave its one record no longer finds it without a doubt."""
     model = BY_SLUG[piece.slug].model
@@ -423,7 +430,7 @@ def _has_lost_its_record(
     return baseline.notes(model).filter(**origin._asdict(), line=examined.line.row).exists()
 
 
-def _is_undecided(draft: Draft) -> bool:
+def _is_undecided(draft: RowDraft) -> bool:
     """Whether the line waits to be told what it is to its record.
 
     Noted as that record's source, it would overwrite it unasked when the file comes again.
@@ -432,7 +439,9 @@ def _is_undecided(draft: Draft) -> bool:
     return draft.did is Did.SAME and any(one in (OTHER_RECORD, FURTHER_REPLY) for one in choices)
 
 
-def _summarise(piece: PageState, examined_lines: list[Examined], states: list[RowState]) -> None:
+def _summarise(
+    piece: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
+) -> None:
     """Add the lines to their table's summary, and note those written with a value unknown."""
     lacks_column = any(guess.holds_values and not guess.answer for guess in piece.guesses)
     for examined, state in zip(examined_lines, states, strict=True):
@@ -449,12 +458,12 @@ def _summarise(piece: PageState, examined_lines: list[Examined], states: list[Ro
         if is_compound and (name := name_addition(examined.drafts, BY_SLUG[piece.slug].model)):
             piece.verdict.added_to_stored[name].add(examined.line.row)
         if piece.summariser:
-            asked = [p.field for p, _ in examined.problems if p.kind is Severity.DOUBTFUL]
+            asked = [p.field for p, _ in examined.problems if p.kind is ProblemSeverity.DOUBTFUL]
             piece.summariser.add(examined.line, asked, waiting)
 
 
 def _waiting_deputies(
-    piece: PageState, examined_lines: list[Examined], states: list[RowState]
+    piece: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
 ) -> Iterator[str]:
     """Yield the names on those lines of a roster that wait for an answer."""
     if piece.slug != ROSTER_SLUG:

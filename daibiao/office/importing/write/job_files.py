@@ -27,16 +27,16 @@ CORRECTION = "correction"
 PROGRESS_INTERVAL = 0.3  # seconds between two notes of progress
 
 
-class Stopped(Exception):
+class JobStopped(Exception):
     """Somebody asked to stop; nothing is to be written."""
 
 
-class Interrupted(Exception):
+class JobInterrupted(Exception):
     """The program itself is ending; the job is taken up again at the next start."""
 
 
 @dataclass(frozen=True)
-class Progress:
+class JobProgress:
     done: int = 0
     total: int = 0
     message: str = ""
@@ -47,7 +47,7 @@ class Progress:
 
 
 @dataclass(frozen=True)
-class Correction:
+class CorrectedFile:
     """A file corrected since the upload was last checked; its preview has `counted` changes."""
 
     file: str
@@ -93,7 +93,7 @@ def read_detected(name: str) -> list[dict[str, Any]]:
         return []
 
 
-def write_correction(name: str, correction: Correction) -> None:
+def write_correction(name: str, correction: CorrectedFile) -> None:
     temporary = folder(name) / new_name()
     with suppress(OSError):  # the job was given up meanwhile
         temporary.touch(mode=OWNER_ONLY)
@@ -101,9 +101,9 @@ def write_correction(name: str, correction: Correction) -> None:
         temporary.replace(folder(name) / CORRECTION)
 
 
-def read_correction(name: str) -> Correction | None:
+def read_correction(name: str) -> CorrectedFile | None:
     try:
-        return Correction(**json.loads((folder(name) / CORRECTION).read_text(encoding="utf-8")))
+        return CorrectedFile(**json.loads((folder(name) / CORRECTION).read_text(encoding="utf-8")))
     except OSError:
         return None
 
@@ -149,12 +149,12 @@ def stop_is_overdue(since: float, patience: float) -> bool:
     return False
 
 
-def progress_of(name: str) -> Progress:
+def progress_of(name: str) -> JobProgress:
     try:
         progress = json.loads((folder(name) / PROGRESS).read_text(encoding="utf-8"))
-        return Progress(progress["done"], progress["total"], progress["words"])
+        return JobProgress(progress["done"], progress["total"], progress["words"])
     except OSError, ValueError, KeyError:
-        return Progress()
+        return JobProgress()
 
 
 def silent_for(name: str) -> float:
@@ -165,13 +165,13 @@ def silent_for(name: str) -> float:
         return float("inf")
 
 
-class Ending:
+class ShutdownFlag:
     """Set by the worker when this process is shutting down."""
 
     now = False
 
 
-class Reporter:
+class ProgressReporter:
     """Notes how far a job has come, and raises Stopped or Interrupted where it must not go on."""
 
     def __init__(self, name: str) -> None:
@@ -186,10 +186,10 @@ class Reporter:
 
     def report_status(self, message: str) -> None:
         """Raises Stopped, Interrupted."""
-        if Ending.now:
-            raise Interrupted
+        if ShutdownFlag.now:
+            raise JobInterrupted
         if (self._folder / STOP).exists():
-            raise Stopped
+            raise JobStopped
         if time.monotonic() < self._due or not self._folder.is_dir():
             return
         self._due = time.monotonic() + PROGRESS_INTERVAL

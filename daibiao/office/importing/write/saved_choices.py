@@ -19,7 +19,7 @@ from daibiao.office.parsing.formatting import labels_of
 from daibiao.records.catalogue import BY_CODE
 
 
-class Remembered(NamedTuple):
+class SavedChoice(NamedTuple):
     """One item of the list; `key` is what `forget` takes."""
 
     key: str
@@ -51,22 +51,22 @@ def save_plans(batch: ImportBatch, plans: Iterable[SheetPlan]) -> None:
         )
 
 
-def list_remembered(township: Township) -> Iterator[Remembered]:
+def list_remembered(township: Township) -> Iterator[SavedChoice]:
     for saved in newest_plans(batch__township=township):
         if saved.plan:
-            yield Remembered(f"plan:{saved.key}", "读法", saved.name)
+            yield SavedChoice(f"plan:{saved.key}", "读法", saved.name)
     yield from _answers(township)
 
 
-def _answers(township: Township) -> Iterator[Remembered]:
+def _answers(township: Township) -> Iterator[SavedChoice]:
     batches = ImportBatch.objects.filter(township=township, undone_at=None)
     by_batch = dict(batches.values_list("pk", "answers"))
     for meaning in meanings(township):
         if any(meaning.mark in answers for answers in by_batch.values()):
             words = "{register}：{column}里的“{written}”是{means}".format(**meaning.in_words())
-            yield Remembered(meaning.mark, "写法", words)
+            yield SavedChoice(meaning.mark, "写法", words)
     if marks := {m for answers in by_batch.values() for m in answers if not m.startswith(MARK)}:
-        yield Remembered("rows:", "个别行", f"对个别行和系统所猜内容的答复，共 {len(marks)} 条")
+        yield SavedChoice("rows:", "个别行", f"对个别行和系统所猜内容的答复，共 {len(marks)} 条")
 
 
 @transaction.atomic

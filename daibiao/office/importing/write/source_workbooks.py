@@ -8,13 +8,13 @@ from typing import Any
 from django.db.models import QuerySet
 
 from daibiao.core.places.models import Township
-from daibiao.office.importing.merge.pairing import Origin, SheetId
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.pairing import ImportedSheet, SheetId
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import BookBytes, ImportBatch, ImportedRow, ImportSource
 from daibiao.office.importing.plan.files import dump_plans, load_plans
 from daibiao.office.importing.plan.model import SheetPlan
 from daibiao.office.importing.plan.reuse import shares_header
-from daibiao.office.importing.resolve.verdicts import FileVerdict, Verdict
+from daibiao.office.importing.resolve.verdicts import FileVerdict, ImportVerdict
 from daibiao.office.importing.write.retained_workbooks import PackedFile, store_bytes, sweep
 from daibiao.office.importing.write.unwritten_rows import NotKept
 
@@ -22,13 +22,13 @@ _METADATA_FIELDS = {"fingerprint", "reason", "alternatives", "set_aside", "confi
 
 
 @dataclass(frozen=True)
-class Reread:
+class RereadSheet:
     """Earlier imports of the same bytes, newest first, and what the sheet fed then and now.
 
     `same_lines`: line numbers still mean the same, as the direction has not changed.
     """
 
-    origins: list[Origin]
+    origins: list[ImportedSheet]
     registers: list[str]
     registers_now: list[str]
     same_lines: bool
@@ -58,8 +58,8 @@ def content_of(source: ImportSource) -> bytes:
 
 
 def find_rereads(
-    township: Township, year: int, verdict: Verdict, merge: Merge
-) -> dict[SheetId, Reread]:
+    township: Township, year: int, verdict: ImportVerdict, merge: MergeState
+) -> dict[SheetId, RereadSheet]:
     """Return the sheets that were imported before, byte for byte; `merge` learns their lineage."""
     digests = {plan.digest for file in verdict.files for plan in file.plans}
     in_year = ImportSource.objects.filter(batch__township=township, batch__year=year)
@@ -73,8 +73,8 @@ def find_rereads(
         if old is None:
             continue
         sheet = (file.path, plan.sheet)
-        origins = [Origin(source.batch_id, *sheet) for source in same]
-        ancestors = (Origin(*origin) for origin in same[0].ancestors.get(plan.sheet, ()))
+        origins = [ImportedSheet(source.batch_id, *sheet) for source in same]
+        ancestors = (ImportedSheet(*origin) for origin in same[0].ancestors.get(plan.sheet, ()))
         merge.lineage[sheet] |= {*origins, *ancestors}
         if _comparable_plan(old) != _comparable_plan(plan) and (
             old.edited or plan.edited or plan.has_chosen_columns
@@ -82,11 +82,11 @@ def find_rereads(
             merge.revised.add(sheet)
         same_lines = len({table.layout for table in (*old.tables, *plan.tables)}) == 1
         before, now = (codes.get(plan.sheet, []) for codes in (same[0].registers, _registers(file)))
-        found[sheet] = Reread(origins, before, now, same_lines)
+        found[sheet] = RereadSheet(origins, before, now, same_lines)
     return found
 
 
-def find_versions(verdict: Verdict, merge: Merge) -> None:
+def find_versions(verdict: ImportVerdict, merge: MergeState) -> None:
     """Sort each sheet's lineage into other tables, its versions, and the same file."""
     for file in verdict.files:
         for plan in file.plans:
@@ -105,7 +105,7 @@ def find_versions(verdict: Verdict, merge: Merge) -> None:
                 merge.revised.discard(sheet)  # the first reading of a file revises nothing
 
 
-def _plans_of(origin: Origin) -> list[SheetPlan]:
+def _plans_of(origin: ImportedSheet) -> list[SheetPlan]:
     sources = ImportSource.objects.filter(batch=origin.batch, file=origin.file)
     return [p for source in sources for p in load_plans(source.plans) if p.sheet == origin.sheet]
 
@@ -130,7 +130,7 @@ def _registers(file: FileVerdict) -> dict[str, list[str]]:
     return codes
 
 
-def _has_same_layout(source: ImportSource, verdict: Verdict) -> bool:
+def _has_same_layout(source: ImportSource, verdict: ImportVerdict) -> bool:
     """An export repeats a workbook's records too, but is no version of it."""
     plans = [plan for file in verdict.files for plan in file.plans]
     old = [table.fingerprint.header for plan in load_plans(source.plans) for table in plan.tables]
@@ -140,10 +140,13 @@ def _has_same_layout(source: ImportSource, verdict: Verdict) -> bool:
 
 
 def record_sources(
-    batch: ImportBatch, verdict: Verdict, workbooks: Mapping[str, PackedFile], merge: Merge
+    batch: ImportBatch,
+    verdict: ImportVerdict,
+    workbooks: Mapping[str, PackedFile],
+    merge: MergeState,
 ) -> None:
     """Record the batch's workbooks. A source is replaced once all its sheets have new versions."""
-    continued = set[Origin]().union(*merge.lineage.values())
+    continued = set[ImportedSheet]().union(*merge.lineage.values())
     earlier = current_sources(batch.township).filter(batch__in={o.batch for o in continued})
     for source in earlier:
         notes = ImportedRow.objects.filter(batch=source.batch_id, file=source.file).order_by()

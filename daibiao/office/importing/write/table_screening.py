@@ -10,21 +10,21 @@ from daibiao.office.importing.detect.evidence import (
     ANSWERS,
     IMPORT_IT,
     LEAVE_IT,
-    Evidence,
-    Roster,
-    Support,
+    DeputyNames,
+    TableEvidence,
+    TableSupport,
     deputy_names,
     weigh_evidence,
 )
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Source
-from daibiao.office.importing.execute.summary import Summariser
+from daibiao.office.importing.drafts.draft import LineAddress
+from daibiao.office.importing.execute.summary import PageSummariser
 from daibiao.office.importing.execute.tables import unread_page
 from daibiao.office.importing.models import ImportedRow
 from daibiao.office.importing.pipeline import PARSER_ERRORS, SHEET_FAILED, SheetReading
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
 from daibiao.office.importing.plan.model import UNWANTED, PlanError, TablePlan
-from daibiao.office.importing.resolve.decisions import Decisions
+from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.page_state import PageState
 from daibiao.office.importing.resolve.register_doubts import doubt_register
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
@@ -32,7 +32,7 @@ from daibiao.office.importing.resolve.roster_offers import find_offers
 from daibiao.office.importing.resolve.sheet_checks import ask_about_other_town, check_page
 from daibiao.office.importing.resolve.verdicts import FileVerdict, RowProblem, SheetVerdict
 from daibiao.office.importing.write.guess_answers import settle_guesses
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 from daibiao.office.parsing.values import first_of
 from daibiao.records.catalogue import BY_CODE
 
@@ -46,24 +46,24 @@ class _Table:
     file: FileVerdict
     reading: SheetReading
     at: int
-    evidence: Evidence = field(default_factory=lambda: Evidence(Support.OWN))
-    guesses: list[Guess] = field(default_factory=list)
+    evidence: TableEvidence = field(default_factory=lambda: TableEvidence(TableSupport.OWN))
+    guesses: list[TableGuess] = field(default_factory=list)
 
     @property
     def plan(self) -> TablePlan:
         return self.reading.plan.tables[self.at]
 
     @property
-    def pages(self) -> list[Page]:
+    def pages(self) -> list[ImportPage]:
         return self.reading.pages[self.at]
 
     @property
     def folder(self) -> PurePosixPath:
         return PurePosixPath(self.file.path).parent
 
-    def summariser(self, page: Page) -> Summariser:
+    def summariser(self, page: ImportPage) -> PageSummariser:
         plan = self.reading.read_by.get(self.at, self.plan)
-        return Summariser(self.reading.source, plan, self.reading.shaped(self.at), page)
+        return PageSummariser(self.reading.source, plan, self.reading.shaped(self.at), page)
 
     def leave_unread(self, plan: TablePlan) -> None:
         self.reading.pages[self.at] = [unread_page(self.reading.source, plan)]
@@ -76,13 +76,13 @@ class _Table:
 def screen(
     readings: Sequence[tuple[FileVerdict, SheetReading]],
     context: ImportContext,
-    decisions: Decisions,
+    decisions: RowDecisions,
 ) -> Iterator[PageState]:
     """Add each table's verdicts to its file, and yield the pages that are to be imported."""
     tables = [_Table(file, one, at) for file, one in readings for at in range(len(one.pages))]
     _weigh(tables, context)
     vouched = _vouched_folders(tables)
-    checks: dict[int, list[Guess]] = {}
+    checks: dict[int, list[TableGuess]] = {}
 
     for table in tables:
         try:
@@ -136,7 +136,7 @@ def _weigh(tables: list[_Table], context: ImportContext) -> None:
     by_sheet: dict[tuple[str, str], _Table] = {}
     # Rosters come first: their names vouch for the other tables.
     for table in sorted(tables, key=lambda one: not _roster_pages(one.pages)):
-        roster = Roster(
+        roster = DeputyNames(
             lambda n: n in names or context.people.is_known(n), context.has_roster or bool(names)
         )
         first = by_sheet.get((table.file.path, table.plan.continues))
@@ -147,7 +147,7 @@ def _weigh(tables: list[_Table], context: ImportContext) -> None:
                 if first and not table.plan.confirmed
                 else weigh_evidence(table.reading.source, table.plan, table.pages, roster)
             )
-            if table.evidence.support >= Support.NONE:
+            if table.evidence.support >= TableSupport.NONE:
                 names.update(
                     deputy_names([line for p in _roster_pages(table.pages) for line in p.lines])
                 )
@@ -155,7 +155,7 @@ def _weigh(tables: list[_Table], context: ImportContext) -> None:
             table.fail(error)
 
 
-def _roster_pages(pages: list[Page]) -> list[Page]:
+def _roster_pages(pages: list[ImportPage]) -> list[ImportPage]:
     return [p for p in pages if p.register and BY_CODE[p.register].slug == ROSTER_SLUG]
 
 
@@ -163,7 +163,7 @@ def _vouched_folders(tables: list[_Table]) -> set[PurePosixPath]:
     """Return the folders of which, or of the whole upload, most tables are the congress's."""
     read = [table for table in tables if any(page.register for page in table.pages)]
     every = Counter(table.folder for table in read)
-    own = Counter(table.folder for table in read if table.evidence.support is Support.OWN)
+    own = Counter(table.folder for table in read if table.evidence.support is TableSupport.OWN)
 
     def is_mostly_own(good: int, total: int) -> bool:
         return good >= MIN_VOUCHING_TABLES and good * 2 > total
@@ -173,18 +173,20 @@ def _vouched_folders(tables: list[_Table]) -> set[PurePosixPath]:
 
 
 def _ask_whose(
-    table: _Table, context: ImportContext, decisions: Decisions, *, vouched: bool
+    table: _Table, context: ImportContext, decisions: RowDecisions, *, vouched: bool
 ) -> None:
     """Ask about a table without evidence, and leave it unread until a user vouches for it."""
     (support, doubt), plan, sheet = table.evidence, table.plan, table.reading.plan.sheet
-    if support is Support.OWN:
+    if support is TableSupport.OWN:
         return
-    vouched = support > Support.AGAINST and (vouched or _was_imported(table, context))
-    if vouched and support is Support.NONE:
+    vouched = support > TableSupport.AGAINST and (vouched or _was_imported(table, context))
+    if vouched and support is TableSupport.NONE:
         return
-    code, source = plan.register or "", Source(table.file.path, sheet, plan.first_row)
+    code, source = plan.register or "", LineAddress(table.file.path, sheet, plan.first_row)
     sentence = f"格式像“{BY_CODE[code].name}”，但{doubt}。请确认是否导入"
-    guess = Guess(GuessKind.OWNER, guess_key(source), sentence, ANSWERS, f"A{plan.first_row}", code)
+    guess = TableGuess(
+        GuessKind.OWNER, guess_key(source), sentence, ANSWERS, f"A{plan.first_row}", code
+    )
     if vouched:
         guess.kind = GuessKind.FOLDER  # no evidence: its own title speaks against its neighbours
     if decisions.confirm_tables:
@@ -212,7 +214,7 @@ def _was_imported(table: _Table, context: ImportContext) -> bool:
     ).exists()
 
 
-def _add_verdict(table: _Table, page: Page) -> SheetVerdict:
+def _add_verdict(table: _Table, page: ImportPage) -> SheetVerdict:
     slug = BY_CODE[page.register].slug if page.register else None
     verdict = SheetVerdict(page.sheet, slug, page.register, page.why, page=page.shown())
     verdict.table, verdict.cuts = table.at, table.reading.original.cuts
@@ -228,7 +230,9 @@ def _add_verdict(table: _Table, page: Page) -> SheetVerdict:
     return verdict
 
 
-def _add_guesses(piece: PageState, table: _Table, own: list[Guess], decisions: Decisions) -> None:
+def _add_guesses(
+    piece: PageState, table: _Table, own: list[TableGuess], decisions: RowDecisions
+) -> None:
     """Give a piece its table's guesses and its page's; those of the table are shown once."""
     for guess in own:
         decisions.settle(guess, piece.file, piece.page.sheet)
@@ -240,7 +244,10 @@ def _add_guesses(piece: PageState, table: _Table, own: list[Guess], decisions: D
 
 
 def _add_offers(
-    piece: PageState, context: ImportContext, uploaded: Collection[Page], decisions: Decisions
+    piece: PageState,
+    context: ImportContext,
+    uploaded: Collection[ImportPage],
+    decisions: RowDecisions,
 ) -> None:
     for offer in find_offers(piece.page, context, uploaded):
         decisions.settle(offer.guess, piece.file, piece.page.sheet)

@@ -12,8 +12,8 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.models import BookBytes, ImportBatch, ImportSource
 from daibiao.office.importing.models.unwritten import FOREIGN, INCOMPLETE, LeftBook
-from daibiao.office.importing.queries import Left, left_in
-from daibiao.office.importing.resolve.verdicts import FileVerdict, RowState, Verdict
+from daibiao.office.importing.queries import UnwrittenWork, left_in
+from daibiao.office.importing.resolve.verdicts import FileVerdict, ImportVerdict, RowState
 from daibiao.office.importing.write.retained_workbooks import (
     PackedFile,
     RetainedWorkbook,
@@ -31,7 +31,7 @@ WRITTEN_STATES = (RowState.NEW, RowState.CHANGED, RowState.SAME)
 
 def record_leftovers(
     batch: ImportBatch,
-    verdict: Verdict,
+    verdict: ImportVerdict,
     workbooks: dict[str, PackedFile],
     along: Sequence[RetainedWorkbook],
 ) -> None:
@@ -106,7 +106,7 @@ def _create_entry(
     )
 
 
-def files_of(left: Left) -> list[tuple[str, bytes]]:
+def files_of(left: UnwrittenWork) -> list[tuple[str, bytes]]:
     """Return the name and bytes of each workbook. Raises NotKept."""
     digests = [workbook.digest for workbook in left.workbooks]
     contents = {

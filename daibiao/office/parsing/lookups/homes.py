@@ -20,7 +20,7 @@ MAX_BARE_NAME_LENGTH = 2
 MIN_PARTIAL_NAME_LENGTH = 4
 
 
-class Homes:
+class HomeLookup:
     """The homes of one township, new ones of this import included."""
 
     def __init__(

@@ -55,7 +55,7 @@ def _is_namesake(a: Person, b: Person) -> bool:
     return birth and (sex or phone)
 
 
-class People:
+class DeputyLookup:
     """The deputies of one township, new ones of this import included."""
 
     def __init__(self, persons: Iterable[Person] = ()) -> None:

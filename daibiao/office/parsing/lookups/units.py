@@ -15,7 +15,7 @@ _NUMERAL = re.compile(r"[\d一二三四五六七八九十]")
 _MAX_COMPARED = 50  # a column of free texts must not take quadratic time
 
 
-class Units:
+class UnitLookup:
     """The units of one township, new ones of this import included."""
 
     def __init__(self, units: Iterable[HandlingUnit] = (), town: str = "") -> None:

@@ -35,7 +35,7 @@ def core(text: str) -> str:
     return _TAIL.sub("", bare) or bare
 
 
-class Villages:
+class VillageLookup:
     """The villages of one township."""
 
     def __init__(self, villages: Iterable[Village], town: str = "") -> None:

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from daibiao.office.parsing.date_cells import DateCellReader
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, LineValues
 from daibiao.office.parsing.schemas import register_schema
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.years import YearGuide
 
 
@@ -17,9 +17,9 @@ from daibiao.office.parsing.years import YearGuide
 def test_a_repeated_cell_gives_the_same_date(name: str, raw: object) -> None:
     days, field = DateCellReader("received_on", YearGuide(2025)), register_schema("G13").field(name)
     assert field is not None
-    first, second = (Line("G13", row, LineValues({}, WHOLE_CELL), {}) for row in (4, 5))
+    first, second = (ImportLine("G13", row, LineValues({}, WHOLE_CELL), {}) for row in (4, 5))
     flaw = days.read(first, field, raw, {})
-    flaws: list[Flaw] = []
+    flaws: list[ValueFlaw] = []
     if days.again(second, name, raw, flaws):
         assert (second.values, flaws) == (first.values, [flaw] if flaw else [])
     else:

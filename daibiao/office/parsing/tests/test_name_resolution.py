@@ -7,15 +7,15 @@ import pytest
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Home, HomeLevel, Village
 from daibiao.office.parsing.lookups.events import EventLookup, are_similar_titles, is_congress
-from daibiao.office.parsing.lookups.homes import Homes
-from daibiao.office.parsing.lookups.people import People, PersonHints
-from daibiao.office.parsing.lookups.villages import Villages
+from daibiao.office.parsing.lookups.homes import HomeLookup
+from daibiao.office.parsing.lookups.people import DeputyLookup, PersonHints
+from daibiao.office.parsing.lookups.villages import VillageLookup
 from daibiao.records.events.models import Event, EventKind
 
 EAST, UPPER, LOWER = (
     Village(pk=n, name=x) for n, x in enumerate(("东坡村", "上河村", "下河村"), 1)
 )
-VILLAGES = Villages([EAST, UPPER, LOWER], "青山镇")
+VILLAGES = VillageLookup([EAST, UPPER, LOWER], "青山镇")
 TOWN_HOME = Home(pk=1, name="镇机关人大代表之家", level=HomeLevel.TOWNSHIP)
 EAST_HOME = Home(pk=2, name="东坡村人大代表之家", level=HomeLevel.VILLAGE)
 COOP_HOME = Home(pk=3, name="金穗合作社人大代表之家", level=HomeLevel.INDUSTRY)
@@ -52,8 +52,8 @@ def test_other_text_matches_no_village(text: str) -> None:
     assert VILLAGES.find(text).village is None
 
 
-def homes() -> Homes:
-    return Homes([TOWN_HOME, EAST_HOME, COOP_HOME], "青山镇")
+def homes() -> HomeLookup:
+    return HomeLookup([TOWN_HOME, EAST_HOME, COOP_HOME], "青山镇")
 
 
 @pytest.mark.parametrize(
@@ -89,7 +89,7 @@ def test_an_unknown_home_is_not_guessed() -> None:
 WANG = Person(pk=1, name="王春生", village=EAST)
 CHEN_EAST = Person(pk=2, name="陈小满", village=EAST, phone="00011112222")
 CHEN_LOWER = Person(pk=3, name="陈小满", village=LOWER)
-PEOPLE = People([WANG, CHEN_EAST, CHEN_LOWER])
+PEOPLE = DeputyLookup([WANG, CHEN_EAST, CHEN_LOWER])
 
 
 def test_a_name_of_one_person_is_that_person() -> None:

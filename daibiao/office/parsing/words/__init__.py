@@ -12,7 +12,7 @@ _HERE = Path(__file__).parent
 _MARKS = str.maketrans("✓✔☑✅✗✘✖╳☓❌✕◯⭕", "√√√√×××××××○○")
 
 
-class Word(NamedTuple):
+class ListedWord(NamedTuple):
     """A normalised word; `meaning` is the field or value that it stands for."""
 
     text: str
@@ -20,18 +20,20 @@ class Word(NamedTuple):
 
 
 @cache
-def table(name: str) -> tuple[Word, ...]:
+def table(name: str) -> tuple[ListedWord, ...]:
     """Return the words of `words/<name>.tsv`, patterns first so that explicit rows override
     them.
     """
     lines = list(_lines(name))
     expanded = [
-        Word(word, meaning)
+        ListedWord(word, meaning)
         for meaning, pattern, _ in lines
         if "{" in pattern
         for word in sorted(expand_word_patterns(pattern))
     ]
-    literal = [Word(plain_cell(word), meaning) for meaning, word, _ in lines if "{" not in word]
+    literal = [
+        ListedWord(plain_cell(word), meaning) for meaning, word, _ in lines if "{" not in word
+    ]
     return (*expanded, *literal)
 
 

@@ -10,7 +10,7 @@ from daibiao.office.importing.models import ImportJob, JobSheet
 
 
 @dataclass
-class Card:
+class RegisterCard:
     name: str
     figures: list[dict[str, str]]
     tables: list[JobSheet] = field(default_factory=list)
@@ -44,9 +44,9 @@ class Card:
 
 def build_cards(job: ImportJob, sheets: Collection[JobSheet]) -> dict[str, Any]:
     """Return the template context of the cards, the unconfirmed tables and the missing records."""
-    by_register: dict[str, Card] = {}
+    by_register: dict[str, RegisterCard] = {}
     for sheet in (sheet for sheet in sheets if sheet.register):
-        card = Card(sheet.register_name, sheet.shown_figures)
+        card = RegisterCard(sheet.register_name, sheet.shown_figures)
         by_register.setdefault(sheet.register, card).add(sheet)
     return {
         "cards": sorted(by_register.values(), key=lambda card: -card.waiting),

@@ -27,7 +27,7 @@ def _files_field() -> ListField:
     return ListField(forms.FileField(allow_empty_file=True), required=False, widget=FilesInput)
 
 
-class UploadForm(forms.Form):
+class ImportUploadForm(forms.Form):
     year = YearField(label="台账的年度")
     files = _files_field()  # type: ignore[assignment]  # the metaclass moves it to `fields`
     folder = _files_field()
@@ -91,7 +91,7 @@ class BulkAnswerForm(forms.Form):
     pick = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
-class ReturnForm(forms.Form):
+class PreviewPositionForm(forms.Form):
     """The place in the preview, or in the sheet `grid`, from which an answer was sent."""
 
     state = forms.SlugField(required=False, widget=forms.HiddenInput)
@@ -111,7 +111,7 @@ class ReturnForm(forms.Form):
         return f"{path}?{query}" if query else path
 
 
-class AnswerForm(ReturnForm):
+class ImportAnswerForm(PreviewPositionForm):
     """An answer that was picked with a button or typed; the button wins."""
 
     pick = forms.CharField(required=False, widget=forms.HiddenInput)
@@ -140,14 +140,14 @@ class AnswerForm(ReturnForm):
         return said
 
 
-class QuestionAnswerForm(AnswerForm):
+class QuestionAnswerForm(ImportAnswerForm):
     """An answer for all rows that ask the `question`, or with `alike` also one like it."""
 
     question = forms.CharField(required=False, widget=forms.HiddenInput)
     alike = PresenceField()
 
 
-class RowAnswerForm(AnswerForm):
+class RowAnswerForm(ImportAnswerForm):
     """An answer for one row; `sheet` and `line` find the row again after a new preview."""
 
     sheet = KeyField(required=False)

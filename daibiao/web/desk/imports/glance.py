@@ -17,7 +17,7 @@ ABOUT_ONE_COLUMN = (GuessKind.UNDECIDED_COLUMN, GuessKind.UNFIT_COLUMN, GuessKin
 
 
 @dataclass
-class Choice:
+class GuessSelect:
     """A guess as a select; `reply` is "" while a user must choose."""
 
     name: str
@@ -31,7 +31,7 @@ class Choice:
 
 def list_choices(
     job: ImportJob, pages: Sequence[JobSheet], posted: Mapping[str, str]
-) -> list[Choice]:
+) -> list[GuessSelect]:
     """Return the table's guesses, the open ones first; `posted` are replies not yet stored."""
     given, choices = general_answers(job), {}
     for guess in (guess for page in pages for guess in page.guesses):
@@ -48,7 +48,7 @@ def list_choices(
         # That of homes must be chosen: left alone, it would leave their number blank.
         if is_offer and not reply and guess["code"] != GuessKind.HOMES:
             reply = guess["choices"][0] if guess["code"] == GuessKind.GROUPS else LATER
-        choices[guess["question"]] = Choice(
+        choices[guess["question"]] = GuessSelect(
             name=REPLY_PREFIX + guess["question"],
             message=guess["message"],
             evidence=guess["evidence"] or "",

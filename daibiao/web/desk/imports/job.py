@@ -75,11 +75,11 @@ from daibiao.web.desk.imports.access import (
 from daibiao.web.desk.imports.cards import build_cards
 from daibiao.web.desk.imports.forms import (
     AnswerFileForm,
-    AnswerForm,
     BulkAnswerForm,
     ContinueForm,
+    ImportAnswerForm,
+    PreviewPositionForm,
     QuestionAnswerForm,
-    ReturnForm,
     RowAnswerForm,
 )
 from daibiao.web.desk.imports.news_files import find_listed_file
@@ -343,7 +343,7 @@ def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
         message = _answer_in_bulk(job, by, bulk)
     except Refused as error:
         messages.error(request, str(error))
-        return redirect(ReturnForm(request.POST).return_url(pk))
+        return redirect(PreviewPositionForm(request.POST).return_url(pk))
     if message:
         return _answered(request, job, by, message)
     form = QuestionAnswerForm(request.POST)
@@ -389,16 +389,16 @@ def _answer_in_bulk(job: ImportJob, by: Author, form: BulkAnswerForm) -> str:
 def _answered(request: HttpRequest, job: ImportJob, by: Author, message: str) -> HttpResponse:
     messages.success(request, message)
     lifecycle.refresh_preview(job=job, by=by)
-    return redirect(ReturnForm(request.POST).return_url(job.pk))
+    return redirect(PreviewPositionForm(request.POST).return_url(job.pk))
 
 
-def _add_refusal(form: AnswerForm, error: Refused) -> None:
+def _add_refusal(form: ImportAnswerForm, error: Refused) -> None:
     is_correctable = form.is_typed and isinstance(error, NotUnderstood)
     form.add_error("said" if is_correctable else None, str(error))
 
 
 def _reject_answer(
-    request: HttpRequest, form: AnswerForm, back: str, place: str, question: str
+    request: HttpRequest, form: ImportAnswerForm, back: str, place: str, question: str
 ) -> HttpResponse:
     """Give a typed answer back under its question; for a button, return with the reason."""
     if form.has_error("said"):

@@ -35,7 +35,7 @@ from daibiao.office.importing.pipeline import SheetReading
 from daibiao.office.importing.plan.guesses import GuessKind
 from daibiao.office.importing.plan.model import IGNORE, REMARK, TablePlan
 from daibiao.office.importing.review.editor.changes import PlanEditor
-from daibiao.office.importing.review.editor.overlay import Overlay, RowView
+from daibiao.office.importing.review.editor.overlay import PlanOverlay, RowView
 from daibiao.office.importing.review.questions.preview_store import open_problems
 from daibiao.records.catalogue import BY_CODE
 from daibiao.web.desk.imports.access import get_job_for_grid, lead_to_grid
@@ -44,11 +44,11 @@ from daibiao.web.desk.imports.plan_forms import (
     BLOCKS,
     FORMS,
     UNITS,
-    ButtonForm,
     CellForm,
-    ChangeForm,
     FrameForm,
-    ReadingForm,
+    PlanButtonForm,
+    PlanChangeForm,
+    TableReadingForm,
 )
 from daibiao.web.desk.imports.preview import STATE_LABELS
 from daibiao.web.desk.imports.question_text import add_question_texts
@@ -79,8 +79,8 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
         return redirect("import-job", pk=pk)
     table = min(_requested_table(request, opened), len(reading.plan.tables) - 1)
     page = requested_page(request, len(reading.original.rows), ROWS_A_PAGE)
-    rejected: dict[str, ChangeForm] = {}
-    button = ButtonForm(posted_data(request))
+    rejected: dict[str, PlanChangeForm] = {}
+    button = PlanButtonForm(posted_data(request))
     if button.is_valid():
         action = button.cleaned_data["do"]
         form = rejected[action] = FORMS[action](request.POST, auto_id=f"{action}-%s")
@@ -133,7 +133,7 @@ class _Press:
     is_confirmed: bool = False
 
     def respond(
-        self, request: HttpRequest, form: ChangeForm, action: str, page: Page
+        self, request: HttpRequest, form: PlanChangeForm, action: str, page: Page
     ) -> HttpResponse | None:
         """Return where to go next, or None with the errors on the form."""
         place = self._run(form, confirms=action == "accept")
@@ -146,19 +146,19 @@ class _Press:
             messages.info(request, "已按您的修改重读，请再看一遍后确认。")
         return redirect(f"{request.path}?table={place}&page={page.number}")
 
-    def _run(self, form: ChangeForm, *, confirms: bool) -> int | None:
+    def _run(self, form: PlanChangeForm, *, confirms: bool) -> int | None:
         """Return the table's new place in the plan, or None with the errors on the form."""
         if not form.is_valid():
             return None
         try:
-            if isinstance(form, ReadingForm):
+            if isinstance(form, TableReadingForm):
                 return self._read_again(form, confirms=confirms)
             return self._change_plan(form)
         except Refused as error:
             form.add_error(None, str(error))
             return None
 
-    def _change_plan(self, form: ChangeForm) -> int:
+    def _change_plan(self, form: PlanChangeForm) -> int:
         return change_plan(
             job=self.job,
             reading=self.reading,
@@ -168,7 +168,7 @@ class _Press:
             only_its_file=True,
         )
 
-    def _read_again(self, form: ReadingForm, *, confirms: bool) -> int:
+    def _read_again(self, form: TableReadingForm, *, confirms: bool) -> int:
         """Store what the clerk changed. A table is confirmed only as it was seen read."""
         job, by = self.job, self.by
         editor = PlanEditor(self.reading, self.table)
@@ -198,7 +198,7 @@ class _Press:
             preview_file(job=job, file=self.reading.plan.file, by=by)
         return self.table
 
-    def _must_be_decided(self, form: ReadingForm) -> None:
+    def _must_be_decided(self, form: TableReadingForm) -> None:
         if not self.pages:
             raise Refused(STILL_COUNTING)
         choices = list_choices(self.job, self.pages, form.replies)
@@ -227,9 +227,13 @@ def _changes_columns(guess: dict[str, Any]) -> bool:
     return guess["code"] in ABOUT_ONE_COLUMN and guess["answer"] not in (KEEP_IN_REMARK, LEAVE_OUT)
 
 
-def _glance(job: ImportJob, results: list[JobSheet], posted: ChangeForm | None) -> dict[str, Any]:
+def _glance(
+    job: ImportJob, results: list[JobSheet], posted: PlanChangeForm | None
+) -> dict[str, Any]:
     """Return what stands above the cells, and how many other tables wait to be confirmed."""
-    choices = list_choices(job, results, posted.replies if isinstance(posted, ReadingForm) else {})
+    choices = list_choices(
+        job, results, posted.replies if isinstance(posted, TableReadingForm) else {}
+    )
     own = {(one.file, one.sheet, one.table) for one in results}
     waiting = unconfirmed_tables(job, job.sheets.filter(round=job.round))
     summaries = [one.summary for one in results if one.summary]
@@ -244,7 +248,7 @@ def _glance(job: ImportJob, results: list[JobSheet], posted: ChangeForm | None) 
     }
 
 
-def _form_context(overlay: Overlay, rejected: dict[str, ChangeForm]) -> dict[str, Any]:
+def _form_context(overlay: PlanOverlay, rejected: dict[str, PlanChangeForm]) -> dict[str, Any]:
     """Return what the page's forms show; `rejected` holds the posted one and its parts."""
     context: dict[str, Any] = {"rejected": rejected}
     frame_form = FrameForm(auto_id="frame-%s")
@@ -265,7 +269,7 @@ def _context(
     """`number` is the round that is up to date, or None while it is being made."""
     results = _results(job, number, reading, table)
     summaries = [one.summary for one in results if one.summary and number is not None]
-    overlay = Overlay(reading, table, summaries)
+    overlay = PlanOverlay(reading, table, summaries)
     sheet, plan, page.query = reading.plan, overlay.plan, f"table={table}"
     shown = job.round if number is None else number
     rows = list(overlay.rows(page.bounds))

@@ -1,6 +1,6 @@
 """The forms of the import plan editor, named by the button `do`.
 
-The page sends `ReadingForm`, which is made of the forms of single changes.
+The page sends `TableReadingForm`, which is made of the forms of single changes.
 """
 
 import re
@@ -16,14 +16,14 @@ from daibiao.lib.cell_names import cell_name, column_letter
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.office.importing.execute.operators import OPERATORS
 from daibiao.office.importing.plan.files import MAX_HEADER_SIZE
-from daibiao.office.importing.plan.model import Edit, Step, TablePlan
+from daibiao.office.importing.plan.model import PlanEdit, ReshapingStep, TablePlan
 from daibiao.office.importing.review.editor.changes import (
     EMPTY_MEANING,
-    Frame,
     PlanEditor,
+    TableFrame,
     parse_row_list,
 )
-from daibiao.office.importing.review.editor.overlay import Overlay
+from daibiao.office.importing.review.editor.overlay import PlanOverlay
 from daibiao.records.catalogue import BY_CODE, REGISTERS
 from daibiao.web.desk.form_fields import TOO_LONG, KeyField
 from daibiao.web.desk.imports.glance import REPLY_PREFIX
@@ -92,7 +92,7 @@ def _register_field(**options: Any) -> forms.ChoiceField:
     )
 
 
-class ChangeForm(forms.Form):
+class PlanChangeForm(forms.Form):
     """One change to a plan. `leave` goes back to the import afterwards."""
 
     leave = PresenceField()
@@ -105,36 +105,36 @@ class ChangeForm(forms.Form):
     def error_texts(self) -> list[str]:
         return [str(error) for errors in self.errors.values() for error in errors]
 
-    def show_input(self, overlay: Overlay) -> None:
+    def show_input(self, overlay: PlanOverlay) -> None:
         """Put rejected input into the parts of the page that are drawn from the overlay."""
 
     @property
-    def parts(self) -> dict[str, ChangeForm]:
+    def parts(self) -> dict[str, PlanChangeForm]:
         """The forms of which this one is made, by the names that the page gives them."""
         return {}
 
 
-class ConfirmForm(ChangeForm):
+class ConfirmForm(PlanChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.confirm()
 
 
-class SkipForm(ChangeForm):
+class SkipForm(PlanChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.skip()
 
 
-class ResetForm(ChangeForm):
+class PlanResetForm(PlanChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.reset()
 
 
-class AddTableForm(ChangeForm):
+class AddTableForm(PlanChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.add_table()
 
 
-class FrameForm(ChangeForm):
+class FrameForm(PlanChangeForm):
     register = _register_field(widget=forms.Select({"form": "reading", "class": "form-select"}))
     layout = forms.ChoiceField(label="记录怎么排", choices=LAYOUTS, error_messages=NOT_OFFERED)
     first_row = RowNumberField(label="表头在第几行")
@@ -165,9 +165,9 @@ class FrameForm(ChangeForm):
         editor.set_register(self.cleaned_data["register"])
 
     @property
-    def frame(self) -> Frame:
+    def frame(self) -> TableFrame:
         cleaned = self.cleaned_data
-        return Frame(
+        return TableFrame(
             layout=cleaned["layout"],
             first_row=cleaned["first_row"] or 1,
             last_row=cleaned["last_row"],
@@ -177,7 +177,7 @@ class FrameForm(ChangeForm):
         )
 
 
-class AlternativeForm(ChangeForm):
+class AlternativeForm(PlanChangeForm):
     register = _register_field(widget=forms.HiddenInput)
     layout = forms.ChoiceField(choices=LAYOUTS, widget=forms.HiddenInput)
 
@@ -185,7 +185,7 @@ class AlternativeForm(ChangeForm):
         editor.choose_alternative(self.cleaned_data["register"], self.cleaned_data["layout"])
 
 
-class WordsForm(ChangeForm):
+class WordMeaningsForm(PlanChangeForm):
     """The meaning of each word in a column; an empty one leaves the word to the parser."""
 
     column = CellTextField(widget=forms.HiddenInput)
@@ -202,7 +202,7 @@ class WordsForm(ChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.set_words(self.cleaned_data["column"], self.meanings)
 
-    def show_input(self, overlay: Overlay) -> None:
+    def show_input(self, overlay: PlanOverlay) -> None:
         meanings = self.meanings
         for column in overlay.columns.values():
             if column.plan.name != self.cleaned_data["column"]:
@@ -213,7 +213,7 @@ class WordsForm(ChangeForm):
                 word.chosen = chosen
 
 
-class UsesForm(ChangeForm):
+class UsesForm(PlanChangeForm):
     """What each column is read as."""
 
     column = ListField(CellTextField(), required=False)
@@ -226,13 +226,13 @@ class UsesForm(ChangeForm):
     def apply(self, editor: PlanEditor) -> None:
         editor.set_columns(self.uses)
 
-    def show_input(self, overlay: Overlay) -> None:
+    def show_input(self, overlay: PlanOverlay) -> None:
         uses = self.uses
         for column in overlay.columns.values():
             column.plan = replace(column.plan, use=uses.get(column.plan.name, column.plan.use))
 
 
-class SwitchesForm(ChangeForm):
+class SwitchesForm(PlanChangeForm):
     on = ListField(CellTextField(), required=False)
     blocks = forms.ChoiceField(label="列是否重复", choices=BLOCKS, error_messages=NOT_OFFERED)
 
@@ -241,14 +241,14 @@ class SwitchesForm(ChangeForm):
         editor.set_blocks(self.cleaned_data["blocks"])
 
 
-class SwitchOffForm(ChangeForm):
+class SwitchOffForm(PlanChangeForm):
     switch = CellTextField()
 
     def apply(self, editor: PlanEditor) -> None:
         editor.set_switches(editor.switched_on - {self.cleaned_data["switch"]})
 
 
-class ConstantForm(ChangeForm):
+class ConstantForm(PlanChangeForm):
     """A text for one field of every row, or of `rows`; an empty one removes it."""
 
     field = forms.CharField(label="表里没写的栏目")
@@ -260,7 +260,7 @@ class ConstantForm(ChangeForm):
         editor.set_constant(cleaned["field"], cleaned["text"], parse_row_list(cleaned["rows"]))
 
 
-class StepForm(ChangeForm):
+class ReshapingStepForm(PlanChangeForm):
     op = forms.ChoiceField(
         label="加一步",
         choices=[(name, operator.label) for name, operator in OPERATORS.items()],
@@ -271,17 +271,17 @@ class StepForm(ChangeForm):
 
     def apply(self, editor: PlanEditor) -> None:
         cleaned = self.cleaned_data
-        editor.add_step(Step(cleaned["op"], cleaned["column"], cleaned["text"]))
+        editor.add_step(ReshapingStep(cleaned["op"], cleaned["column"], cleaned["text"]))
 
 
-class CellForm(ChangeForm):
+class CellForm(PlanChangeForm):
     row = KeyField()
     column = KeyField()
     text = CellTextField(label="这一格", strip=True, max_length=MAX_TEXT)
 
     def apply(self, editor: PlanEditor) -> None:
         cleaned = self.cleaned_data
-        editor.edit(Edit(cleaned["row"], cleaned["column"], cleaned["text"]))
+        editor.edit(PlanEdit(cleaned["row"], cleaned["column"], cleaned["text"]))
 
     @property
     def cell(self) -> str:
@@ -290,19 +290,19 @@ class CellForm(ChangeForm):
         return cell_name(row, column - 1) if row and column else ""
 
 
-class SkipRowForm(ChangeForm):
+class SkipRowForm(PlanChangeForm):
     row = KeyField()
 
     def apply(self, editor: PlanEditor) -> None:
-        editor.edit(Edit(self.cleaned_data["row"], action="skip"))
+        editor.edit(PlanEdit(self.cleaned_data["row"], action="skip"))
 
 
 class RecordRowForm(SkipRowForm):
     def apply(self, editor: PlanEditor) -> None:
-        editor.edit(Edit(self.cleaned_data["row"], action="record"))
+        editor.edit(PlanEdit(self.cleaned_data["row"], action="record"))
 
 
-class ReadingForm(ChangeForm):
+class TableReadingForm(PlanChangeForm):
     """All that the page lets one change about a table. What was left as it is confirms no guess.
 
     `filled` and `filled_text` are the constants that the plan has already. `fact` names the
@@ -328,18 +328,18 @@ class ReadingForm(ChangeForm):
         self.frame, self.uses = FrameForm(data, auto_id="frame-%s"), UsesForm(data)
         self._replied_uses: dict[str, str] = {}
         prefixes = (match[1] for name in data if (match := WORDS_PREFIX.fullmatch(name)))
-        self.words = [WordsForm(data, prefix=prefix) for prefix in prefixes]
+        self.words = [WordMeaningsForm(data, prefix=prefix) for prefix in prefixes]
         optional = {
             "switches": (SwitchesForm(data), "blocks" in data),
             "constant": (ConstantForm(data, prefix="fill"), data.get("fill-text", "").strip()),
-            "add_step": (StepForm(data, prefix="step"), any(map(data.get, STEP_INPUTS))),
+            "add_step": (ReshapingStepForm(data, prefix="step"), any(map(data.get, STEP_INPUTS))),
         }
-        self.given: dict[str, ChangeForm] = {
+        self.given: dict[str, PlanChangeForm] = {
             name: form for name, (form, is_given) in optional.items() if is_given
         }
 
     @property
-    def parts(self) -> dict[str, ChangeForm]:
+    def parts(self) -> dict[str, PlanChangeForm]:
         words = {f"words{at}": form for at, form in enumerate(self.words)}
         return {"frame": self.frame, "columns": self.uses, **words, **self.given}
 
@@ -415,12 +415,12 @@ class ReadingForm(ChangeForm):
         return {name: use for name, use in self.uses.uses.items() if use != present.get(name)}
 
     @staticmethod
-    def _new_words(form: WordsForm, table: TablePlan) -> tuple[str, dict[str, str | None]]:
+    def _new_words(form: WordMeaningsForm, table: TablePlan) -> tuple[str, dict[str, str | None]]:
         name = form.cleaned_data["column"]
         present = column.words if (column := table.column(name)) else {}
         return name, {w: text for w, text in form.meanings.items() if text != present.get(w)}
 
-    def show_input(self, overlay: Overlay) -> None:
+    def show_input(self, overlay: PlanOverlay) -> None:
         typed = self.constants
         overlay.constants = [
             (name, label, typed.get(name, text), where)
@@ -428,12 +428,12 @@ class ReadingForm(ChangeForm):
         ]
 
 
-FORMS: dict[str, type[ChangeForm]] = {
-    "reading": ReadingForm,
-    "accept": ReadingForm,
+FORMS: dict[str, type[PlanChangeForm]] = {
+    "reading": TableReadingForm,
+    "accept": TableReadingForm,
     "confirm": ConfirmForm,
     "skip": SkipForm,
-    "reset": ResetForm,
+    "reset": PlanResetForm,
     "add_table": AddTableForm,
     "alternative": AlternativeForm,
     "switch_off": SwitchOffForm,
@@ -443,7 +443,7 @@ FORMS: dict[str, type[ChangeForm]] = {
 }
 
 
-class ButtonForm(forms.Form):
+class PlanButtonForm(forms.Form):
     """The pressed button, cleaned to the key of its form in `FORMS`."""
 
     do = forms.ChoiceField(choices=[(name, name) for name in FORMS], widget=forms.HiddenInput)

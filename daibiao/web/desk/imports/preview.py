@@ -66,7 +66,7 @@ class StateTally:
 
 
 @dataclass
-class PreviewCell:
+class ImportPreviewCell:
     heading: str
     number: bool
     text: str
@@ -77,9 +77,9 @@ class PreviewCell:
 
 
 @dataclass
-class PreviewRow:
+class ImportPreviewRow:
     row: JobRow
-    cells: list[PreviewCell]
+    cells: list[ImportPreviewCell]
     questions: list[dict[str, Any]]
     state: tuple[str, str, str] = field(init=False)
 
@@ -99,7 +99,7 @@ class PreviewTable:
     sheet: JobSheet
     name: str
     headings: list[tuple[str, bool, bool]]  # text, is numeric, is hidden on phones
-    rows: list[PreviewRow]
+    rows: list[ImportPreviewRow]
 
 
 def count_states(job: ImportJob) -> StateTally:
@@ -167,7 +167,7 @@ def _visible_columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
 
 def _build_row(
     sheet: JobSheet, row: JobRow, column_indexes: list[int], answers: AnswerLabels
-) -> PreviewRow:
+) -> ImportPreviewRow:
     row.sheet = sheet
     questions = []
     for at, problem in enumerate(row.problems):
@@ -181,12 +181,12 @@ def _build_row(
         text, old_text = row.cells[i]
         cut = find_crop(sheet, name, row.line)
         cells.append(
-            PreviewCell(heading, number, text, old_text, open_by_field.pop(name, None), cut)
+            ImportPreviewCell(heading, number, text, old_text, open_by_field.pop(name, None), cut)
         )
     for cell in cells:
         if cell.asked:
             cell.asked["inside"] = True
-    return PreviewRow(row, cells, questions)
+    return ImportPreviewRow(row, cells, questions)
 
 
 def _pending_answer(

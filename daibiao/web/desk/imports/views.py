@@ -20,7 +20,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.actions import undo as take_back
 from daibiao.office.importing.jobs import lifecycle
-from daibiao.office.importing.jobs.lifecycle import Upload
+from daibiao.office.importing.jobs.lifecycle import ImportUpload
 from daibiao.office.importing.jobs.plan_changes import reopen
 from daibiao.office.importing.models import BookBytes, ImportBatch, ImportJob, JobState
 from daibiao.office.importing.models.jobs import OPEN
@@ -40,10 +40,10 @@ from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk, lead_to_grid
 from daibiao.web.desk.imports.forms import (
+    ImportUploadForm,
     OverwrittenForm,
     SourcesForm,
     UnwrittenRowsForm,
-    UploadForm,
     new_ticket,
 )
 from daibiao.web.desk.pasting.folders import take_folder
@@ -126,10 +126,10 @@ def list_imports(request: HttpRequest) -> HttpResponse:
     year = desk.year
     if not desk.is_year_chosen:
         year = min(year, year_of_first_papers(desk.town.pk, timezone.localdate()))
-    return _render_list(request, desk, UploadForm(initial={"year": year}))
+    return _render_list(request, desk, ImportUploadForm(initial={"year": year}))
 
 
-def _render_list(request: HttpRequest, desk: Desk, form: UploadForm) -> HttpResponse:
+def _render_list(request: HttpRequest, desk: Desk, form: ImportUploadForm) -> HttpResponse:
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
     page = requested_page(request, batches.count(), BATCHES_A_PAGE)
     overwrites = find_overwrites(desk.town.pk) if desk.may_write else ()
@@ -175,7 +175,8 @@ def resume_unwritten(request: HttpRequest) -> HttpResponse:
     desk.must_see(PersonalData.WORKBOOK)
     try:
         uploads = [
-            Upload(name, len(content), _single_chunk(content)) for name, content in files_of(left)
+            ImportUpload(name, len(content), _single_chunk(content))
+            for name, content in files_of(left)
         ]
         log_opened(left.workbooks, desk.town, by)
         ticket = new_ticket()
@@ -192,7 +193,7 @@ def _single_chunk(content: bytes) -> Callable[[], list[bytes]]:
 
 def _upload(request: HttpRequest) -> HttpResponse:
     desk, _ = get_writable_desk(request)
-    form = UploadForm(request.POST, request.FILES)
+    form = ImportUploadForm(request.POST, request.FILES)
     if form.is_valid():
         data = form.cleaned_data
         files = [*data["files"], *data["folder"]]

@@ -28,7 +28,7 @@ from daibiao.news.drops import (
 from daibiao.news.file_kinds import TEXT_ENDINGS, WORD_ENDINGS
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.importing.jobs import lifecycle
-from daibiao.office.importing.jobs.lifecycle import Upload
+from daibiao.office.importing.jobs.lifecycle import ImportUpload
 from daibiao.papers.reports.writing.totals.reporting_year import year_of_first_papers
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.form_fields import YearField
@@ -158,8 +158,8 @@ def _start_import(desk: Desk, files: Files, year: int, ticket: str) -> HttpRespo
     return redirect("import-job", pk=job.pk)
 
 
-def _as_uploads(files: Files) -> list[Upload]:
-    return [Upload(file.name or "", file.size or 0, file.chunks) for file in files]
+def _as_uploads(files: Files) -> list[ImportUpload]:
+    return [ImportUpload(file.name or "", file.size or 0, file.chunks) for file in files]
 
 
 def _lazy(file: UploadedFile[bytes]) -> LazyFile:

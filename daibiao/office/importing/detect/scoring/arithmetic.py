@@ -6,8 +6,8 @@ from typing import Any
 
 from daibiao.core.registers.rules import Sum
 from daibiao.lib import amounts
-from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, Match
-from daibiao.office.parsing.headings import Heading, is_auxiliary_heading
+from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, RegisterMatch
+from daibiao.office.parsing.headings import ColumnHeading, is_auxiliary_heading
 from daibiao.records.catalogue import BY_CODE
 
 Row = Sequence[Any]
@@ -18,7 +18,7 @@ TOLERANCE = 0.01
 _TOTAL = re.compile(r"[合累小总]\s*计\s*$")  # such a row repeats sums and moves no balance
 
 
-def assign_by_arithmetic(match: Match, rows: Sequence[Row]) -> None:
+def assign_by_arithmetic(match: RegisterMatch, rows: Sequence[Row]) -> None:
     """Assign to free fields the columns whose numbers add up in nearly every row."""
     _fix_income_and_expense(match, rows)
     free = [h for h in match.unknown_headings if not is_auxiliary_heading(h.spellings[-1])]
@@ -31,7 +31,7 @@ def assign_by_arithmetic(match: Match, rows: Sequence[Row]) -> None:
             _assign_by_sum(match, numbers, rows, rule)
 
 
-def _fix_income_and_expense(match: Match, rows: Sequence[Row]) -> None:
+def _fix_income_and_expense(match: RegisterMatch, rows: Sequence[Row]) -> None:
     """Swap income and expense if the balance requires it: 借方 may be either."""
     names = (*MONEY_FIELDS, "balance")
     if not all(name in match.columns for name in names):
@@ -63,7 +63,9 @@ def _is_running_balance(rows: Sequence[Row], income: int, expense: int, balance:
     return seen >= MIN_ROWS and agreeing >= MIN_MATCHING_SHARE * seen and len(moved) > 1
 
 
-def _assign_by_sum(match: Match, numbers: list[Heading], rows: Sequence[Row], rule: Sum) -> None:
+def _assign_by_sum(
+    match: RegisterMatch, numbers: list[ColumnHeading], rows: Sequence[Row], rule: Sum
+) -> None:
     """Assign the one part, or the total, that has no column yet."""
     names = (rule.total, *rule.parts)
     missing = [name for name in names if name not in match.columns]
@@ -90,7 +92,7 @@ def _numeric_rows(rows: Sequence[Row], places: Sequence[int]) -> Iterator[list[f
             yield [value or 0 for value in values]
 
 
-def _is_numeric_column(rows: Sequence[Row], heading: Heading) -> bool:
+def _is_numeric_column(rows: Sequence[Row], heading: ColumnHeading) -> bool:
     """Whether the column holds only numbers, apart from its heading repeated on each page."""
     column, nothing = heading.column, ("", None, heading.text)
     cells = [row[column] for row in rows if column < len(row) and row[column] not in nothing]
@@ -102,7 +104,7 @@ def _number(row: Row, column: int) -> float | None:
     return None if value is None else float(value)
 
 
-def fix_rate_and_total(match: Match, rows: Sequence[Row]) -> None:
+def fix_rate_and_total(match: RegisterMatch, rows: Sequence[Row]) -> None:
     """Swap the daily rate and the total if the number of days requires it."""
     names = BY_CODE[match.kind.code].import_hints.product_fields
     if not names or not all(name in match.columns for name in names):

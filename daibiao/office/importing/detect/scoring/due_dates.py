@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.similarity import is_deadline, is_due
 from daibiao.records.catalogue import BY_CODE
 
@@ -14,7 +14,9 @@ MIN_FIT = 0.8
 MIN_GOOD_FIT = 0.9
 
 
-def assign_months(match: Match, cells: dict[int, Samples], unknown: Sequence[Heading]) -> None:
+def assign_months(
+    match: RegisterMatch, cells: dict[int, ColumnSample], unknown: Sequence[ColumnHeading]
+) -> None:
     """Assign the sole free month field the sole unknown column of months."""
     wanted = [field for field in match.open if field.kind is Kind.MONTH]
     months = [h for h in unknown if h in match.rest and _holds_months(cells[h.column])]
@@ -22,7 +24,7 @@ def assign_months(match: Match, cells: dict[int, Samples], unknown: Sequence[Hea
         match.find(wanted[0], months[0])
 
 
-def _holds_months(sample: Samples) -> bool:
+def _holds_months(sample: ColumnSample) -> bool:
     """Whether most cells give a month without a day."""
     parsed = [dates.read(cell).days for cell in sample.cells]
     months = sum(
@@ -31,7 +33,7 @@ def _holds_months(sample: Samples) -> bool:
     return bool(parsed) and months >= MIN_FIT * len(parsed)
 
 
-def fix_due_and_done(match: Match, cells: dict[int, Samples]) -> None:
+def fix_due_and_done(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Swap deadline and end date if only the latter is always filled.
 
     Every row has a deadline, but only finished matters have an end date.
@@ -57,7 +59,7 @@ def fix_due_and_done(match: Match, cells: dict[int, Samples]) -> None:
         headings |= {end: headings[due], due: headings[end]}
 
 
-def _is_always_filled(sample: Samples) -> bool:
+def _is_always_filled(sample: ColumnSample) -> bool:
     return len(sample.cells) >= MIN_GOOD_FIT * (
         len(sample.cells) + sample.blank_count + sample.denied
     )

@@ -6,18 +6,18 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 
 from daibiao.core.registers.columns import Kind
-from daibiao.office.importing.layouts.columns.match import SIGNATURE, Match
+from daibiao.office.importing.layouts.columns.match import SIGNATURE, RegisterMatch
 from daibiao.office.importing.layouts.tables.clock_times import are_hours
-from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.office.parsing.clerical_columns import is_needless
-from daibiao.office.parsing.headings import Heading, is_grouped_date, is_share
+from daibiao.office.parsing.headings import ColumnHeading, is_grouped_date, is_share
 from daibiao.office.parsing.qualifiers import contradicts_field
 from daibiao.office.parsing.schemas import (
     NEEDLESS,
     REMARK,
     SEQ,
-    Field,
+    ImportField,
     RegisterSchema,
     heading_frequencies,
     schemas_by_code,
@@ -54,8 +54,8 @@ class _Claim:
     """
 
     weight: float
-    heading: Heading
-    field: Field
+    heading: ColumnHeading
+    field: ImportField
     known: bool
     rank: float
 
@@ -72,11 +72,11 @@ class _Claim:
 
 
 def match_headings(
-    kind: RegisterSchema, headings: Sequence[Heading], cells: dict[int, Samples]
-) -> Match:
+    kind: RegisterSchema, headings: Sequence[ColumnHeading], cells: dict[int, ColumnSample]
+) -> RegisterMatch:
     """Return the match of a table's headings against one register."""
     claims = [claim for heading in headings for claim in _claims(kind, heading, cells)]
-    match = Match(kind)
+    match = RegisterMatch(kind)
     taken: set[int] = set()
     yielding = [claim for claim in claims if _yields_to_exact(claim, claims)]
     claims = [claim for claim in claims if claim not in yielding]
@@ -106,7 +106,7 @@ def _yields_to_exact(claim: _Claim, claims: Sequence[_Claim]) -> bool:
     return any(rival in field.words and word.endswith(rival) for rival in rivals)
 
 
-def is_opposite_date(word: str, field: Field) -> bool:
+def is_opposite_date(word: str, field: ImportField) -> bool:
     """Whether a heading asks for an end where the field knows none: 终止日期 is no 任职日期."""
     return (
         field.kind is Kind.DATE
@@ -115,7 +115,7 @@ def is_opposite_date(word: str, field: Field) -> bool:
     )
 
 
-def unassign_contradicting_columns(match: Match) -> None:
+def unassign_contradicting_columns(match: RegisterMatch) -> None:
     """Unassign the columns that their cells gave to a field against their heading's qualifier."""
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
@@ -123,13 +123,13 @@ def unassign_contradicting_columns(match: Match) -> None:
             match.free(name)
 
 
-def _is_misqualified(kind: RegisterSchema, heading: Heading, field: Field) -> bool:
+def _is_misqualified(kind: RegisterSchema, heading: ColumnHeading, field: ImportField) -> bool:
     """A row cannot do without its day or a required value: such a column is asked about."""
     is_needed = field.required or field.name == kind.day
     return not is_needed and contradicts_field(heading, field)
 
 
-def unassign_tick_columns(match: Match, cells: dict[int, Samples]) -> None:
+def unassign_tick_columns(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Unassign ticked options from text fields: 书面协议 beside 口头协议."""
     _unassign_first_option(match, cells)
     ticked = [
@@ -153,7 +153,7 @@ def unassign_tick_columns(match: Match, cells: dict[int, Samples]) -> None:
                 return
 
 
-def _unassign_first_option(match: Match, cells: dict[int, Samples]) -> None:
+def _unassign_first_option(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Take the first of several ticked columns from its choice: 满意 beside 基本满意."""
     tick_columns = [h for h in match.rest if _are_ticks(cells[h.column].cells)]
     if not tick_columns:
@@ -174,7 +174,7 @@ def _are_ticks(cells: Sequence[object]) -> bool:
     return bool(cells) and sum(len(str(cell)) == 1 for cell in cells) >= MIN_TICK_SHARE * len(cells)
 
 
-def prefer_filled_date_column(match: Match, cells: dict[int, Samples]) -> None:
+def prefer_filled_date_column(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Give the day to the column that is always filled: 活动日期, not 签到时间 of who came."""
     day = match.kind.field(match.kind.day)
     current = match.headings.get(match.kind.day)
@@ -202,7 +202,9 @@ def prefer_filled_date_column(match: Match, cells: dict[int, Samples]) -> None:
             return
 
 
-def _claims(kind: RegisterSchema, heading: Heading, cells: dict[int, Samples]) -> list[_Claim]:
+def _claims(
+    kind: RegisterSchema, heading: ColumnHeading, cells: dict[int, ColumnSample]
+) -> list[_Claim]:
     """Return the bids of the register's fields for a heading."""
     claims = []
     sample, candidates = cells[heading.column], _candidate_fields(kind.code, heading.spellings)
@@ -233,7 +235,9 @@ def _claims(kind: RegisterSchema, heading: Heading, cells: dict[int, Samples]) -
     return claims
 
 
-def _is_false_friend(heading: Heading, field: Field, weight: float, min_fit: float) -> bool:
+def _is_false_friend(
+    heading: ColumnHeading, field: ImportField, weight: float, min_fit: float
+) -> bool:
     """Whether a heading like a field's words asks for something else all the same."""
     word = heading.spellings[-1]
     signature = field.kind is Kind.PERSON and SIGNATURE.search(word)
@@ -256,7 +260,7 @@ def _is_false_friend(heading: Heading, field: Field, weight: float, min_fit: flo
 @lru_cache(maxsize=65536)
 def _candidate_fields(
     code: str, spellings: tuple[str, ...]
-) -> tuple[tuple[Field, float, float], ...]:
+) -> tuple[tuple[ImportField, float, float], ...]:
     """Return (field, weight, minimum fit of the cells) for each field a heading may mean."""
     # an exact heading is not also matched loosely: 责任人 and 验收责任人
     known = spellings[-1] in known_headings(code) or is_needless(spellings[-1])
@@ -284,14 +288,14 @@ def known_headings(code: str) -> frozenset[str]:
     )
 
 
-def _fuzzy_weight(code: str, field: Field, spellings: tuple[str, ...]) -> float:
+def _fuzzy_weight(code: str, field: ImportField, spellings: tuple[str, ...]) -> float:
     if field.name.endswith("remark"):
         return 0.3 if _REMARKS.search(heading_skeleton(spellings[-1])) else 0.0
     best = max(fields_like(word, code).get(field.name, 0.0) for word in spellings)
     return 0.3 + 1.5 * (best - MIN_HEADING_SIMILARITY) if best >= MIN_HEADING_SIMILARITY else 0.0
 
 
-def _exact_weight(field: Field, spellings: tuple[str, ...]) -> float:
+def _exact_weight(field: ImportField, spellings: tuple[str, ...]) -> float:
     """Return the weight of an exact heading: higher for rare words than for 时间 or 备注."""
     for rank, word in enumerate(spellings):
         if word in field.words:

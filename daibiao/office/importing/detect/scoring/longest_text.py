@@ -3,9 +3,9 @@
 import re
 
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import EQUIPMENT
 
 MIN_PHRASE_LENGTH = 5  # characters on average
@@ -17,24 +17,24 @@ _WHEN = re.compile(r"(?:时间|日期)$")
 _DIGITS = re.compile(r"\d+")
 
 
-def has_varied_text(sample: Samples) -> bool:
+def has_varied_text(sample: ColumnSample) -> bool:
     """Whether the words differ from line to line: 第7页 and 第11页 do not."""
     texts = {_DIGITS.sub("", str(cell)) for cell in sample.cells}
     same = len(sample.cells) >= MIN_CELLS and len(texts) * MIN_REPEATS <= len(sample.cells)
     return sample.has_chinese and not same
 
 
-def is_date_or_equipment(match: Match, heading: Heading) -> bool:
+def is_date_or_equipment(match: RegisterMatch, heading: ColumnHeading) -> bool:
     """Whether the heading is that of a date, or of one of several pieces of equipment."""
     word = heading.spellings[-1]
     things = sum(other.spellings[-1] in EQUIPMENT for other in match.rest)
     return _WHEN.search(word) is not None or (word in EQUIPMENT and things > 1)
 
 
-def wordiest(headings: list[Heading], cells: Cells) -> list[Heading]:
+def wordiest(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]:
     """Return the column with clearly the longest text, or else all, longest first."""
 
-    def length(heading: Heading) -> float:
+    def length(heading: ColumnHeading) -> float:
         values = cells[heading.column].cells
         return sum(len(str(cell)) for cell in values) / len(values)
 
@@ -44,7 +44,7 @@ def wordiest(headings: list[Heading], cells: Cells) -> list[Heading]:
     return ranked
 
 
-def subject_candidates(headings: list[Heading], cells: Cells) -> list[Heading]:
+def subject_candidates(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]:
     """Return the column with the longest text, or else the well-filled ones: 打印装订, 误餐."""
     most = max((len(cells[h.column].cells) for h in headings), default=0)
     headings = [h for h in headings if len(cells[h.column].cells) * MIN_REPEATS > most]
@@ -52,14 +52,14 @@ def subject_candidates(headings: list[Heading], cells: Cells) -> list[Heading]:
     return longest if len(longest) == 1 else [h for h in headings if _is_full(cells[h.column])]
 
 
-def _is_full(sample: Samples) -> bool:
+def _is_full(sample: ColumnSample) -> bool:
     filled = len(sample.cells)
     return sample.has_chinese and filled >= MIN_FILLED_SHARE * (
         filled + sample.blank_count + sample.denied
     )
 
 
-def is_mostly_unique(texts: Samples) -> bool:
+def is_mostly_unique(texts: ColumnSample) -> bool:
     """Whether a long column has mostly distinct values, unlike a column of choices."""
     return len(texts.cells) >= MIN_LONG_COLUMN_CELLS and len(set(texts.cells)) * 2 > len(
         texts.cells

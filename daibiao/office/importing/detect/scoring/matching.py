@@ -24,7 +24,7 @@ from daibiao.office.importing.detect.scoring.heading_claims import (
 from daibiao.office.importing.detect.scoring.matrices import detect_matrix
 from daibiao.office.importing.detect.scoring.remaining_columns import assign_remaining
 from daibiao.office.importing.detect.scoring.selection import (
-    Choice,
+    RegisterChoice,
     count_missing_fields,
     has_enough_columns,
     is_guesswork,
@@ -33,10 +33,10 @@ from daibiao.office.importing.detect.scoring.selection import (
 )
 from daibiao.office.importing.detect.scoring.unknown_columns import guess_columns
 from daibiao.office.importing.layouts.columns.headcounts import adapt_to_group_counts, counts_groups
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples, sample_column
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample, sample_column
 from daibiao.office.parsing.cells import counts_items
-from daibiao.office.parsing.headings import Heading, is_auxiliary_heading
+from daibiao.office.parsing.headings import ColumnHeading, is_auxiliary_heading
 from daibiao.office.parsing.schemas import (
     EQUIPMENT,
     NEEDLESS,
@@ -88,7 +88,7 @@ CONTRADICTION_PENALTY = 1.5
 MAX_PENALIZED_COLUMNS = 6  # other systems export many columns that no register has
 
 
-def meets_often(cells: Iterable[Samples]) -> bool:
+def meets_often(cells: Iterable[ColumnSample]) -> bool:
     """Whether meetings are numbered, and there are too many of them for a congress."""
     columns = [[str(cell).strip() for cell in column.cells] for column in cells]
     for column in columns:
@@ -110,8 +110,8 @@ def _max_dates_per_year(column: Iterable[str]) -> int:
 
 
 def find_exact_match(
-    headings: Sequence[Heading], cells: dict[int, Samples], title: str
-) -> Match | None:
+    headings: Sequence[ColumnHeading], cells: dict[int, ColumnSample], title: str
+) -> RegisterMatch | None:
     """Return the match of the only register that knows every heading and fits the cells.
 
     Return None otherwise. Required fields may be missing if the title names the register.
@@ -133,7 +133,7 @@ def find_exact_match(
     return matched if enough and not lacks and not has_misfit else None
 
 
-def _sole_register_for(headings: Sequence[Heading]) -> RegisterSchema | None:
+def _sole_register_for(headings: Sequence[ColumnHeading]) -> RegisterSchema | None:
     words = {heading.spellings[-1] for heading in headings}
     words = {word for word in words if not is_auxiliary_heading(word)} - REMARK
     words -= NEEDLESS | SEQ
@@ -143,7 +143,7 @@ def _sole_register_for(headings: Sequence[Heading]) -> RegisterSchema | None:
     return knowing[0] if len(knowing) == 1 else None
 
 
-def measure_contradiction(match: Match, cells: dict[int, Samples]) -> float:
+def measure_contradiction(match: RegisterMatch, cells: dict[int, ColumnSample]) -> float:
     """Return how far choice columns contradict the register: 走访慰问 is no training type."""
     worst = 0.0
     for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
@@ -157,20 +157,22 @@ def measure_contradiction(match: Match, cells: dict[int, Samples]) -> float:
     return worst
 
 
-def _has_few_distinct_values(sample: Samples) -> bool:
+def _has_few_distinct_values(sample: ColumnSample) -> bool:
     return len(sample.cells) >= MIN_CONTRADICTION_CELLS and len(set(sample.cells)) * 2 <= len(
         sample.cells
     )
 
 
-def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str = "") -> Choice:
+def choose(
+    headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]], title: str = ""
+) -> RegisterChoice:
     """The register that explains the table best, and those that come near."""
     if (visited := _match_monthly_visits(headings, rows, title)) is not None:
-        return Choice(visited)
+        return RegisterChoice(visited)
     cells = _samples(headings, rows)
     if (known := find_exact_match(headings, cells, title)) is not None:
         _refine_match(known, cells, rows)
-        return Choice(known)
+        return RegisterChoice(known)
     tried = sorted(
         (match_headings(kind, headings, cells) for kind in register_schemas()),
         key=lambda m: -m.score,
@@ -197,14 +199,14 @@ def choose(headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: st
     if fallback is None and (best.match is None or _is_headcount_table(best.match, headings, rows)):
         fallback = _match_headcount_table(title, headings, rows)
     if fallback is not None:
-        return Choice(fallback, best.nearest)
+        return RegisterChoice(fallback, best.nearest)
     log = None if registers_named_by(title) else _match_mixed_log(best.match, headings, rows)
-    return Choice(log, best.nearest) if log else best
+    return RegisterChoice(log, best.nearest) if log else best
 
 
 def _match_mixed_log(
-    best: Match | None, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
-) -> Match | None:
+    best: RegisterMatch | None, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> RegisterMatch | None:
     """Return the match of activities if a third of the rows name other events than `best` has."""
     register = BY_CODE[best.kind.code] if best else None
     is_plan = bool(register and register.slug == "plan-items")
@@ -226,7 +228,9 @@ def _match_mixed_log(
     return log if is_mixed else None
 
 
-def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Samples]) -> str:
+def _infer_presidium(
+    ranked: Sequence[RegisterMatch], name: str, cells: dict[int, ColumnSample]
+) -> str:
     """Return 主席团 if only their frequency separates the meetings from sessions, else ""."""
     first, second = (match.kind.slug for match in ranked[:2])
     is_either = (
@@ -240,7 +244,7 @@ def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Sample
     )
 
 
-def _infer_homes(first: Match, cells: dict[int, Samples]) -> str:
+def _infer_homes(first: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
     """Return a title of the register of homes if it leads and each row names another home."""
     is_first = first.kind.slug == "homes" and "name" in first.columns
     names = [*map(str, cells[first.columns["name"]].cells)] if is_first else []
@@ -248,8 +252,8 @@ def _infer_homes(first: Match, cells: dict[int, Samples]) -> str:
 
 
 def _match_by_title(
-    title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
-) -> Match | None:
+    title: str, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> RegisterMatch | None:
     """Return the match of the one register that the title names, or None if incomplete."""
     slugs = registers_named_by(title)
     if len(slugs) != 1:
@@ -266,7 +270,7 @@ def _match_by_title(
 
 
 def _is_headcount_table(
-    best: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
+    best: RegisterMatch, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> bool:
     """Whether rows give each event's numbers, and `best` finds no marks or no events' names."""
     register = BY_CODE[best.kind.code]
@@ -278,8 +282,8 @@ def _is_headcount_table(
 
 
 def _match_headcount_table(
-    title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
-) -> Match | None:
+    title: str, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> RegisterMatch | None:
     """Match an attendance summary (签到汇总) as group counts or as a list of events."""
     named = [BY_SLUG[slug] for slug in registers_named_by(title)]
     if len(named) != 1 or not named[0].is_roll:
@@ -295,8 +299,8 @@ def _match_headcount_table(
 
 
 def _match_monthly_visits(
-    headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str
-) -> Match | None:
+    headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]], title: str
+) -> RegisterMatch | None:
     """Match a table with a column for each month under a title about visits, or return None."""
     months = sum(bool(_MONTH_HEADING.match(heading.text.strip())) for heading in headings)
     if months < MIN_MONTH_COLUMNS or not registers_named_by(title) & _VISITED:
@@ -308,13 +312,15 @@ def _match_monthly_visits(
     return None
 
 
-def _drop_item_level_matches(tried: list[Match], cells: dict[int, Samples]) -> list[Match]:
+def _drop_item_level_matches(
+    tried: list[RegisterMatch], cells: dict[int, ColumnSample]
+) -> list[RegisterMatch]:
     """Drop registers that would take each item row of one record for a record.
 
     An inspection with its findings listed below it is not a register of opinions.
     """
 
-    def has_sparse_title(candidate: Match) -> bool:
+    def has_sparse_title(candidate: RegisterMatch) -> bool:
         column = candidate.columns.get(BY_CODE[candidate.kind.code].title)
         return column is not None and share(column) * 2 < max(map(share, cells))
 
@@ -337,7 +343,7 @@ def _drop_item_level_matches(tried: list[Match], cells: dict[int, Samples]) -> l
     ]
 
 
-def _frequent_word(word: str, cells: dict[int, Samples]) -> str:
+def _frequent_word(word: str, cells: dict[int, ColumnSample]) -> str:
     """The word, if most cells of a column have it: 主席团第3次会议, 关于修路的议案."""
     for column in cells.values():
         if sum(word in str(cell) for cell in column.cells) * 2 > len(column.cells):
@@ -345,13 +351,15 @@ def _frequent_word(word: str, cells: dict[int, Samples]) -> str:
     return ""
 
 
-def _samples(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> dict[int, Samples]:
+def _samples(
+    headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> dict[int, ColumnSample]:
     return {h.column: sample_column(rows, h.column, h.text.strip()) for h in headings}
 
 
 def match_as(
-    kind: RegisterSchema, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
-) -> Match:
+    kind: RegisterSchema, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
+) -> RegisterMatch:
     """The columns of a table whose register is known."""
     cells = _samples(headings, rows)
     match = match_headings(kind, headings, cells)
@@ -359,7 +367,9 @@ def match_as(
     return match
 
 
-def _refine_match(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[Any]]) -> None:
+def _refine_match(
+    result: RegisterMatch, cells: dict[int, ColumnSample], rows: Sequence[Sequence[Any]]
+) -> None:
     """Run the slower checks on the cells; only shortlisted registers are worth it."""
     assign_by_arithmetic(result, rows)
     unassign_tick_columns(result, cells)
@@ -375,7 +385,7 @@ def _refine_match(result: Match, cells: dict[int, Samples], rows: Sequence[Seque
         result.score += SIGNED_ROLL_BONUS
 
 
-def _is_bare_attendance_list(result: Match, cells: dict[int, Samples]) -> bool:
+def _is_bare_attendance_list(result: RegisterMatch, cells: dict[int, ColumnSample]) -> bool:
     """Whether the table has only names and presence, leaving the event to its title."""
     presence = result.kind.field("presence")
     if (
@@ -387,7 +397,7 @@ def _is_bare_attendance_list(result: Match, cells: dict[int, Samples]) -> bool:
     return cells[result.columns[presence.name]].fit(presence) == 1
 
 
-def _penalty(result: Match) -> float:
+def _penalty(result: RegisterMatch) -> float:
     if result.matrix:
         return 0.0
     # 视察 and 培训 under 误工天数 are parts of one thing, 桌椅 and 电脑 furnish one home
@@ -404,7 +414,7 @@ def _penalty(result: Match) -> float:
     return 0.6 * unknown_count + 1.0 * (count_missing_fields(result) - dated)
 
 
-def _dated_columns(result: Match) -> int:
+def _dated_columns(result: RegisterMatch) -> int:
     return sum(
         bool(_DATED_HEADING.match(heading.text.strip())) for heading in result.unknown_headings
     )
@@ -417,4 +427,4 @@ def _bonus(kind: RegisterSchema, title: str, subjects: Counter[str]) -> float:
     return named + SUBJECT_BONUS * min(subjects[kind.slug], MAX_SUBJECTS)
 
 
-__all__ = ["Choice", "Match", "choose", "match_as"]
+__all__ = ["RegisterChoice", "RegisterMatch", "choose", "match_as"]

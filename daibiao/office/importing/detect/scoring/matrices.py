@@ -5,14 +5,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.core.registers.columns import Kind
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
 from daibiao.office.importing.layouts.tables.time_headings import is_month
 from daibiao.office.parsing.cells import are_people
 from daibiao.office.parsing.choice_matching import parse_yes_no
 from daibiao.office.parsing.clerical_columns import is_needless
-from daibiao.office.parsing.headings import LEVEL_HEADING, Heading
-from daibiao.office.parsing.schemas import EQUIPMENT, Field, all_known_headings, choice_words
+from daibiao.office.parsing.headings import LEVEL_HEADING, ColumnHeading
+from daibiao.office.parsing.schemas import EQUIPMENT, ImportField, all_known_headings, choice_words
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.catalogue import BY_CODE
 
@@ -26,7 +26,7 @@ _A_BOARD = re.compile(r"制度|职责|名单|守则|流程|栏|牌|公示|规则
 _A_HOME = re.compile(r"(?:之家|联络站|家站|工作站|活动室|^.{1,5}(?:村|社区))$")
 
 
-def detect_matrix(match: Match, cells: dict[int, Samples]) -> str:
+def detect_matrix(match: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
     """Return "matrix" and update the match if its free columns are entries; otherwise ""."""
     entries = [
         h
@@ -64,7 +64,7 @@ def detect_matrix(match: Match, cells: dict[int, Samples]) -> str:
     return read(match, entries, cells)
 
 
-def _unassign_board_columns(match: Match, crossed: str) -> list[Heading]:
+def _unassign_board_columns(match: RegisterMatch, crossed: str) -> list[ColumnHeading]:
     """Unassign and return the board columns that were guessed to be date fields."""
     days = {field.name for field in match.kind.fields if field.kind is Kind.DATE}
     guessed = [name for name in match.guessed if name in days] if crossed in days else []
@@ -72,8 +72,8 @@ def _unassign_board_columns(match: Match, crossed: str) -> list[Heading]:
 
 
 def _unassign_mark_columns(
-    match: Match, entries: list[Heading], cells: dict[int, Samples]
-) -> list[Heading]:
+    match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
+) -> list[ColumnHeading]:
     """Take a column of marks from a field of text: 七次会议 over 出席 is no name of a meeting."""
     crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     if (
@@ -92,7 +92,7 @@ def _unassign_mark_columns(
 
 
 def _detect_attendance_matrix(
-    match: Match, entries: list[Heading], cells: dict[int, Samples]
+    match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> str:
     """Detect events across and deputies down, or the reverse."""
     crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
@@ -113,7 +113,7 @@ MIN_COLUMNS = 3
 
 
 def _detect_equipment_matrix(
-    match: Match, entries: list[Heading], cells: dict[int, Samples]
+    match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> str:
     """Detect equipment across and homes down, or the reverse."""
     # nothing is called 3月 or 赞成
@@ -159,7 +159,9 @@ def _names_homes(cells: Sequence[Any]) -> bool:
     return homes > 1 and homes * 2 > len(cells)
 
 
-def _detect_board_matrix(match: Match, entries: list[Heading], cells: dict[int, Samples]) -> str:
+def _detect_board_matrix(
+    match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
+) -> str:
     """The kind of matrix whose cells are the days on which boards were put up."""
     day = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     hung = [h for h in entries if day and cells[h.column].cells and _are_days(cells[h.column], day)]
@@ -169,51 +171,51 @@ def _detect_board_matrix(match: Match, entries: list[Heading], cells: dict[int, 
     return _accept_matrix(match, hung, len(entries), at_least=3 if named * 2 > len(hung) else 99)
 
 
-def _are_days(sample: Samples, day: Field) -> bool:
+def _are_days(sample: ColumnSample, day: ImportField) -> bool:
     """Whether the cells are days, or say that there is none: 未上墙."""
     return (
-        Samples(cell for cell in sample.cells if parse_yes_no(str(cell)) is not False).fit(day)
+        ColumnSample(cell for cell in sample.cells if parse_yes_no(str(cell)) is not False).fit(day)
         > 0.7
     )
 
 
-def _is_numeric(sample: Samples) -> bool:
+def _is_numeric(sample: ColumnSample) -> bool:
     return bool(sample.cells) and all(isinstance(raw, int | float) for raw in sample.cells)
 
 
-def names_home_or_thing(heading: Heading) -> bool:
+def names_home_or_thing(heading: ColumnHeading) -> bool:
     """Whether the heading names a home or equipment; 参加会议（次） names neither."""
     return heading.spellings[-1] in EQUIPMENT or bool(_A_HOME.search(plain(heading.text)))
 
 
 def _columns_fitting(
-    field: Field | None, entries: list[Heading], cells: dict[int, Samples]
-) -> list[Heading]:
+    field: ImportField | None, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
+) -> list[ColumnHeading]:
     filled = [h for h in entries if cells[h.column].cells]
     return [h for h in filled if field and cells[h.column].fit(field) > 0.7]
 
 
-def _are_counted(marked: list[Heading], cells: dict[int, Samples]) -> bool:
+def _are_counted(marked: list[ColumnHeading], cells: dict[int, ColumnSample]) -> bool:
     """Whether the cells hold numbers, not ticks: 4 and 5 stand among 1 and 0."""
     values = [raw for h in marked for raw in cells[h.column].cells]
     numbers = sum(isinstance(raw, int | float) and raw not in (0, 1) for raw in values)
     return numbers > MAX_STRAY_SHARE * len(values)
 
 
-def _holds_equipment_values(match: Match, cells: Samples) -> bool:
+def _holds_equipment_values(match: RegisterMatch, cells: ColumnSample) -> bool:
     """Whether the cells are quantities, ticks or conditions, or empty."""
     fields = [field for field in match.kind.fields if field.name in ("quantity", "condition")]
     return not cells.cells or any(cells.fit(field) > 0.7 for field in fields)
 
 
-def _are_words(match: Match, cells: Samples) -> bool:
+def _are_words(match: RegisterMatch, cells: ColumnSample) -> bool:
     """Whether no cell is a number, a tick or a state: who checked the list is no thing in it."""
-    things = (_holds_equipment_values(match, Samples([cell])) for cell in cells.cells)
+    things = (_holds_equipment_values(match, ColumnSample([cell])) for cell in cells.cells)
     return bool(cells.cells) and (cells.names_people or not any(things))
 
 
 def _accept_matrix(
-    match: Match, marked: list[Heading], candidate_count: int, *, at_least: int
+    match: RegisterMatch, marked: list[ColumnHeading], candidate_count: int, *, at_least: int
 ) -> str:
     if len(marked) < at_least or len(marked) * 2 < candidate_count:
         return ""

@@ -7,24 +7,24 @@ from daibiao.office.importing.detect.scoring.vague_headings import (
     assign_levels,
     has_several_choices,
 )
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
 from daibiao.office.parsing.cells import cell_parser_for
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import EQUIPMENT, Field, choice_words
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import EQUIPMENT, ImportField, choice_words
 from daibiao.office.parsing.words import plain_cell
 from daibiao.records.catalogue import BY_CODE
 
 _NOT_YET = re.compile(r"(?:[未没无]|尚未|还没|暂[未无])")
 MIN_GOOD_FIT = 0.9
-Cells = dict[int, Samples]
+Cells = dict[int, ColumnSample]
 MIN_FIT = 0.6
 MIN_CERTAIN_FIT = 0.95
 MIN_CELLS = 4  # cells; fewer prove nothing
 
 
-def reassign_misplaced(match: Match, cells: Cells) -> None:
+def reassign_misplaced(match: RegisterMatch, cells: Cells) -> None:
     """Move columns to the fields that their cells fit."""
     _unassign_unreadable(match, cells)
     _unassign_equipment(match, cells)
@@ -35,7 +35,7 @@ def reassign_misplaced(match: Match, cells: Cells) -> None:
     assign_levels(match, cells)
 
 
-def _unassign_unreadable(match: Match, cells: Cells) -> None:
+def _unassign_unreadable(match: RegisterMatch, cells: Cells) -> None:
     """Take a column from a choice that reads none of its cells, and would not ask about them."""
     for column in BY_CODE[match.kind.code].columns:
         field, current = match.kind.field(column.field), match.headings.get(column.field)
@@ -49,7 +49,7 @@ def _unassign_unreadable(match: Match, cells: Cells) -> None:
             match.free(field.name)
 
 
-def _unassign_equipment(match: Match, cells: Cells) -> None:
+def _unassign_equipment(match: RegisterMatch, cells: Cells) -> None:
     """Unassign 公示栏 beside 桌椅: with cells such as 1 and 有 it is equipment too."""
     if not any(heading.spellings[-1] in EQUIPMENT for heading in match.rest):
         return
@@ -67,7 +67,7 @@ def _is_quantity_or_tick(cell: object) -> bool:
     )
 
 
-def _reassign_ambiguous_choice(match: Match, cells: Cells) -> None:
+def _reassign_ambiguous_choice(match: RegisterMatch, cells: Cells) -> None:
     """Move an ambiguous heading to its other field if an unknown column fits the choice. 会议类别
     may be a meeting's kind or its body: beside an unknown column of kinds it is the body.
     """
@@ -88,7 +88,7 @@ def _reassign_ambiguous_choice(match: Match, cells: Cells) -> None:
                 break
 
 
-def _reassign_non_dates(match: Match, cells: Cells) -> None:
+def _reassign_non_dates(match: RegisterMatch, cells: Cells) -> None:
     """Move text columns from date fields to a choice or a unit. 反馈 with 落实了 is an outcome;
     交办 with 水利站 and 民政所 is the unit in charge.
     """
@@ -113,12 +113,12 @@ def _reassign_non_dates(match: Match, cells: Cells) -> None:
             match.assign(target, current, 0.0)
 
 
-def _are_ticks(sample: Samples) -> bool:
+def _are_ticks(sample: ColumnSample) -> bool:
     """Whether the cells only say that it took place: 见, √ or 是, but not 满意."""
     return all(len(str(cell)) == 1 or parse_yes_no(str(cell)) is not None for cell in sample.cells)
 
 
-def _reassign_names(match: Match, cells: Cells) -> None:
+def _reassign_names(match: RegisterMatch, cells: Cells) -> None:
     """Move names from a choice to a person field: 代表参加 with 韩雅娟 and 高永发."""
     for field in [f for f in match.kind.fields if f.kind in (Kind.CHOICE, Kind.YES_NO)]:
         current = match.headings.get(field.name)
@@ -137,7 +137,7 @@ def _reassign_names(match: Match, cells: Cells) -> None:
             match.find(people[0], current)
 
 
-def _reassign_kinds(match: Match, cells: Cells) -> None:
+def _reassign_kinds(match: RegisterMatch, cells: Cells) -> None:
     """Give a column of few words to the choice that knows them: 集中视察 under 活动 is a kind."""
     for name, current in list(match.headings.items()):
         field, sample = match.kind.field(name), cells[current.column]
@@ -161,17 +161,17 @@ def _reassign_kinds(match: Match, cells: Cells) -> None:
             match.find(target[0], current)
 
 
-def _fits_choice(texts: Samples, choice: Field) -> bool:
+def _fits_choice(texts: ColumnSample, choice: ImportField) -> bool:
     return len(texts.cells) >= MIN_CELLS and texts.fit(choice) >= MIN_CERTAIN_FIT
 
 
-def second_units(match: Match) -> list[Heading]:
+def second_units(match: RegisterMatch) -> list[ColumnHeading]:
     """Return unknown columns that suit an already assigned unit field: 交给谁办, 具体承办."""
     units = [f for f in match.kind.fields if f.kind is Kind.UNIT and f.name in match.columns]
     return [h for h in match.unknown_headings if any(h.spellings[-1] in f.words for f in units)]
 
 
-def best_fitting_choice(texts: Samples, among: list[Field]) -> Field | None:
+def best_fitting_choice(texts: ColumnSample, among: list[ImportField]) -> ImportField | None:
     """Return the choice field that clearly fits the cells best, or None."""
     fits = {field.name: texts.fit(field) for field in among if field.kind is Kind.CHOICE}
     best, second = (*sorted(fits.values(), reverse=True)[:2], 0.0, 0.0)[:2]
@@ -183,7 +183,7 @@ def best_fitting_choice(texts: Samples, among: list[Field]) -> Field | None:
     return next(field for field in among if fits.get(field.name) == best)
 
 
-def fits_ignoring_pending(sample: Samples, field: Field) -> bool:
+def fits_ignoring_pending(sample: ColumnSample, field: ImportField) -> bool:
     """Whether the cells fit the field, allowing 未反馈 in place of a date."""
     waiting = sum(map(bool, (_NOT_YET.match(str(cell)) for cell in sample.cells)))
     is_day = field.kind is Kind.DATE and waiting < len(sample.cells) - 1

@@ -4,9 +4,9 @@ import re
 
 from daibiao.core.registers.columns import Kind
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.records.catalogue import BY_CODE
 
 _PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
@@ -22,7 +22,9 @@ MIN_PLACE_SHARE = 0.5
 PLACE_LENGTH_LIMIT = 17
 
 
-def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading]) -> None:
+def assign_people(
+    match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
+) -> None:
     """Assign the sole column of names, if more than its cells speaks for a field.
 
     Anybody has a name: 回访人 is no 附议代表. Under a line that names a group, the column holds the
@@ -49,7 +51,7 @@ def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading
         match.find(fields[0], heading)
 
 
-def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
+def assign_places(match: RegisterMatch, cells: Cells, unknown: list[ColumnHeading]) -> None:
     """Assign the sole free village or home field the sole unknown column of such places."""
     for kind, pattern in PLACES.items():
         wanted = [field for field in match.open if field.kind is kind]
@@ -60,7 +62,7 @@ def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
             match.find(wanted[0], placed[0])
 
 
-def _are_places(sample: Samples, pattern: re.Pattern[str], kind: Kind) -> bool:
+def _are_places(sample: ColumnSample, pattern: re.Pattern[str], kind: Kind) -> bool:
     """Whether all cells name such a place; of homes many are called by their village alone."""
     named = sum(bool(pattern.fullmatch(str(cell).strip())) for cell in sample.cells)
     min_share = (

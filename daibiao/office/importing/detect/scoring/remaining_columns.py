@@ -11,10 +11,10 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib.numbered_items import numbered
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
 from daibiao.office.importing.detect.scoring.text_columns import shares_character
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.column_fit import sample_column
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.time_slots import parse_slot
 from daibiao.office.parsing.village_names import normalize_village_name
 from daibiao.records.catalogue import BY_CODE
@@ -29,7 +29,7 @@ MIN_CELLS = 3
 MIN_MATCHING_SHARE = 0.9
 
 
-def assign_remaining(match: Match, cells: Cells) -> None:
+def assign_remaining(match: RegisterMatch, cells: Cells) -> None:
     """Assign columns by the unit in a heading, or by cells that hold hours, lists or events."""
     for field in match.open:
         if field.kind is Kind.NUMBER:
@@ -48,7 +48,7 @@ def assign_remaining(match: Match, cells: Cells) -> None:
         _assign_if_unique(match, [field for field in match.open if field.name == _EVENT], events)
 
 
-def _assign_slots(match: Match, cells: Cells) -> None:
+def _assign_slots(match: RegisterMatch, cells: Cells) -> None:
     """Beside a column of days, 接待时间 holds the hours: 上午8:30-11:00."""
     free = [f for f in match.kind.fields if f.name == "hours" and f.name not in match.columns]
     if not free or free[0].kind is not Kind.TEXT:
@@ -72,11 +72,11 @@ def _names_events(cells: Sequence[Any]) -> bool:
     return named >= max(MIN_CELLS, MIN_MATCHING_SHARE * len(cells))
 
 
-def assign_villages(match: Match, rows: Rows, villages: Collection[str]) -> None:
+def assign_villages(match: RegisterMatch, rows: Rows, villages: Collection[str]) -> None:
     """A column that holds the town's own villages, also without 村: 上滩 under 村屯."""
     known = {name for full in villages for name in (full, _short(full))}
 
-    def holds_villages(heading: Heading) -> bool:
+    def holds_villages(heading: ColumnHeading) -> bool:
         sample = sample_column(rows, heading.column, heading.text.strip()).cells
         named = sum(normalize_village_name(str(cell)) in known for cell in sample)
         return named >= max(MIN_CELLS, MIN_MATCHING_SHARE * len(sample))
@@ -98,12 +98,14 @@ def _short(name: str) -> str:
     return name.removesuffix("村").removesuffix("社区")
 
 
-def _assign_if_unique(match: Match, fields: Sequence[Field], headings: Sequence[Heading]) -> None:
+def _assign_if_unique(
+    match: RegisterMatch, fields: Sequence[ImportField], headings: Sequence[ColumnHeading]
+) -> None:
     if len(fields) == len(headings) == 1:
         match.find(fields[0], headings[0])
 
 
-def _assign_by_unit(match: Match, cells: Cells, field: Field) -> None:
+def _assign_by_unit(match: RegisterMatch, cells: Cells, field: ImportField) -> None:
     """Assign a column by a unit that only one field has: 发放读本（份）."""
     columns = BY_CODE[match.kind.code].columns
     unit = BY_CODE[match.kind.code].column(field.name).unit
@@ -115,7 +117,7 @@ def _assign_by_unit(match: Match, cells: Cells, field: Field) -> None:
     )
 
 
-def _assign_reply(match: Match, cells: Cells) -> None:
+def _assign_reply(match: RegisterMatch, cells: Cells) -> None:
     """Beside the day and the class of a reply, sentences under 办理情况 are its words."""
     if not {"replied_on", "result_class"} <= match.columns.keys():
         return

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from daibiao.office.importing.layouts.columns.match import Match, is_signature_heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch, is_signature_heading
 from daibiao.office.parsing.schemas import RegisterSchema, register_schemas
 from daibiao.office.parsing.subjects import registers_mentioned_in, registers_named_by
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
@@ -22,15 +22,15 @@ _GROUP_ROLES = frozenset({"part", "leader", "vice"})
 _PERSON_HEADING = re.compile(r"(?:代表|姓名)$")  # 领款代表 over names
 
 
-class Choice(NamedTuple):
+class RegisterChoice(NamedTuple):
     """``match`` is None where none fits or two fit; ``nearest`` are the registers to offer."""
 
-    match: Match | None
+    match: RegisterMatch | None
     nearest: tuple[RegisterSchema, ...] = ()
     even: bool = False
 
 
-def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
+def select_register(ranked: list[RegisterMatch], title: str, cell_hint: str) -> RegisterChoice:
     """Return the choice among `ranked`; `cell_hint` breaks ties, but only the title excludes."""
     excluded = (
         set()
@@ -50,7 +50,7 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
         and has_enough_columns(m)
     ]
     if not eligible:
-        return Choice(_far_ahead(ranked, slugs), nearest)
+        return RegisterChoice(_far_ahead(ranked, slugs), nearest)
     eligible = _prefer_roster(eligible)
     names_one = len(registers_named_by(title)) == 1  # 视察登记表 names a single register
     near = [
@@ -77,21 +77,23 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
         ]
     near += [m for m in _named_and_sure(eligible, slugs) if m not in near]
     if named := [m for m in near if m.kind.slug in slugs]:
-        return Choice(named[0], nearest)
+        return RegisterChoice(named[0], nearest)
     mentioned = [m for m in near if slugs and m.kind.slug in registers_mentioned_in(title)]
     if mentioned and not BY_SLUG[eligible[0].kind.slug].event_kind:
-        return Choice(mentioned[0], nearest)
+        return RegisterChoice(mentioned[0], nearest)
     if slugs and is_guesswork(eligible[0]):
         surer = [m for m in near if not (is_guesswork(m) or count_missing_fields(m))]
-        return Choice(surer[0] if len(surer) == 1 else None, nearest)
+        return RegisterChoice(surer[0] if len(surer) == 1 else None, nearest)
     tied = _find_ties(near, eligible[0])
     if len(tied) > 1:
         even = tuple(m.kind for m in tied)
-        return Choice(None, tuple(dict.fromkeys(even + nearest))[:MAX_ALTERNATIVES], even=True)
-    return Choice(tied[0], nearest)
+        return RegisterChoice(
+            None, tuple(dict.fromkeys(even + nearest))[:MAX_ALTERNATIVES], even=True
+        )
+    return RegisterChoice(tied[0], nearest)
 
 
-def _prefer_roster(eligible: list[Match]) -> list[Match]:
+def _prefer_roster(eligible: list[RegisterMatch]) -> list[RegisterMatch]:
     """A list by groups that describes the deputies, and has no column of roles, is a roster."""
     by_slug = {match.kind.slug: match for match in eligible}
     groups, roster = by_slug.get("groups"), by_slug.get("deputies")
@@ -102,7 +104,7 @@ def _prefer_roster(eligible: list[Match]) -> list[Match]:
     return [match for match in eligible if match is not groups]
 
 
-def _named_and_sure(eligible: list[Match], slugs: frozenset[str]) -> list[Match]:
+def _named_and_sure(eligible: list[RegisterMatch], slugs: frozenset[str]) -> list[RegisterMatch]:
     """Named registers that need no guess, where half of the columns of the first are guessed."""
     if len(eligible[0].guessed) * 2 < len(eligible[0].columns):
         return []
@@ -111,7 +113,7 @@ def _named_and_sure(eligible: list[Match], slugs: frozenset[str]) -> list[Match]
     ]
 
 
-def _find_ties(near: list[Match], first: Match) -> list[Match]:
+def _find_ties(near: list[RegisterMatch], first: RegisterMatch) -> list[RegisterMatch]:
     """Return the matches still tied after preferring complete, dated and named ones."""
     complete = [
         m for m in near if m.score > first.score - TITLE_MARGIN and not count_missing_fields(m)
@@ -128,14 +130,14 @@ def _find_ties(near: list[Match], first: Match) -> list[Match]:
     return [m for m in tied if _is_named_in_headings(m)] or tied
 
 
-def _is_named_in_headings(matched: Match) -> bool:
+def _is_named_in_headings(matched: RegisterMatch) -> bool:
     """Whether a heading mentions the register, as 走访对象 does that of visits."""
     return any(
         matched.kind.slug in registers_mentioned_in(h.text) for h in matched.headings.values()
     )
 
 
-def _is_clear_winner(ranked: list[Match]) -> bool:
+def _is_clear_winner(ranked: list[RegisterMatch]) -> bool:
     """Whether the first explains every column and the next is nowhere near."""
     first, second = ranked[:2]
     is_complete = not (
@@ -144,7 +146,7 @@ def _is_clear_winner(ranked: list[Match]) -> bool:
     return is_complete and first.score - second.score >= DECISIVE_MARGIN
 
 
-def _far_ahead(ranked: list[Match], named: frozenset[str]) -> Match | None:
+def _far_ahead(ranked: list[RegisterMatch], named: frozenset[str]) -> RegisterMatch | None:
     """Return a weak but complete match that no other comes near, or None."""
     first, *others = ranked
     columns = [name for name in first.columns if not name.endswith("remark")]
@@ -156,7 +158,7 @@ def _far_ahead(ranked: list[Match], named: frozenset[str]) -> Match | None:
     return first if is_complete and is_far and may_be else None
 
 
-def is_guesswork(matched: Match) -> bool:
+def is_guesswork(matched: RegisterMatch) -> bool:
     """Whether all required fields were guessed from cells: too weak to overrule a title."""
     needed = {field.name for field in matched.kind.fields if field.required}
     named = {
@@ -165,13 +167,13 @@ def is_guesswork(matched: Match) -> bool:
     return bool(needed) and needed <= {*matched.guessed} - named
 
 
-def _is_eligible(matched: Match, *, named: bool) -> bool:
+def _is_eligible(matched: RegisterMatch, *, named: bool) -> bool:
     return matched.score >= MIN_SCORE or (
         named and matched.score + count_missing_fields(matched) >= MIN_SCORE_IF_NAMED
     )
 
 
-def count_missing_fields(matched: Match) -> int:
+def count_missing_fields(matched: RegisterMatch) -> int:
     """Return the number of required fields without a column.
 
     A group's name is exempt, since it may be in a row above its members.
@@ -184,12 +186,12 @@ def count_missing_fields(matched: Match) -> int:
     )
 
 
-def has_enough_columns(matched: Match) -> bool:
+def has_enough_columns(matched: RegisterMatch) -> bool:
     columns = [name for name in matched.columns if not name.endswith("remark")]
     return len(columns) >= (1 if matched.matrix or is_signed_roll(matched) else 2)
 
 
-def is_signed_roll(matched: Match) -> bool:
+def is_signed_roll(matched: RegisterMatch) -> bool:
     """Whether only signatures beside names say who came."""
     of_people = BY_CODE[matched.kind.code].is_roll and "presence" not in matched.columns
     return (

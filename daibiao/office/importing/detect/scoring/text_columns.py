@@ -11,11 +11,11 @@ from daibiao.lib.dates import DAY_IN_CELL
 from daibiao.office.importing.detect.scoring.longest_text import wordiest
 from daibiao.office.importing.detect.scoring.matrices import names_home_or_thing
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples, is_date
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample, is_date
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading, is_auxiliary_heading
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.headings import ColumnHeading, is_auxiliary_heading
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due, same_head_similarity
 from daibiao.records.catalogue import BY_CODE
 
@@ -51,7 +51,9 @@ MIN_ANSWER_SHARE = 0.6
 # Finds date columns whose cells name their step: 4月3日销号, 未销号, 已反馈（4月15日）.
 
 
-def assign_step_dates(match: Match, cells: dict[int, Samples], unknown: list[Heading]) -> None:
+def assign_step_dates(
+    match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
+) -> None:
     """Assign to a free date field the unknown column whose cells name its step."""
     days = [f for f in match.open if f.kind is Kind.DATE and not is_due(f.heading)]
     for heading in unknown:
@@ -64,7 +66,7 @@ def assign_step_dates(match: Match, cells: dict[int, Samples], unknown: list[Hea
             days.remove(candidates[0])
 
 
-def _step_word(sample: Samples) -> str:
+def _step_word(sample: ColumnSample) -> str:
     """Return the word that nearly all cells hold, some with a date, or ""."""
     texts = [remove_spaces(cell) for cell in sample.cells if isinstance(cell, str)]
     texts = [text for text in texts if not _NOT_YET.match(text)] or texts
@@ -78,11 +80,11 @@ def _step_word(sample: Samples) -> str:
     return word if len(word) > 1 and times >= MIN_MATCHING_SHARE * len(texts) else ""
 
 
-def _step_words_of(field: Field) -> frozenset[str]:
+def _step_words_of(field: ImportField) -> frozenset[str]:
     return frozenset(_DATE_SUFFIX.sub("", word) for word in field.words)
 
 
-def assign_submission_date(match: Match, cells: dict[int, Samples]) -> None:
+def assign_submission_date(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Use an export's 提交时间 as the row's date if the only other date is a later step."""
     day = match.kind.field(match.kind.day)
     sent = next((h for h in match.rest if _SUBMITTED.fullmatch(remove_spaces(h.text))), None)
@@ -104,7 +106,7 @@ def assign_submission_date(match: Match, cells: dict[int, Samples]) -> None:
     match.find(day, sent)
 
 
-def is_date_column(heading: Heading, field: Field, sample: Samples) -> bool:
+def is_date_column(heading: ColumnHeading, field: ImportField, sample: ColumnSample) -> bool:
     """Whether the heading implies dates (圩日) and most cells can be dates. 6号 counts, since its
     month may be given elsewhere.
     """
@@ -114,7 +116,9 @@ def is_date_column(heading: Heading, field: Field, sample: Samples) -> bool:
     return sample.fit(field) >= MIN_FIT or days >= MIN_MATCHING_SHARE * len(sample.cells)
 
 
-def assign_remark(match: Match, cells: dict[int, Samples], unknown: Sequence[Heading]) -> None:
+def assign_remark(
+    match: RegisterMatch, cells: dict[int, ColumnSample], unknown: Sequence[ColumnHeading]
+) -> None:
     """Assign the remark field the sole unknown column of sparse text: 届内变化."""
     field = next((f for f in match.open if f.name.endswith("remark")), None)
     if field is None or not match.headings:
@@ -131,7 +135,7 @@ def assign_remark(match: Match, cells: dict[int, Samples], unknown: Sequence[Hea
         match.find(field, remarks[0])
 
 
-def _looks_like_remarks(sample: Samples) -> bool:
+def _looks_like_remarks(sample: ColumnSample) -> bool:
     """Whether few rows are filled, with text other than names and dates."""
     texts = sample.texts.cells
     few = 0 < len(texts) == len(sample.cells) < sample.blank_count + sample.denied
@@ -148,7 +152,7 @@ def _is_bare_date(text: str) -> bool:
 # Corrects the subject column, which should have its own text in every row.
 
 
-def reassign_subject(match: Match, cells: Cells) -> None:
+def reassign_subject(match: RegisterMatch, cells: Cells) -> None:
     """Move the title from a sparse or repetitive column to a richer unknown one. 意见要求摘要 beats
     本人意见 holding 满意, and 摘要 beats 名目 holding 学习.
     """
@@ -169,13 +173,13 @@ def reassign_subject(match: Match, cells: Cells) -> None:
             match.find(choices[0], current)
 
 
-def _choices(match: Match, sample: Samples) -> list[Field]:
+def _choices(match: RegisterMatch, sample: ColumnSample) -> list[ImportField]:
     return [
         f for f in match.open if f.kind is Kind.CHOICE and sample.cells and sample.fit(f) >= MIN_FIT
     ]
 
 
-def _looks_like_choice(match: Match, sample: Samples) -> bool:
+def _looks_like_choice(match: RegisterMatch, sample: ColumnSample) -> bool:
     """Whether the column repeats a few words, and is sparse or fits a free choice field."""
     is_repetitive = len({*sample.cells}) * 2 <= len(sample.cells)
     return is_repetitive and (
@@ -183,7 +187,7 @@ def _looks_like_choice(match: Match, sample: Samples) -> bool:
     )
 
 
-def _is_richer(sample: Samples, other: Samples) -> bool:
+def _is_richer(sample: ColumnSample, other: ColumnSample) -> bool:
     """Whether nearly every line has a phrase there, and more different ones than in the other."""
     texts = sample.texts.cells
     if (
@@ -199,7 +203,9 @@ def _is_richer(sample: Samples, other: Samples) -> bool:
 # Assigns unknown text columns to similarly named fields.
 
 
-def assign_texts(match: Match, cells: dict[int, Samples], unknown: list[Heading]) -> None:
+def assign_texts(
+    match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
+) -> None:
     """Assign each free text field its column, where exactly one fits."""
     texts = [f for f in match.open if f.kind is Kind.TEXT and not f.name.endswith("remark")]
     text_headings = [
@@ -214,7 +220,9 @@ def assign_texts(match: Match, cells: dict[int, Samples], unknown: list[Heading]
         _assign_if_unique(match, [field], [h for h in similar if not h.text.endswith("状态")])
 
 
-def _assign_if_unique(match: Match, fields: list[Field], headings: list[Heading]) -> None:
+def _assign_if_unique(
+    match: RegisterMatch, fields: list[ImportField], headings: list[ColumnHeading]
+) -> None:
     headings = [heading for heading in headings if heading in match.rest]
     if len(fields) == len(headings) == 1:
         match.find(fields[0], headings[0])
@@ -223,7 +231,7 @@ def _assign_if_unique(match: Match, fields: list[Field], headings: list[Heading]
 # Assigns unknown columns of yes/no answers to a register's yes/no fields.
 
 
-def assign_yes_no(match: Match, cells: Cells, unknown: list[Heading]) -> None:
+def assign_yes_no(match: RegisterMatch, cells: Cells, unknown: list[ColumnHeading]) -> None:
     """Assign the sole yes/no column to the sole such field, or to the one its answers name."""
     questions = [field for field in match.open if field.kind is Kind.YES_NO]
     ticked = [h for h in unknown if _is_yes_no_column(cells[h.column])]
@@ -237,13 +245,13 @@ def assign_yes_no(match: Match, cells: Cells, unknown: list[Heading]) -> None:
         match.find(*candidates[0])
 
 
-def shares_character(heading: Heading, field: Field) -> bool:
+def shares_character(heading: ColumnHeading, field: ImportField) -> bool:
     """Whether heading and field share a character other than question words."""
     characters = set(heading.spellings[-1]) - _QUESTION_CHARS
     return any(characters & set(word) for word in field.words)
 
 
-def _is_yes_no_column(sample: Samples) -> bool:
+def _is_yes_no_column(sample: ColumnSample) -> bool:
     answers = {parse_yes_no(str(cell).removesuffix(".0")) for cell in sample.cells}
     both = (
         sample.are_opposites
@@ -253,7 +261,7 @@ def _is_yes_no_column(sample: Samples) -> bool:
     return both and len(sample.cells) + sample.denied >= MIN_ANSWER_CELLS
 
 
-def _answers_name_field(match: Match, field: Field, sample: Samples) -> bool:
+def _answers_name_field(match: RegisterMatch, field: ImportField, sample: ColumnSample) -> bool:
     """Whether the answers repeat a distinctive word of the field: 闭会, but not 建议."""
     answers = [parse_yes_no(cell) for cell in sample.texts.cells if len(cell) <= MAX_ANSWER_LENGTH]
     answer_count = len(answers) - answers.count(None)

@@ -40,15 +40,19 @@ from daibiao.office.importing.detect.scoring.vague_headings import (
     find_misnamed_columns,
     has_exact_choice_words,
 )
-from daibiao.office.importing.layouts.columns.match import NAMED_BELOW, PERIOD_HEADING, Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.importing.layouts.columns.match import (
+    NAMED_BELOW,
+    PERIOD_HEADING,
+    RegisterMatch,
+)
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.office.parsing.clerical_columns import is_needless
-from daibiao.office.parsing.headings import Heading, is_auxiliary_heading
+from daibiao.office.parsing.headings import ColumnHeading, is_auxiliary_heading
 from daibiao.office.parsing.schemas import (
     REMARK,
     SEQ,
-    Field,
+    ImportField,
     all_known_headings,
     date_fields_named,
     fields_named,
@@ -75,7 +79,7 @@ _SERIAL_OR_TOTAL = re.compile(r"序号|顺序|^[合总小共]计$")
 _DATE_IN_HEADING = re.compile(r"\d{1,2}[月./-]\d{1,2}")
 
 
-def guess_columns(match: Match, cells: Cells) -> None:
+def guess_columns(match: RegisterMatch, cells: Cells) -> None:
     """Run every content-based pass that assigns unknown columns to free fields."""
     reassign_misplaced(match, cells)
     reassign_subject(match, cells)
@@ -101,7 +105,7 @@ def guess_columns(match: Match, cells: Cells) -> None:
     assign_remark(match, cells, _unrecognized_headings(match))
 
 
-def _unrecognized_headings(match: Match) -> list[Heading]:
+def _unrecognized_headings(match: RegisterMatch) -> list[ColumnHeading]:
     """Return unknown headings that name no field at all: 登记时间 is never a visit's date."""
     fields = match.kind.fields
     named = (
@@ -111,7 +115,7 @@ def _unrecognized_headings(match: Match) -> list[Heading]:
     return [h for h in unassigned if not any(h.spellings[-1] in f.words for f in fields)]
 
 
-def _assign_choices(match: Match, cells: Cells) -> None:
+def _assign_choices(match: RegisterMatch, cells: Cells) -> None:
     """Assign to choice fields the unknown columns whose cells hold their words.
 
     If several columns do, they belong to a matrix and are left alone.
@@ -158,7 +162,7 @@ def _assign_choices(match: Match, cells: Cells) -> None:
             match.find(fitting[0], heading)
 
 
-def _count_choices(match: Match, sample: Samples) -> int:
+def _count_choices(match: RegisterMatch, sample: ColumnSample) -> int:
     """Return the most values of one free choice field that a repetitive column holds."""
     words = {*sample.texts.cells} if sample.repeats and not sample.names_people else ()
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
@@ -168,14 +172,14 @@ def _count_choices(match: Match, sample: Samples) -> int:
     )
 
 
-def _is_only_yes_no(texts: Samples) -> bool:
+def _is_only_yes_no(texts: ColumnSample) -> bool:
     """Whether the cells only say yes or no, as many choices do."""
     return all(
         len(cell) < MIN_WORD_LENGTH and parse_yes_no(cell) is not None for cell in texts.cells
     )
 
 
-def _assign_by_similarity(match: Match, cells: Cells) -> None:
+def _assign_by_similarity(match: RegisterMatch, cells: Cells) -> None:
     """Assign names, dates, amounts and ticks to the free field with the most similar heading.
     出面代表 matches 参与代表.
 
@@ -205,7 +209,7 @@ def _assign_by_similarity(match: Match, cells: Cells) -> None:
         pairs = [p for p in pairs if p[1] is not heading and (rivals or p[2] is not open_field)]
 
 
-def _counts_others(heading: Heading, field: Field) -> bool:
+def _counts_others(heading: ColumnHeading, field: ImportField) -> bool:
     """Whether the heading numbers or adds up something else: 议题序号, 合计, 缺几人."""
     word = heading.spellings[-1]
     people = word.endswith(("人", "人数", "人次")) and not field.of_people
@@ -217,7 +221,7 @@ def _is_serial_or_total(word: str) -> bool:
     return _SERIAL_OR_TOTAL.search(word) is not None
 
 
-def _assign_subject(match: Match, cells: Cells) -> None:
+def _assign_subject(match: RegisterMatch, cells: Cells) -> None:
     """Assign the title field its column: 建议 in a register of 代表建议."""
     title = next((f for f in match.open if f.name == BY_CODE[match.kind.code].title), None)
     if title is None or not title.required or title.kind not in (Kind.TEXT, Kind.ITEMS):
@@ -235,7 +239,7 @@ def _assign_subject(match: Match, cells: Cells) -> None:
         match.find(title, chosen[0])
 
 
-def _looks_like_subject(heading: Heading, sample: Samples) -> bool:
+def _looks_like_subject(heading: ColumnHeading, sample: ColumnSample) -> bool:
     """Whether the cells are mostly distinct texts other than people, villages or remarks."""
     word = heading.spellings[-1]
     if (
@@ -250,7 +254,7 @@ def _looks_like_subject(heading: Heading, sample: Samples) -> bool:
     return different and villages * 2 < len(sample.cells) and not sample.names_people
 
 
-def _assign_required(match: Match, cells: Cells) -> None:
+def _assign_required(match: RegisterMatch, cells: Cells) -> None:
     """Preselect for each field that a row needs the one unknown column that fits it.
 
     The sole free date, which a row can do without, also needs a heading akin to its own.
@@ -281,13 +285,13 @@ def _assign_required(match: Match, cells: Cells) -> None:
             match.find(field, fitting[0])
 
 
-def _is_akin_date(heading: Heading, field: Field) -> bool:
+def _is_akin_date(heading: ColumnHeading, field: ImportField) -> bool:
     """Whether both name the same step by some character: 最晚哪天改完 and 整改时限."""
     characters = set(heading.spellings[-1]) - set("时间日期")
     return any(characters & set(word) for word in field.words)
 
 
-def _may_assign(match: Match, heading: Heading, field: Field) -> bool:
+def _may_assign(match: RegisterMatch, heading: ColumnHeading, field: ImportField) -> bool:
     """Whether the heading is unknown, or known to this register but with unfitting cells.
 
     A date heading keeps the meaning it has in other registers, as does 户名 where nothing else
@@ -321,7 +325,7 @@ def _may_assign(match: Match, heading: Heading, field: Field) -> bool:
     )
 
 
-def _assign_money(match: Match, cells: Cells) -> None:
+def _assign_money(match: RegisterMatch, cells: Cells) -> None:
     """Assign the sole free money field the sole unknown money column: 投入（万元）."""
     wanted = [f for f in match.open if f.kind is Kind.MONEY and f.name != "balance"]
     sums = [

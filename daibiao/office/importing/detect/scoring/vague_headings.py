@@ -3,11 +3,11 @@
 import re
 
 from daibiao.core.registers.columns import Kind
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.column_fit import Samples
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.column_fit import ColumnSample
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field, choice_words
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField, choice_words
 from daibiao.office.parsing.similarity import fields_like
 from daibiao.office.parsing.words import plain_cell
 
@@ -19,7 +19,7 @@ MIN_CERTAIN_FIT = 0.95
 MIN_FIT = 0.6
 
 
-def assign_levels(match: Match, cells: dict[int, Samples]) -> None:
+def assign_levels(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
     """Read 镇人大代表 and 县人大代表 as levels, under any heading: also under 代表职务."""
     level = next((field for field in match.open if field.kind is Kind.CHOICES), None)
     left = [heading for heading in match.rest if _are_seats(cells[heading.column])]
@@ -39,38 +39,40 @@ def assign_levels(match: Match, cells: dict[int, Samples]) -> None:
         return
 
 
-def _are_seats(sample: Samples) -> bool:
+def _are_seats(sample: ColumnSample) -> bool:
     seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in sample.cells)
     return seats >= MIN_CERTAIN_FIT * len(sample.cells) > 0
 
 
-def has_exact_choice_words(match: Match, sample: Samples) -> bool:
+def has_exact_choice_words(match: RegisterMatch, sample: ColumnSample) -> bool:
     """Whether every cell of a short table is an exact word of a free choice: 电话联系."""
     words = {plain_cell(cell) for cell in sample.texts.cells}
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
     return sample.has_enough and any(words <= choice_words(name).keys() for name in choices)
 
 
-def has_several_choices(sample: Samples, field: Field) -> bool:
+def has_several_choices(sample: ColumnSample, field: ImportField) -> bool:
     """Whether nearly all cells are words of the choice, and name several of its kinds."""
     return sample.texts.fit(field) >= MIN_CERTAIN_FIT and len(_codes(sample, field)) >= MIN_CHOICES
 
 
-def _codes(sample: Samples, field: Field) -> set[str]:
+def _codes(sample: ColumnSample, field: ImportField) -> set[str]:
     """The kinds that the cells of a column name."""
     return {
         code for cell in {*sample.texts.cells} for code in match_choice_codes(field.choices, cell)
     }
 
 
-def find_misnamed_columns(match: Match, cells: dict[int, Samples]) -> list[Heading]:
+def find_misnamed_columns(
+    match: RegisterMatch, cells: dict[int, ColumnSample]
+) -> list[ColumnHeading]:
     """Columns whose heading names a field that their cells do not fit.
 
     代表身份 beside 界别构成 may say of which congress somebody is a deputy, and 群众意见 beside
     诉求内容 how satisfied people are.
     """
 
-    def is_misfit(heading: Heading, field: Field) -> bool:
+    def is_misfit(heading: ColumnHeading, field: ImportField) -> bool:
         sample = cells[heading.column]
         if field.kind in (Kind.TEXT, Kind.ITEMS):
             return field.name in match.columns and sample.looks_like_choice

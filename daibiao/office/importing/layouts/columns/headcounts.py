@@ -13,9 +13,15 @@ from daibiao.lib.names import read_names
 from daibiao.lib.numbered_items import numbered
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import is_named_like_them, may_be_names
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import NAME_COLUMNS_FACT, Line, Page, RowKind, Standing
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import (
+    NAME_COLUMNS_FACT,
+    ImportLine,
+    ImportPage,
+    LineStanding,
+    RowKind,
+)
 from daibiao.office.parsing.origins import WHOLE_CELL, LineValues
 from daibiao.office.parsing.subjects import registers_named_by
 from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
@@ -60,21 +66,21 @@ class HeadcountTable:
     With `is_only_reader` no other register gets the rows, so an unusable one is refused here.
     """
 
-    lines: Iterable[Line]
+    lines: Iterable[ImportLine]
     rows: Sequence[Sequence[Any]]
     columns: dict[str, list[int]]
     is_only_reader: bool = field(default=False, kw_only=True)
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.lines:
-            if line.standing is not Standing.CONFIRMED:
+            if line.standing is not LineStanding.CONFIRMED:
                 continue
             event = line.values.only(_EVENT_FIELDS)
             numbers = _derive_headcounts(self._cells(self.rows[line.row - 1]))
             if len(event) < len(_EVENT_FIELDS) or DUE not in numbers:
                 yield from self._refusal(line)
                 continue
-            yield Line(
+            yield ImportLine(
                 ATTENDANCE.code,
                 line.row,
                 event.changed(numbers, WHOLE_CELL),
@@ -83,19 +89,19 @@ class HeadcountTable:
             )
             yield from self._person_lines(line, event)
 
-    def _refusal(self, line: Line) -> Iterator[Line]:
+    def _refusal(self, line: ImportLine) -> Iterator[ImportLine]:
         if not self.is_only_reader:
             return
         missing = [ATTENDANCE.column(n).heading for n in _EVENT_FIELDS if n not in line.values]
         why = f"没有读到“{'”和“'.join(missing)}”" if missing else "人数不全或对不上"
         event = line.values.only(_EVENT_FIELDS)
-        refused = Line(ATTENDANCE.code, line.row, event, line.columns, kind=RowKind.NUMBERS)
+        refused = ImportLine(ATTENDANCE.code, line.row, event, line.columns, kind=RowKind.NUMBERS)
         refused.refuse("unusable_headcount", f"这一行{why}，没有计入考勤。请核对后重新导入。")
         yield refused
 
     def _person_lines(
-        self, line: Line, event: LineValues, presences: Mapping[str, Presence] = _PRESENCE
-    ) -> Iterator[Line]:
+        self, line: ImportLine, event: LineValues, presences: Mapping[str, Presence] = _PRESENCE
+    ) -> Iterator[ImportLine]:
         row = self.rows[line.row - 1]
         for name, presence in presences.items():
             for column in self.columns[name]:
@@ -103,7 +109,7 @@ class HeadcountTable:
                 for person, how in _parse_absentees(cell_at(row, column), presence):
                     values = event.changed({"person": person, "presence": how}, WHOLE_CELL)
                     facts = {NAME_COLUMNS_FACT: frozenset({"person"})}
-                    yield Line(ATTENDANCE.code, line.row, values, places, facts=facts)
+                    yield ImportLine(ATTENDANCE.code, line.row, values, places, facts=facts)
 
     def _cells(self, row: Sequence[Any]) -> dict[str, list[Any]]:
         return {
@@ -118,9 +124,9 @@ class GroupCounts(HeadcountTable):
 
     counts: dict[str, list[int]]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         lines = []
-        for line in (line for line in self.lines if line.standing is Standing.CONFIRMED):
+        for line in (line for line in self.lines if line.standing is LineStanding.CONFIRMED):
             if all(name in line.values for name in _EVENT_FIELDS):
                 lines.append(line)
             else:
@@ -139,7 +145,7 @@ class GroupCounts(HeadcountTable):
                 }
                 total.update(_derive_headcounts(cells))
             first = group[0]
-            yield Line(
+            yield ImportLine(
                 ATTENDANCE.code,
                 first.row,
                 event.changed(total, WHOLE_CELL),
@@ -154,7 +160,7 @@ class GroupCounts(HeadcountTable):
 class NamedAttendance(HeadcountTable):
     """A table whose rows name everyone present, on leave and absent at an event."""
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.lines:
             event = line.values.only(_EVENT_FIELDS)
             for named in self._person_lines(line, event, {PRESENT: Presence.PRESENT} | _PRESENCE):
@@ -165,7 +171,9 @@ class NamedAttendance(HeadcountTable):
                 yield named
 
 
-def _named_attendance_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+def _named_attendance_page(
+    page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]]
+) -> ImportPage | None:
     """Return the page, or None unless the attendance columns hold only names."""
     headings = (*match.headings.values(), *match.rest)
     columns = {
@@ -187,7 +195,9 @@ def _named_attendance_page(page: Page, match: Match, rows: Sequence[Sequence[Any
     cells = (row[c] for row in body for c in name_columns if c < len(row) and row[c])
     if not all(_parse_names(cell) or is_nothing(str(cell)) for cell in cells):
         return None
-    unread = [column for column in page.unread if not _attendance_role(Heading(0, column.heading))]
+    unread = [
+        column for column in page.unread if not _attendance_role(ColumnHeading(0, column.heading))
+    ]
     return replace(page, source=NamedAttendance(page.source, rows, columns), unread=unread)
 
 
@@ -202,8 +212,8 @@ def is_only_attendance(title: str) -> bool:
 
 
 def headcount_page(
-    page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str
-) -> Page | None:
+    page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]], title: str
+) -> ImportPage | None:
     """Return the attendance page that the table yields, or None for any other table."""
     if match.kind.slug == ATTENDANCE.slug and not match.matrix:
         return _group_counts_page(page, match, rows) or _named_attendance_page(page, match, rows)
@@ -227,7 +237,7 @@ def headcount_page(
     return replace(page, register=ATTENDANCE.code, source=source, unread=[], kinds={}, why=why)
 
 
-def _has_row_per_group(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) -> bool:
+def _has_row_per_group(lines: Sequence[ImportLine], rows: Sequence[Sequence[Any]]) -> bool:
     events = Counter(str([line.values.get(name) for name in _EVENT_FIELDS]) for line in lines)
     if len(events) * 2 > len(lines):
         return False
@@ -237,7 +247,7 @@ def _has_row_per_group(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) -> 
     return any(groups > MIN_MATCHING_SHARE * len(body) for groups in named)
 
 
-def counts_groups(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> bool:
+def counts_groups(headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]) -> bool:
     """Whether each row gives a group's numbers due and present."""
     roles = {_attendance_role(heading) for heading in headings}
     first = min(heading.column for heading in headings)
@@ -246,7 +256,7 @@ def counts_groups(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) ->
     return {DUE, PRESENT} <= roles and groups > MIN_MATCHING_SHARE * len(names) - 1 > 0
 
 
-def adapt_to_group_counts(match: Match) -> Match:
+def adapt_to_group_counts(match: RegisterMatch) -> RegisterMatch:
     """Return the match without an attendance column that was taken for the event's title."""
     title = match.headings.get("event__title")
     if title is not None and _attendance_role(title):
@@ -255,7 +265,9 @@ def adapt_to_group_counts(match: Match) -> Match:
     return match
 
 
-def _group_counts_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+def _group_counts_page(
+    page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]]
+) -> ImportPage | None:
     """The page of a roll that has numbers for each group in place of a line for each deputy."""
     columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     counts: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
@@ -277,7 +289,7 @@ def _group_counts_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) 
     return replace(page, source=source, unread=[], why=why)
 
 
-def _attendance_role(heading: Heading) -> str:
+def _attendance_role(heading: ColumnHeading) -> str:
     if remove_spaces(heading.text).endswith("率"):
         return ""
     for words in (heading.text, heading.parent or ""):

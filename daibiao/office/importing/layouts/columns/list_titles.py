@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from daibiao.lib.numerals import ONE_TO_TEN
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.sections import split_day
 from daibiao.records.catalogue import BY_CODE
 
@@ -18,7 +18,9 @@ _PRESENCE = (("leave", "请假"), ("absent", "缺席"))
 _GROUP = re.compile(rf"第[{ONE_TO_TEN}\d]+(代表)?小?组")
 
 
-def add_title_values(values: dict[str, Any], match: Match, title: str, town: str) -> dict[str, Any]:
+def add_title_values(
+    values: dict[str, Any], match: RegisterMatch, title: str, town: str
+) -> dict[str, Any]:
     """Return `values` plus the title's event (attendance list) or group name."""
     register = BY_CODE[match.kind.code]
     if register.is_roll:

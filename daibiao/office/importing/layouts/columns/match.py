@@ -6,11 +6,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.office.importing.layouts.columns.rules import RuleSet
+from daibiao.office.importing.layouts.columns.rules import ColumnRuleSet
 from daibiao.office.parsing.clerical_columns import is_needless
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
-from daibiao.office.parsing.schemas import REMARK, SEQ, Field, RegisterSchema
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
+from daibiao.office.parsing.schemas import REMARK, SEQ, ImportField, RegisterSchema
 
 CONTENT_WEIGHT = 0.4
 MONEY_FIELDS = ("income", "expense")
@@ -22,7 +22,7 @@ SIGNATURE = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 
 @dataclass
-class Match:
+class RegisterMatch:
     """A register and its columns; `rest` holds the unassigned columns.
 
     `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
@@ -33,11 +33,11 @@ class Match:
 
     kind: RegisterSchema
     columns: dict[str, int] = dataclasses.field(default_factory=dict)
-    headings: dict[str, Heading] = dataclasses.field(default_factory=dict)
-    rest: list[Heading] = dataclasses.field(default_factory=list)
-    row_headings: list[Heading] = dataclasses.field(default_factory=list)
+    headings: dict[str, ColumnHeading] = dataclasses.field(default_factory=dict)
+    rest: list[ColumnHeading] = dataclasses.field(default_factory=list)
+    row_headings: list[ColumnHeading] = dataclasses.field(default_factory=list)
     guessed: list[str] = dataclasses.field(default_factory=list)
-    user_columns: dict[str, Heading] = dataclasses.field(default_factory=dict)
+    user_columns: dict[str, ColumnHeading] = dataclasses.field(default_factory=dict)
     score: float = 0.0
     contradicted: float = 0.0
     matrix: str = ""
@@ -47,21 +47,21 @@ class Match:
     constants: dict[str, Any] = dataclasses.field(default_factory=dict)
     event_kinds: dict[str, str] = dataclasses.field(default_factory=dict)
     records: set[int] = dataclasses.field(default_factory=set)
-    rules: RuleSet = dataclasses.field(default_factory=RuleSet)
-    enforce: Callable[[Line, dict[str, int]], None] | None = None
+    rules: ColumnRuleSet = dataclasses.field(default_factory=ColumnRuleSet)
+    enforce: Callable[[ImportLine, dict[str, int]], None] | None = None
 
-    def assign(self, field: Field, heading: Heading, weight: float) -> None:
+    def assign(self, field: ImportField, heading: ColumnHeading, weight: float) -> None:
         self.columns[field.name] = heading.column
         self.headings[field.name] = heading
         self.score += weight
 
-    def find(self, field: Field, heading: Heading) -> None:
+    def find(self, field: ImportField, heading: ColumnHeading) -> None:
         """Assign an unassigned column to a field as a guess from its cells."""
         self.assign(field, heading, CONTENT_WEIGHT)
         self.rest.remove(heading)
         self.guessed.append(field.name)
 
-    def free(self, name: str) -> Heading:
+    def free(self, name: str) -> ColumnHeading:
         """Unassign a field and return its heading."""
         del self.columns[name]
         self.guessed[:] = [other for other in self.guessed if other != name]
@@ -70,12 +70,12 @@ class Match:
         return heading
 
     @property
-    def open(self) -> list[Field]:
+    def open(self) -> list[ImportField]:
         """The fields without a column."""
         return [field for field in self.kind.inferable if field.name not in self.columns]
 
     @property
-    def unknown_headings(self) -> list[Heading]:
+    def unknown_headings(self) -> list[ColumnHeading]:
         """Headings of which this register knows nothing."""
         words = ((heading, heading.spellings[-1]) for heading in self.rest)
         return [
@@ -85,6 +85,6 @@ class Match:
         ]
 
 
-def is_signature_heading(heading: Heading) -> bool:
+def is_signature_heading(heading: ColumnHeading) -> bool:
     """Whether the heading asks for a signature (签名, 签到): who filled it in was there."""
     return bool(SIGNATURE.search(heading.spellings[-1]))

@@ -8,13 +8,13 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.time_headings import text_after_period
 from daibiao.office.importing.layouts.tables.title_dates import day_in
 from daibiao.office.parsing.cells import as_text
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 _YEAR = re.compile(r"(20\d{2})年")
@@ -29,11 +29,13 @@ SAMPLE_ROWS = 400
 _HOUSEHOLD_HEADING = re.compile(r"户主|农户|联系户")  # their days are visits
 
 
-def is_dated(match: Match | None) -> bool:
+def is_dated(match: RegisterMatch | None) -> bool:
     return match is not None and not match.matrix and bool(match.kind.day)
 
 
-def split_timed_blocks(header: Header, rows: Sequence[Sequence[Any]], end: int) -> list[Header]:
+def split_timed_blocks(
+    header: TableHeader, rows: Sequence[Sequence[Any]], end: int
+) -> list[TableHeader]:
     """Return a header for each period, fullest first; the other columns are in all."""
     body = rows[header.row + header.height : min(end, header.row + SAMPLE_ROWS)]
     groups = _group_by_round(header.headings) or _group_by_year(header.headings, body)
@@ -54,7 +56,7 @@ def split_timed_blocks(header: Header, rows: Sequence[Sequence[Any]], end: int) 
     return sorted(parts, key=lambda part: -sum(has_value_in(row, part.own) for row in body))
 
 
-def _group_by_round(headings: Sequence[Heading]) -> list[tuple[str, list[Heading]]]:
+def _group_by_round(headings: Sequence[ColumnHeading]) -> list[tuple[str, list[ColumnHeading]]]:
     """Groups of the same columns, each under its own time."""
     runs = [
         (parent, [replace(h, parent="") for h in group])
@@ -74,8 +76,8 @@ def _group_by_round(headings: Sequence[Heading]) -> list[tuple[str, list[Heading
 
 
 def _group_by_year(
-    headings: Sequence[Heading], body: Sequence[Sequence[Any]]
-) -> list[tuple[str, list[Heading]]]:
+    headings: Sequence[ColumnHeading], body: Sequence[Sequence[Any]]
+) -> list[tuple[str, list[ColumnHeading]]]:
     """Columns headed by a year, or by the first and second time, over days or ticks."""
     times = [(h, done) for h in headings if (done := text_after_period(h.text)) is not None]
     cells = [[as_text(row[h.column]) for row in body if h.column < len(row)] for h, _ in times]
@@ -96,7 +98,7 @@ def has_value_in(row: Sequence[Any], columns: Iterable[int]) -> bool:
     return any(cell_at(row, column) not in ("", None) for column in columns)
 
 
-def parse_block_time(header: Header, matched: Match, year: int) -> dict[str, Any]:
+def parse_block_time(header: TableHeader, matched: RegisterMatch, year: int) -> dict[str, Any]:
     """Return the year and date that a block's period gives all its rows."""
     values: dict[str, Any] = {}
     if match := _YEAR.search(f"{header.time.strip().removesuffix('年')}年"):

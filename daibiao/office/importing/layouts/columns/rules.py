@@ -55,7 +55,7 @@ RULE_LABELS = {
 
 
 @dataclass
-class RuleSet:
+class ColumnRuleSet:
     """The rules that may run (all, if `enabled` is None), and those that did, with their values."""
 
     enabled: Collection[str] | None = None

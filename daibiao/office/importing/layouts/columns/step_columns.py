@@ -2,14 +2,14 @@
 
 import re
 
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field, RegisterSchema
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField, RegisterSchema
 from daibiao.office.parsing.similarity import is_due
 
 _ASKS_WHETHER = re.compile(r"(?:是否|有无|有没有)已?(.{2,4})|(.{2,4}?)(?:状态|与否|否|没有)")
 
 
-def find_named_step(kind: RegisterSchema, heading: Heading) -> Field | None:
+def find_named_step(kind: RegisterSchema, heading: ColumnHeading) -> ImportField | None:
     """Return the date field of the step about which the heading asks, or None."""
     asked = _ASKS_WHETHER.fullmatch(heading.spellings[-1])
     if asked is None:

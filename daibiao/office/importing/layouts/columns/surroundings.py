@@ -13,7 +13,7 @@ from daibiao.lib.names import read_name
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.layouts.columns.list_titles import ROLL_WITH_EVENT, add_title_values
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.column_fit import is_date
 from daibiao.office.importing.layouts.tables.region import TableRegion
 from daibiao.office.importing.layouts.tables.row_kinds import is_fill_in
@@ -39,7 +39,7 @@ from daibiao.office.parsing.clauses import clauses_of
 from daibiao.office.parsing.colloquial import formalize_heading
 from daibiao.office.parsing.deadlines import find_reply_period
 from daibiao.office.parsing.lines import WorkbookContext
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.subjects import registers_mentioned_in
@@ -80,7 +80,7 @@ _DATES = (Kind.DATE, Kind.MONTH)
 
 
 def parse_surroundings(
-    place: TableRegion, match: Match, workbook: WorkbookContext
+    place: TableRegion, match: RegisterMatch, workbook: WorkbookContext
 ) -> dict[str, Any]:
     """Return the field values that the text around a table gives every row."""
     above = place.sheet.rows[place.above : place.header.row]
@@ -127,7 +127,7 @@ def _names_a_session(above: Sequence[Sequence[Any]]) -> bool:
     )
 
 
-def days_above(above: Sequence[Sequence[Any]], field: Field, year: int) -> list[date]:
+def days_above(above: Sequence[Sequence[Any]], field: ImportField, year: int) -> list[date]:
     """Return the days above a table that may be a field's; only one if its label says so."""
     pairs = [(plain(label), text) for row in above for label, text in _label_value_pairs(row)]
     named = [text for word, text in pairs if word in field.words - _BARE_DATE_LABELS]
@@ -145,14 +145,14 @@ def _is_signature_row(row: Sequence[Any]) -> bool:
     return isinstance(first, str) and bool(_LABEL.match(first.strip()))
 
 
-def _is_by_election_roster(match: Match, title: str) -> bool:
+def _is_by_election_roster(match: RegisterMatch, title: str) -> bool:
     """Whether the title or a heading (补选时间) marks a roster of by-elected deputies."""
     began = match.headings.get("started_on")
     texts = (title, began.text if began else "")
     return match.kind.field("started_on") is not None and any(map(_BY_ELECTED.search, texts))
 
 
-def home_of_sheet(match: Match, place: TableRegion) -> dict[str, str]:
+def home_of_sheet(match: RegisterMatch, place: TableRegion) -> dict[str, str]:
     """The home that the tab and the first lines of a sheet name, for all its rows."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.HOME]
     values = [cell for row in place.sheet.rows[:TITLE_ROWS] for cell in row if cell]
@@ -165,7 +165,7 @@ def home_of_sheet(match: Match, place: TableRegion) -> dict[str, str]:
 
 
 def parse_text_above(
-    match: Match, above: Sequence[Sequence[Any]], tab: str, workbook: WorkbookContext
+    match: RegisterMatch, above: Sequence[Sequence[Any]], tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
     """Return values for the fields without a column, and `_month` if the title names one."""
     values = dict(parse_labelled_values(match, above, workbook))
@@ -204,7 +204,7 @@ def parse_text_above(
     return {n: value for n, value in values.items() if n not in match.columns or n in steps}
 
 
-def _without_closing_date(match: Match, title: str) -> str:
+def _without_closing_date(match: RegisterMatch, title: str) -> str:
     """A bare date under the title of replies or ratings is the table's, not that of receipt."""
     if match.kind.slug != "suggestions" or _OUTCOMES.isdisjoint(match.columns):
         return title
@@ -213,7 +213,9 @@ def _without_closing_date(match: Match, title: str) -> str:
     return words if words and written.days and not written.rest else title
 
 
-def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
+def _deadlines_above(
+    match: RegisterMatch, above: Sequence[Sequence[Any]]
+) -> Iterator[tuple[str, Any]]:
     texts = [remove_spaces(cell) for row in above for cell in row if isinstance(cell, str)]
     term = next(filter(None, map(find_reply_period, texts)), None)
     due = [f.name for f in _unassigned_fields(match) if f.kind is Kind.DATE and is_due(f.heading)]
@@ -222,7 +224,7 @@ def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[t
 
 
 def parse_dates_above(
-    match: Match, above: Sequence[Sequence[Any]], workbook: WorkbookContext
+    match: RegisterMatch, above: Sequence[Sequence[Any]], workbook: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Yield (field, date) for steps dated above the table: 1月22日统一交办."""
     texts = [cell for row in above for cell in row if isinstance(cell, str)]
@@ -236,7 +238,7 @@ def parse_dates_above(
 
 
 def parse_labelled_values(
-    match: Match, above: Sequence[Sequence[Any]], workbook: WorkbookContext
+    match: RegisterMatch, above: Sequence[Sequence[Any]], workbook: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
@@ -269,13 +271,13 @@ def parse_labelled_values(
         yield day_field.name, days[0]
 
 
-def _step_with_column(match: Match, word: str) -> Field | None:
+def _step_with_column(match: RegisterMatch, word: str) -> ImportField | None:
     """Return the step that a label names although a column has it too: 交办时间 over 已交办."""
     steps = (match.kind.field(step.field) for step in BY_CODE[match.kind.code].import_hints.steps)
     return next((f for f in steps if f and word in f.words - _BARE_DATE_LABELS), None)
 
 
-def _roll_event_field(match: Match, text: Any) -> Field | None:
+def _roll_event_field(match: RegisterMatch, text: Any) -> ImportField | None:
     """The field of the event, where any label over a roll names one: 事由：七次会议."""
     is_event = (
         BY_CODE[match.kind.code].is_roll and isinstance(text, str) and _EVENT_WORD.search(text)
@@ -312,11 +314,11 @@ def _label_value_pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
                 yield label[1], text
 
 
-def _unassigned_fields(match: Match) -> Iterator[Field]:
+def _unassigned_fields(match: RegisterMatch) -> Iterator[ImportField]:
     return (field for field in match.kind.inferable if field.name not in match.columns)
 
 
-def _parse_value(field: Field, label: str, text: Any, year: int) -> Any:
+def _parse_value(field: ImportField, label: str, text: Any, year: int) -> Any:
     if field.kind in _DATES:
         return parse_date_text(text, year)
     if field.kind is Kind.MONEY and isinstance(text, str):
@@ -345,7 +347,7 @@ def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
         label = plain(value)
 
 
-def village_in(match: Match, text: str, workbook: WorkbookContext) -> dict[str, Any]:
+def village_in(match: RegisterMatch, text: str, workbook: WorkbookContext) -> dict[str, Any]:
     """The village whose sheet it is, where the rows have no column for it."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
@@ -353,7 +355,7 @@ def village_in(match: Match, text: str, workbook: WorkbookContext) -> dict[str, 
     return {fields[0]: named[0]} if len(fields) == 1 and len(named) == 1 else {}
 
 
-def _person_from_tab(match: Match, tab: str) -> dict[str, Any]:
+def _person_from_tab(match: RegisterMatch, tab: str) -> dict[str, Any]:
     """The deputy after whom a sheet is named, where its rows have no column for one."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.PERSON]
     name = (

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.sheets import Sheet
-from daibiao.office.parsing.codes import Codes, Names
+from daibiao.office.parsing.codes import CodeTables, Names
 from daibiao.office.parsing.spelling import plain
 
 EXPLAINED = "说明编码和记号的一页，用来认出其他表里的写法"
@@ -45,7 +45,7 @@ def may_define_codes(file: str) -> bool:
     return bool(_MAY_EXPLAIN.search(file))
 
 
-def expand_codes(sheets: Sequence[Sheet], codes: Codes) -> Sequence[Sheet]:
+def expand_codes(sheets: Sequence[Sheet], codes: CodeTables) -> Sequence[Sheet]:
     """Return the sheets with names in place of codes, and add their definitions to `codes`."""
     for sheet in sheets:
         for heading, title, names in _find_code_tables(sheet):
@@ -172,7 +172,7 @@ def _text(raw: Any) -> str:
     return remove_spaces(str(raw)).removesuffix(".0")
 
 
-def _expand_sheet(sheet: Sheet, codes: Codes) -> Sheet:
+def _expand_sheet(sheet: Sheet, codes: CodeTables) -> Sheet:
     rows, names_by_column, named = [], dict[int, Names](), dict[int, Names]()
     for at, row in enumerate(sheet.rows):
         heads = {
@@ -202,7 +202,7 @@ def _expand_sheet(sheet: Sheet, codes: Codes) -> Sheet:
 
 
 def _columns_with_names(
-    rows: Sequence[Sequence[Any]], heads: dict[int, str], codes: Codes
+    rows: Sequence[Sequence[Any]], heads: dict[int, str], codes: CodeTables
 ) -> set[int]:
     """Columns of codes that have the names beside them already."""
     columns = set()

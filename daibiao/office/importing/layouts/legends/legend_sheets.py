@@ -29,7 +29,7 @@ _A_DAY = re.compile(r"\d")  # the columns of a roll are read by its own signs
 _QUALIFIED_HEADING = re.compile(r"(.+?)(?:的|[：:])(.{1,8})")
 
 
-class Legend(NamedTuple):
+class HeadingLegend(NamedTuple):
     """What the signs under a heading mean; the heading may be worded otherwise in the tables."""
 
     heading: str
@@ -44,7 +44,7 @@ class LegendTarget(NamedTuple):
     columns: dict[int, dict[str, str]]
 
 
-def legends_in(sheet: Sheet) -> list[Legend]:
+def legends_in(sheet: Sheet) -> list[HeadingLegend]:
     """The legends of a sheet that holds nothing else; none where it holds a table."""
     rows = [_filled(row) for row in sheet.rows[:MAX_ROWS]]
     if len(sheet.rows) > MAX_ROWS or max(map(len, rows), default=0) > MIN_ENTRIES + 1:
@@ -64,7 +64,9 @@ def legends_in(sheet: Sheet) -> list[Legend]:
         if heading and 0 < len(sign[1]) <= MAX_SIGN_LENGTH and meaning[0] == sign[0] + 1:
             found.setdefault(heading, {})[sign[1]] = meaning[1]
     return [
-        Legend(heading, words) for heading, words in found.items() if _is_plausible_legend(words)
+        HeadingLegend(heading, words)
+        for heading, words in found.items()
+        if _is_plausible_legend(words)
     ]
 
 
@@ -76,7 +78,7 @@ def _is_plausible_legend(words: dict[str, str]) -> bool:
     return are_distinct and all(len(sign) < len(meaning) for sign, meaning in words.items())
 
 
-def tables_of(sheet: Sheet, legends: Sequence[Legend]) -> Iterator[LegendTarget]:
+def tables_of(sheet: Sheet, legends: Sequence[HeadingLegend]) -> Iterator[LegendTarget]:
     """Each table of the sheet that has signs which a legend explains."""
     heads = [at for at, row in enumerate(sheet.rows) if _are_headings(row, is_first=at < TOP_ROWS)]
     heads = heads[:1] + [at for at in heads[1:] if _are_headings(sheet.rows[at])]
@@ -98,7 +100,7 @@ def _line(row: Sequence[Any]) -> str:
     return " ".join(text for _, text in _filled(row))
 
 
-def _fits(legend: Legend, heading: str, cells: set[str], tab: str) -> bool:
+def _fits(legend: HeadingLegend, heading: str, cells: set[str], tab: str) -> bool:
     """Whether the legend applies to the column, by its heading or by its cells."""
     known = sum(cell in legend.words for cell in cells)
     if not cells or known < MIN_KNOWN_SHARE * len(cells):
@@ -109,7 +111,7 @@ def _fits(legend: Legend, heading: str, cells: set[str], tab: str) -> bool:
     return known >= MIN_ENTRIES and is_distinctive
 
 
-def _names_heading(legend: Legend, heading: str, tab: str) -> bool:
+def _names_heading(legend: HeadingLegend, heading: str, tab: str) -> bool:
     """Whether the legend names the heading: 活动的类 is 类 in the table 活动."""
     if plain(legend.heading) == plain(heading):
         return True

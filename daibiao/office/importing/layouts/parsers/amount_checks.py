@@ -11,11 +11,11 @@ from typing import Any, NamedTuple
 
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.records.catalogue import BY_CODE
 
 _BALANCE = "balance"
@@ -44,7 +44,7 @@ class BalanceCheck:
     such a ledger should have.
     """
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.moved: dict[int, Any] = {}
         self.unmoved: set[int] = set()
         self.off: dict[int, Any] = {}
@@ -59,7 +59,7 @@ class BalanceCheck:
         if has_units or consistent < len(self.off):
             self.off = {}
 
-    def _follow_balance(self, match: Match, body: Body) -> int:
+    def _follow_balance(self, match: RegisterMatch, body: TableBody) -> int:
         """Note the rows that disagree with the balance, and return how many agree."""
         before: Any = None
         # the last row with an amount but no balance, and the balance before it
@@ -89,7 +89,7 @@ class BalanceCheck:
             before = balance  # after a line without a balance nothing is known
         return consistent
 
-    def check(self, line: Line, _: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, _: Sequence[Any]) -> None:
         income, expense = MONEY_FIELDS
         if line.row in self.off and not line.problems:
             written, expected = line.values.get(_BALANCE), self.off[line.row]
@@ -120,12 +120,12 @@ class BalanceCheck:
 class MissingAmountCheck:
     """Notes a ledger's rows without any amount; `field` is "" for other tables."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         is_ledger = not match.matrix and all(map(match.kind.field, MONEY_FIELDS))
         columns = [name for name in MONEY_FIELDS if name in match.columns]
         self.field = columns[-1] if is_ledger and columns else ""
 
-    def check(self, line: Line, _: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, _: Sequence[Any]) -> None:
         """Add a warning, unless a balance or another problem explains the row."""
         for name in (*MONEY_FIELDS, _BALANCE):
             if name in line.values:
@@ -145,7 +145,9 @@ class OddAmount(NamedTuple):
     likely: Any = None
 
 
-def find_outliers(headings: dict[str, Heading], body: Body, unit: str) -> dict[int, OddAmount]:
+def find_outliers(
+    headings: dict[str, ColumnHeading], body: TableBody, unit: str
+) -> dict[int, OddAmount]:
     """Return, by row, the amounts without a unit that are far from the rest of their column.
 
     `unit` is the table's default unit.
@@ -182,7 +184,7 @@ def _medians_of_others(values: list[float]) -> list[float]:
     return [median(values[:i] + values[i + 1 :]) for i in range(len(values))]
 
 
-def _plain_numbers(body: Body, index: int) -> list[tuple[int, float]]:
+def _plain_numbers(body: TableBody, index: int) -> list[tuple[int, float]]:
     cells = ((at, _plain_number(raw)) for at, raw in body.cells(index))
     return [(at, number) for at, number in cells if number is not None]
 
@@ -204,7 +206,7 @@ class SignatureCheck:
     heading: str
     field: str
 
-    def check(self, line: Line, row: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, row: Sequence[Any]) -> None:
         if cell_at(row, self.column) not in ("", None):
             return
         line.doubt(
@@ -217,7 +219,7 @@ class SignatureCheck:
 
 
 def find_signature_checks(
-    code: str, headings: Iterable[Heading], body: Body
+    code: str, headings: Iterable[ColumnHeading], body: TableBody
 ) -> Iterator[SignatureCheck]:
     """Yield a check for the signature column, if most but not all rows are signed."""
     field = BY_CODE[code].import_hints.signed_amount
@@ -237,7 +239,7 @@ def find_signature_checks(
 class RateCheck:
     """`rate` is the daily rate of nearly all rows, or None if there is nothing to check."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.rate: Decimal | None = None
         product = BY_CODE[match.kind.code].import_hints.product_fields
         if not product or match.matrix or product[2] in match.columns:
@@ -251,7 +253,7 @@ class RateCheck:
         if times >= max(MIN_PAYMENTS, MIN_SAME_RATE_SHARE * rates.total()) and len(rates) > 1:
             self.rate = rate
 
-    def check(self, line: Line, _: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, _: Sequence[Any]) -> None:
         paid, number = line.values.get(self.total), line.values.get(self.quantity)
         if (
             not paid

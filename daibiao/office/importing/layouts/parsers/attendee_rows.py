@@ -6,10 +6,10 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib.cell_text import is_ditto
 from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES
-from daibiao.office.parsing.lines import Line, Severity
+from daibiao.office.parsing.lines import ImportLine, ProblemSeverity
 from daibiao.office.parsing.origins import WHOLE_CELL
 from daibiao.records.catalogue import BY_CODE
 
@@ -20,7 +20,7 @@ Names = dict[str, set[tuple[str, str]]]
 class AttendeeRowsRule:
     """Without it, each row would overwrite the event's count and names with its own."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         fields = match.kind.fields if BY_CODE[match.kind.code].event_kind else ()
         self._rows = body.sheet.rows
         self._remarks = [field.name for field in fields if field.name.endswith("remark")]
@@ -32,9 +32,9 @@ class AttendeeRowsRule:
         cells = (cell_at(row, at) for at in self._columns.values() for _, row in body.data())
         self.applies = any(isinstance(cell, str) and cell[:2].isalpha() for cell in cells)
 
-    def joined(self, lines: Iterable[Line]) -> Iterator[Line]:
+    def joined(self, lines: Iterable[ImportLine]) -> Iterator[ImportLine]:
         """Yield the lines, with those that differ only in their names made one."""
-        events: dict[object, list[tuple[Line, Names]]] = {}
+        events: dict[object, list[tuple[ImportLine, Names]]] = {}
         for line in lines:
             # The names are taken at once, because a long table frees the rows that it has read.
             events.setdefault(self._event_key(line), []).append((line, self._names(line)))
@@ -50,19 +50,21 @@ class AttendeeRowsRule:
                 self._merge_texts([line for line, _ in rows])
             yield first
 
-    def _counted_fields(self, line: Line) -> set[str]:
+    def _counted_fields(self, line: ImportLine) -> set[str]:
         return {p.field for p in line.problems if p.code == _COUNTED_NAMES} & self._columns.keys()
 
-    def _event_key(self, line: Line) -> object:
+    def _event_key(self, line: ImportLine) -> object:
         counted = self._counted_fields(line)
         if not counted:
             return object()
         values = {n: v for n, v in line.values.items() if n not in (*counted, *self._remarks)}
-        doubts = {(p.field, p.code, p.text) for p in line.problems if p.kind != Severity.REPAIRED}
+        doubts = {
+            (p.field, p.code, p.text) for p in line.problems if p.kind != ProblemSeverity.REPAIRED
+        }
         marks = line.standing, line.hidden, line.struck
         return repr((sorted(counted), sorted(values.items()), sorted(doubts), marks))
 
-    def _names(self, line: Line) -> Names:
+    def _names(self, line: ImportLine) -> Names:
         """Return the names in each counted field, with the notes that tell namesakes apart."""
         row = self._rows[line.row - 1]
         cells = {f: str(cell_at(row, self._columns[f]) or "") for f in self._counted_fields(line)}
@@ -75,7 +77,7 @@ class AttendeeRowsRule:
             for field, cell in cells.items()
         }
 
-    def _merge_texts(self, lines: list[Line]) -> None:
+    def _merge_texts(self, lines: list[ImportLine]) -> None:
         first = lines[0]
         for field in self._remarks:
             if texts := [str(line.values[field]) for line in lines if line.values.get(field)]:

@@ -10,10 +10,10 @@ from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
-from daibiao.office.parsing.lines import Line, Standing
-from daibiao.office.parsing.remarks import Remark, parse_remark
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
+from daibiao.office.parsing.lines import ImportLine, LineStanding
+from daibiao.office.parsing.remarks import ParsedRemark, parse_remark
 from daibiao.office.parsing.unclear_remarks import ask_whether_it_counts
 from daibiao.records.catalogue import EVENT_REGISTERS
 
@@ -41,7 +41,7 @@ class CancellationRule:
     It also finds the empty months of a list with one row per month.
     """
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.states: set[tuple[int, str]] = set()
         self.day, self.detail_columns = match.kind.day, list[int]()
         people = [
@@ -66,7 +66,7 @@ class CancellationRule:
                     came[remove_spaces(word)].append(any(_has_attendees(row, c) for c in people))
             self._collect_states(heading.column, came)
 
-    def _find_detail_columns(self, match: Match) -> list[int]:
+    def _find_detail_columns(self, match: RegisterMatch) -> list[int]:
         """Return the columns that describe the event, other than date, place and remark."""
         context_fields = {self.day, "remark", "event__remark"}
         fields = [field for field in match.kind.fields if field.name in match.columns]
@@ -89,7 +89,7 @@ class CancellationRule:
     def applies(self) -> bool:
         return bool(self.states or self.detail_columns)
 
-    def of(self, line: Line, row: Sequence[Any]) -> list[Remark]:
+    def of(self, line: ImportLine, row: Sequence[Any]) -> list[ParsedRemark]:
         for column, word in self.states:
             if (
                 column < len(row)
@@ -97,7 +97,7 @@ class CancellationRule:
                 and remove_spaces(row[column]) == word
             ):
                 line.repair("not_held", f"写的是“{word}”，也没有人参加，按没有举行登记")
-                return [Remark(standing=Standing.CANCELLED)]
+                return [ParsedRemark(standing=LineStanding.CANCELLED)]
         month = isinstance(line.values.get(self.day), Month)
         if (
             month
@@ -105,11 +105,11 @@ class CancellationRule:
             and all(_is_blank(row, column) for column in self.detail_columns)
         ):
             line.repair("not_held", "只有月份，谁参加、多少人都没有写，按没有举行登记")
-            return [Remark(standing=Standing.CANCELLED)]
+            return [ParsedRemark(standing=LineStanding.CANCELLED)]
         return []
 
 
-def _is_mostly_filled(body: Body, column: int) -> bool:
+def _is_mostly_filled(body: TableBody, column: int) -> bool:
     filled = [raw not in ("", None) for _, raw in body.cells(column)]
     return sum(filled) > MIN_FILLED_SHARE * len(filled)
 
@@ -125,14 +125,14 @@ def _has_attendees(row: Sequence[Any], column: int) -> bool:
     return amounts.read(raw).value != 0
 
 
-def infer_cancellation(line: Line, day: str) -> list[Remark]:
+def infer_cancellation(line: ImportLine, day: str) -> list[ParsedRemark]:
     """Return the standing of a line that lacks the usual headcounts, as a list of remarks.
 
     It is planned if it has no date, and cancelled if its remark gives a reason (停课).
     """
     if day not in line.values:
         line.repair("not_held", "没有写日子，也没有写人数，按没有举行登记", field=day)
-        return [Remark(standing=Standing.PLANNED)]
+        return [ParsedRemark(standing=LineStanding.PLANNED)]
     text = next((str(line.values[name]) for name in line.values if name.endswith("remark")), "")
     remark = parse_remark(text)
     if not text or _TOOK_PLACE.search(text) or remark.heads:
@@ -142,7 +142,7 @@ def infer_cancellation(line: Line, day: str) -> list[Remark]:
     if remark.standing or remark.held_after_all or "not_done" in remark.facts:
         return []
     if not _CANCELLATION_REASON.search(text):
-        ask_whether_it_counts(line, text, Standing.CANCELLED)
+        ask_whether_it_counts(line, text, LineStanding.CANCELLED)
         return []
     line.repair("not_held", f"没有写人数，备注写“{text}”，按没有举行登记", field=day)
-    return [Remark(standing=Standing.CANCELLED)]
+    return [ParsedRemark(standing=LineStanding.CANCELLED)]

@@ -7,10 +7,10 @@ from typing import Any
 
 from daibiao.lib.cell_text import is_ditto, may_be_ditto
 from daibiao.lib.sheets import ERRORS
-from daibiao.office.importing.layouts.parsers.column import Column, resolve_cell_reference
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.column import ColumnParser, resolve_cell_reference
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.date_cells import DateCellReader
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 
 CHUNK_ROWS = 1000  # rows
 EMPTY = ("", None)
@@ -22,9 +22,9 @@ class ChunkReader:
 
     def __init__(
         self,
-        body: Body,
-        columns: Sequence[Column],
-        headings: Mapping[str, Heading],
+        body: TableBody,
+        columns: Sequence[ColumnParser],
+        headings: Mapping[str, ColumnHeading],
         filled: Mapping[tuple[int, int], Any],
         days: DateCellReader,
     ) -> None:
@@ -47,7 +47,7 @@ class ChunkReader:
             self._read_chunk(at)
         return self.clean_values[at - self.begin]
 
-    def cells(self, at: int) -> Iterator[tuple[Column, Any]]:
+    def cells(self, at: int) -> Iterator[tuple[ColumnParser, Any]]:
         """Yield the row's non-empty cells, with references resolved; call `plain` first."""
         for column, resolved in zip(self.columns, self.resolved, strict=True):
             if (raw := resolved[at - self.begin]) not in EMPTY:

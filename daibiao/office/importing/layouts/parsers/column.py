@@ -8,9 +8,9 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.sheets import ERRORS
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.legend import Legend
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.legend import SignLegend
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.cells import (
     CellParser,
     ParsedCell,
@@ -20,8 +20,8 @@ from daibiao.office.parsing.cells import (
 )
 from daibiao.office.parsing.choice_matching import match_choice_codes
 from daibiao.office.parsing.extra_words import has_extra_words
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due
 from daibiao.records.catalogue import BY_CODE
 
@@ -41,7 +41,7 @@ _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同�
 
 
 def with_column_context(
-    read: CellParser, field: Field, cells: Callable[[], Iterable[Any]]
+    read: CellParser, field: ImportField, cells: Callable[[], Iterable[Any]]
 ) -> CellParser:
     """Return `read` wrapped with the meanings that the column's other words imply."""
     if not field.choices:
@@ -71,10 +71,10 @@ def _second_meanings(choices: str, others: set[str]) -> Mapping[str, str]:
 
 
 @dataclass(slots=True)
-class Column:
+class ColumnParser:
     """A column's parser; `clean_values` caches the field values of cells without a flaw."""
 
-    field: Field
+    field: ImportField
     index: int
     read: CellParser
     is_date: bool
@@ -115,7 +115,9 @@ class Column:
         return () if reading.value is None else ((self.field.name, reading.value),)
 
 
-def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Column]:
+def columns_of(
+    match: RegisterMatch, body: TableBody, legend: SignLegend, unit: str
+) -> list[ColumnParser]:
     """Return the columns with the main date first, and deadlines, which may be relative, last.
 
     `unit` is the default unit of amounts.
@@ -129,7 +131,7 @@ def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Colu
         parser = with_column_context(read, field, partial(body.column, index))
         if field.kind in (Kind.NUMBER, Kind.MONEY) or field.name == "number":
             parser = partial(_marking_unread, parser)
-        columns.append(Column(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
+        columns.append(ColumnParser(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
     day = match.kind.day or "due"
     return sorted(columns, key=lambda c: (c.field.name != day, is_due(c.field.heading)))
 
@@ -146,14 +148,14 @@ def _marking_unread(read: CellParser, raw: Any) -> ParsedCell:
     return parsed
 
 
-def is_added_up(register: str, field: Field) -> bool:
+def is_added_up(register: str, field: ImportField) -> bool:
     """Whether the field is an amount or a count, and not a rate, a share or a serial number."""
     factors = BY_CODE[register].import_hints.product_fields[1:]
     return field.kind in (Kind.NUMBER, Kind.MONEY) and field.name not in (*factors, *_NOT_ADDED)
 
 
 def resolve_cell_reference(
-    raw: str, row: Sequence[Any], headings: Mapping[str, Heading], at: int
+    raw: str, row: Sequence[Any], headings: Mapping[str, ColumnHeading], at: int
 ) -> Any:
     """Return the cell that `raw` refers to: 同排班 is the one under 排班代表, 同左 the left one."""
     if raw.strip() in _AS_LEFT:
@@ -166,11 +168,11 @@ def resolve_cell_reference(
 
 
 # Not methods of Table: a bound method would keep all its rows alive in a reference cycle.
-def cells_of(match: Match, body: Body, name: str) -> Iterator[Any]:
+def cells_of(match: RegisterMatch, body: TableBody, name: str) -> Iterator[Any]:
     """A field's column."""
     return (cell for _, cell in body.cells(match.columns[name]))
 
 
-def cells_by_row(match: Match, body: Body, name: str) -> Iterable[tuple[int, Any]]:
+def cells_by_row(match: RegisterMatch, body: TableBody, name: str) -> Iterable[tuple[int, Any]]:
     """Return a field's cells with their row indexes; nothing if it has no column."""
     return body.cells(match.columns[name]) if name in match.columns else ()

@@ -9,13 +9,13 @@ from daibiao.lib import amounts
 from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match, is_signature_heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch, is_signature_heading
 from daibiao.office.importing.layouts.parsers.summed_columns import SummedParts
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.parsers.tick_columns import TickColumns
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import FROM_TITLE, WHOLE_CELL
 from daibiao.office.parsing.whole_cells import origin_of_choice
 from daibiao.records.events.models import ON_LEAVE
@@ -47,7 +47,7 @@ def _names_a_deputy(text: str) -> bool:
 class MarkedNamesRule:
     """Fills the field of deputies that has no column of its own from the marked names."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         free_fields = [
             field.name
             for field in match.kind.inferable
@@ -79,7 +79,7 @@ class MarkedNamesRule:
     def applies(self) -> bool:
         return bool(self.field)
 
-    def add(self, line: Line, row: Sequence[Any]) -> None:
+    def add(self, line: ImportLine, row: Sequence[Any]) -> None:
         text = str(cell_at(row, self.column))
         marked = [name.strip(_MARKS) for name in _SEPARATOR.split(text) if self.mark in name]
         if marked:
@@ -92,7 +92,7 @@ class MarkedNamesRule:
 class CompositeColumns:
     """Finds such columns among the unassigned ones, and adds their values to each line."""
 
-    def __init__(self, match: Match, context: dict[str, Any], body: Body) -> None:
+    def __init__(self, match: RegisterMatch, context: dict[str, Any], body: TableBody) -> None:
         self.ticked = TickColumns(match, body)
         self.parts = SummedParts(match, body, context.get("_unit", ""))
         rules: dict[str, MarkedNamesRule | TickColumns | SummedParts] = {
@@ -132,7 +132,7 @@ class CompositeColumns:
         """The fields that several columns make up."""
         return {*self.parts.parts, *self.parts.wholes, *(["leave"] if self.leave else [])}
 
-    def add(self, line: Line, row: Sequence[Any], section: Mapping[str, Any]) -> None:
+    def add(self, line: ImportLine, row: Sequence[Any], section: Mapping[str, Any]) -> None:
         """Add the values of one row."""
         for extra in self.active_rules:
             extra.add(line, row)
@@ -149,13 +149,13 @@ class CompositeColumns:
             self._read_signature(line, row[self.signed])
 
     @staticmethod
-    def _read_signature(line: Line, raw: Any) -> None:
+    def _read_signature(line: ImportLine, raw: Any) -> None:
         if raw not in ("", None):
             codes = match_choice_codes("Presence", cells.as_text(raw))  # 请假 where a name was due
             line.values.set("presence", codes[0] if len(codes) == 1 else "present", WHOLE_CELL)
 
 
-def _extra_leave_columns(match: Match) -> tuple[int, ...]:
+def _extra_leave_columns(match: RegisterMatch) -> tuple[int, ...]:
     """Further columns that count people on leave: 病假 beside 事假."""
     leave = match.kind.field("leave")
     if leave is None or match.matrix or leave.name not in match.columns:
@@ -164,7 +164,7 @@ def _extra_leave_columns(match: Match) -> tuple[int, ...]:
     return tuple(column for column, codes in words if codes and codes[0] in ON_LEAVE)
 
 
-def ask_signature(line: Line) -> None:
+def ask_signature(line: ImportLine) -> None:
     """Ask whether somebody came who has not signed a list that everybody signs."""
     if "presence" not in line.values:
         codes = match_choice_codes("Presence", cells.as_text(line.values.get("remark") or ""))

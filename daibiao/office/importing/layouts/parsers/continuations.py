@@ -7,11 +7,11 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.rules import ListLengthRule
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.written_texts import STORY, add_to_story
 from daibiao.office.parsing.cells import counts_items
 from daibiao.office.parsing.line_checks import LISTED_OPINIONS
-from daibiao.office.parsing.lines import Line, RowKind
+from daibiao.office.parsing.lines import ImportLine, RowKind
 from daibiao.office.parsing.origins import WHOLE_CELL
 from daibiao.records.catalogue import BY_CODE
 
@@ -20,7 +20,7 @@ from daibiao.records.catalogue import BY_CODE
 class ContinuationRule:
     """Joins rows that have no title or date, only one more item, to the record above."""
 
-    match: Match
+    match: RegisterMatch
     rows: Sequence[Sequence[Any]]
 
     def __post_init__(self) -> None:
@@ -42,11 +42,11 @@ class ContinuationRule:
         same = {f.name for f in fields} - {*self.listed, *self.text_fields}
         self.same = [columns[name] for name in same]
 
-    def joined(self, lines: Iterable[Line]) -> Iterator[Line]:
+    def joined(self, lines: Iterable[ImportLine]) -> Iterator[ImportLine]:
         if not self.items:
             yield from lines
             return
-        record: Line | None = None
+        record: ImportLine | None = None
         for line in lines:
             if record is not None and self.listed and self._repeats_event(record, line):
                 self._extend_items(record, line, self.listed)
@@ -60,7 +60,7 @@ class ContinuationRule:
         if record is not None:
             yield record
 
-    def _is_continuation(self, record: Line, line: Line) -> bool:
+    def _is_continuation(self, record: ImportLine, line: ImportLine) -> bool:
         row = self.rows[line.row - 1]
         for index in self.keys:
             if cell_at(row, index) not in ("", None):
@@ -70,7 +70,7 @@ class ContinuationRule:
         shared = {problem.field for problem in line.problems if problem.code == "merged_sum"}
         return any(n in shared or isinstance(line.values.get(n), int | tuple) for n in self.items)
 
-    def _repeats_event(self, record: Line, line: Line) -> bool:
+    def _repeats_event(self, record: ImportLine, line: ImportLine) -> bool:
         """Whether the line names the same meeting once more, and another item of it."""
         if RowKind.SECTION in (record.kind, line.kind):
             return False
@@ -79,12 +79,12 @@ class ContinuationRule:
         alike = all(before[c] == row[c] for c in self.same if c < width)
         return alike and all(record.values.get(n) != line.values.get(n) for n in self.listed)
 
-    def _is_written(self, line: Line, name: str) -> bool:
+    def _is_written(self, line: ImportLine, name: str) -> bool:
         """Whether the value is in this row itself, and not filled down."""
         place, row = self.match.columns.get(name), self.rows[line.row - 1]
         return place is None or cell_at(row, place) not in ("", None)
 
-    def _add(self, record: Line, line: Line) -> None:
+    def _add(self, record: ImportLine, line: ImportLine) -> None:
         self._extend_items(
             record, line, [name for name in self.items if self._is_written(line, name)]
         )
@@ -103,7 +103,7 @@ class ContinuationRule:
             add_to_story(record, part, text)
 
     @staticmethod
-    def _extend_items(record: Line, line: Line, names: Iterable[str]) -> None:
+    def _extend_items(record: ImportLine, line: ImportLine, names: Iterable[str]) -> None:
         for name in names:
             more: Any = line.values.get(name)
             if isinstance(more, int | tuple):

@@ -10,11 +10,11 @@ from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_ditto
 from daibiao.lib.names import households_in
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.column import Column
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.column import ColumnParser
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.cells import ParsedCell
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 _LISTS = frozenset({Kind.PERSONS, Kind.NAMES, Kind.ITEMS, Kind.NUMBER})
 _COUNTS = re.compile(r"数$|数量$|^共?计$")
@@ -24,14 +24,14 @@ Listed = tuple[str, str, int, Callable[[Any], ParsedCell]]  # field, heading, co
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class CountColumn:
     """``column`` says how many ``listed`` names or items the other column has."""
 
     column: int
     heading: str
     listed: Listed
 
-    def check(self, line: Line, row: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, row: Sequence[Any]) -> None:
         """Ask where the two do not agree; what is listed counts."""
         name, heading, column, read = self.listed
         number, listed_count = _number(row, self.column), _count_listed(row, column, read)
@@ -48,7 +48,7 @@ class Tally:
             evidence="列出来的说得清是哪些",
         )
 
-    def _note_unnamed_households(self, line: Line, row: Sequence[Any]) -> None:
+    def _note_unnamed_households(self, line: ImportLine, row: Sequence[Any]) -> None:
         """Say that households are only counted where nobody names them: 沟底5户."""
         name, heading, column, read = self.listed
         value = read(row[column]).value
@@ -61,7 +61,9 @@ class Tally:
                 line.repair("only_counted", f"“{heading}”里{words}", field=name)
 
 
-def find_tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterator[Tally]:
+def find_tallies(
+    match: RegisterMatch, columns: Sequence[ColumnParser], body: TableBody
+) -> Iterator[CountColumn]:
     """Columns that count what another column lists, where most lines agree."""
     lists: list[Listed] = [
         (c.field.name, match.headings[c.field.name].text.strip(), c.index, c.parse)
@@ -80,7 +82,7 @@ def find_tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterato
             ]
             agree = sum(number == listed_count for number, listed_count in pairs)
             if len(pairs) >= MIN_PAIRS and agree >= MIN_AGREEING_SHARE * len(pairs):
-                yield Tally(heading.column, heading.text.strip(), listed)
+                yield CountColumn(heading.column, heading.text.strip(), listed)
                 break
 
 

@@ -8,13 +8,13 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import origin_of_words
 from daibiao.office.parsing.years import to_date_or_month
 
@@ -27,7 +27,7 @@ SAMPLE_ROWS = 200
 class DatedWordsRule:
     """Fills such choices from the columns of days, and the day of the line from its answers."""
 
-    def __init__(self, match: Match, body: Body, year: int) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody, year: int) -> None:
         self.day, self.year = match.kind.day, year
         self.answers = [
             (
@@ -54,7 +54,7 @@ class DatedWordsRule:
     def applies(self) -> bool:
         return bool(self.open or self.answers)
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Read the answers beside days; words that fit several fields are left alone."""
         for field, place, reader in self.answers:
             raw = cell_at(row, place)
@@ -76,7 +76,7 @@ class DatedWordsRule:
                 line.values.set_all(chosen, origin_of_words(words))
                 flaws[:] = [flaw for flaw in flaws if flaw.field not in chosen]
 
-    def _set_day(self, line: Line, text: str) -> None:
+    def _set_day(self, line: ImportLine, text: str) -> None:
         if days := dates.read_text(text).days:
             line.values.set_if_empty(
                 self.day, to_date_or_month(days[0], days[0].year or self.year), WHOLE_CELL

@@ -6,15 +6,15 @@ from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.parsing.date_cells import TICKED, DateCellReader
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due
 from daibiao.office.parsing.undated_steps import mark_step_done
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import is_qualified
 
 _DESCRIBES_STEP = re.compile(r"(.{2,4})(?:情况|结果)")
@@ -28,7 +28,9 @@ _STILL_TO_COME = re.compile(r"[拟未没待将]|要求|计划|准备|预计|定�
 class DatedStepRule:
     """Fills such steps. `states` are the columns that say how far a matter has come."""
 
-    def __init__(self, match: Match, states: Sequence[Heading], days: DateCellReader) -> None:
+    def __init__(
+        self, match: RegisterMatch, states: Sequence[ColumnHeading], days: DateCellReader
+    ) -> None:
         self.days = days
         steps = [
             field
@@ -44,14 +46,14 @@ class DatedStepRule:
         ]
 
     @property
-    def headings(self) -> list[Heading]:
+    def headings(self) -> list[ColumnHeading]:
         return [heading for heading, step in self.targets if describes_step(heading, step)]
 
     @property
     def applies(self) -> bool:
         return bool(self.targets)
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Fill the steps that nothing else gives. One among other words is a guess."""
         for heading, step in self.targets:
             raw = cell_at(row, heading.column)
@@ -59,7 +61,9 @@ class DatedStepRule:
             if isinstance(raw, str) and raw and step.name not in known:
                 self._read_step(line, step, remove_spaces(raw), flaws)
 
-    def _read_step(self, line: Line, step: Field, text: str, flaws: list[Flaw]) -> None:
+    def _read_step(
+        self, line: ImportLine, step: ImportField, text: str, flaws: list[ValueFlaw]
+    ) -> None:
         names = _names_of(step)
         for clause in _CLAUSES.split(text):
             day, undated = _DAY.search(clause), _DAY.sub("", clause)
@@ -81,12 +85,12 @@ class DatedStepRule:
             return
 
 
-def _names_of(step: Field) -> set[str]:
+def _names_of(step: ImportField) -> set[str]:
     """Return the words for the step itself: 答复 and 书面答复 for 答复时间."""
     names = {_DATE_SUFFIX.sub("", word) for word in step.words}
     return {name for name in names if len(name) > 1}
 
 
-def describes_step(heading: Heading, step: Field) -> bool:
+def describes_step(heading: ColumnHeading, step: ImportField) -> bool:
     about = _DESCRIBES_STEP.fullmatch(heading.spellings[-1])
     return about is not None and f"{about[1]}时间" in step.words

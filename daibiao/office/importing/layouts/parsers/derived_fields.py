@@ -6,16 +6,16 @@ from typing import Any
 
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables.clock_times import hours_after_day
 from daibiao.office.importing.layouts.tables.title_kinds import IN_SESSION
 from daibiao.office.parsing.choice_matching import match_choice_codes
 from daibiao.office.parsing.document_numbers import was_submitted_in_session
-from daibiao.office.parsing.lines import Line, Name
+from daibiao.office.parsing.lines import ImportLine, Name
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
 from daibiao.office.parsing.time_slots import parse_slot
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.values import as_text
 
 _MEDIATORS = "mediators"
@@ -53,11 +53,11 @@ _LEADING_PLACE = re.compile(
 class MediatorRule:
     """Finds deputies among the mediators by their title: 赵有田（人大代表）、李二梅."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self.column = match.columns.get(_MEDIATORS, -1)
         self.applies = self.column >= 0 and match.kind.field(_DEPUTIES) is not None
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Fill in the deputies if the line has none; they remain mediators too."""
         if line.values.get(_DEPUTIES) or self.column >= len(row):
             return
@@ -69,10 +69,10 @@ class MediatorRule:
 class UnitRoleRule:
     """Reads both units of a suggestion from one cell: 水利站（主办）、财政所（协办）."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self.applies = _LEAD_UNIT in match.columns and _ASSIST_UNIT not in match.columns
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         text = as_text(line.values.get(_LEAD_UNIT))
         units = _UNITS_BEFORE_ROLES.fullmatch(text) or _ROLES_BEFORE_UNITS.fullmatch(text)
         if units:
@@ -83,13 +83,13 @@ class UnitRoleRule:
 class MemberRoleRule:
     """Reads a group's leaders from its member list if they have no column: 计缜清（组长）."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         role_columns = {_LEADER, _VICE} & match.columns.keys()
         self.applies = (
             _MEMBERS in match.columns and match.kind.field(_LEADER) is not None and not role_columns
         )
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Fill in the leader and vice leaders; they remain members too."""
         names = line.values.get(_MEMBERS)
         parts: dict[str, list[Name]] = {_LEADER: [], _VICE: []}
@@ -111,10 +111,10 @@ class MemberRoleRule:
 class SessionNumberRule:
     """Reads from a number such as 闭01 that the paper was submitted between sessions."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self.applies = match.kind.field(IN_SESSION) is not None
 
-    def read(self, line: Line, _row: object, _flaws: object) -> None:
+    def read(self, line: ImportLine, _row: object, _flaws: object) -> None:
         number = line.values.get("number")
         at_session = None if number is None else was_submitted_in_session(number)
         if at_session is not None:
@@ -127,7 +127,7 @@ class ReceptionHoursRule:
     A slot identifies a reception. A moment, such as a visitor's 9:15, goes to the remark.
     """
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.column = match.columns.get(match.kind.day, -1)
         self.above: tuple[Any, str] = (None, "")  # the last day that was written, and its time
         self.applies = (
@@ -136,7 +136,7 @@ class ReceptionHoursRule:
             and any(hours_after_day(str(cell)) for cell in body.column(self.column))
         )
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         cell, day = str(cell_at(row, self.column)), line.values.get("event__held_on")
         hours = hours_after_day(cell)
         if not (hours or any(map(str.isdigit, cell))) and day == self.above[0]:
@@ -151,12 +151,12 @@ class ReceptionHoursRule:
 class PlaceInTitleRule:
     """Reads the place from the title if it has no column: 在前窑村代表之家教果树剪枝."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self.applies = _EVENT_TITLE in match.columns and not any(
             n in match.columns for n in _PLACES
         )
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         match = _LEADING_PLACE.match(as_text(line.values.get(_EVENT_TITLE)))
         if match:
             line.values.set_if_empty("event__place", match[1], part_of(match.string))

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.parsing.lines import Line, Standing
+from daibiao.office.parsing.lines import ImportLine, LineStanding
 from daibiao.office.parsing.values import as_text
 from daibiao.records.catalogue import BY_CODE
 
@@ -48,10 +48,10 @@ class RepeatRule:
     def applies(self) -> bool:
         return True
 
-    def mark(self, line: Line) -> None:
+    def mark(self, line: ImportLine) -> None:
         """A line that repeats another, or only tried the form, is void; the reason is shown."""
         subject = as_text(line.values.get(self.title)).strip()
-        if not subject or line.standing is not Standing.CONFIRMED:
+        if not subject or line.standing is not LineStanding.CONFIRMED:
             return
         if subject[0] in _NEGATIONS and self.register == OPINIONS and is_no_opinion(subject):
             self._void(line, self.title, f"写的是“{subject}”，不是一条意见，不计入")
@@ -74,6 +74,6 @@ class RepeatRule:
         return next((row for subject, row in self.subjects if remove_spaces(subject) == text), None)
 
     @staticmethod
-    def _void(line: Line, name: str, why: str) -> None:
-        line.standing = Standing.VOID
+    def _void(line: ImportLine, name: str, why: str) -> None:
+        line.standing = LineStanding.VOID
         line.repair("told_again", why, field=name)

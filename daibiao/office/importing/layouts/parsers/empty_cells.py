@@ -4,11 +4,11 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from daibiao.core.registers.columns import Kind
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.column import Column
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.column import ColumnParser
 from daibiao.office.importing.layouts.parsers.notice import TableNotice
-from daibiao.office.importing.layouts.parsers.table_body import Body
-from daibiao.office.parsing.lines import Line
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.records.catalogue import BY_CODE
 
 _ANSWERS = ("否", "是")
@@ -23,7 +23,7 @@ _CHECKED_KINDS = (Kind.CHOICE, Kind.YES_NO, Kind.NUMBER, Kind.PERSON, Kind.DATE)
 class BlankAnswers(TableNotice):
     """`usual` holds each field's value for a blank, unless the register declares it."""
 
-    def __init__(self, code: str, columns: Iterable[Column], body: Body) -> None:
+    def __init__(self, code: str, columns: Iterable[ColumnParser], body: TableBody) -> None:
         known = {
             column.field for column in BY_CODE[code].columns if column.import_hints.empty_is_no
         }
@@ -39,7 +39,7 @@ class BlankAnswers(TableNotice):
         )
 
 
-def _is_only_ticked(column: Column, body: Body) -> bool:
+def _is_only_ticked(column: ColumnParser, body: TableBody) -> bool:
     if column.field.kind is not Kind.YES_NO:
         return False
     marks = [str(raw).strip() for _, raw in body.cells(column.index) if raw not in ("", None)]
@@ -52,7 +52,7 @@ def _is_only_ticked(column: Column, body: Body) -> bool:
 class GapCheck:
     """By row, counted from 1, the fields whose cell is such a gap."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.by_row: dict[int, list[str]] = {}
         self.headings = {name: heading.text.strip() for name, heading in match.headings.items()}
         if match.matrix:
@@ -68,7 +68,7 @@ class GapCheck:
                 for at in gaps:
                     self.by_row.setdefault(at + 1, []).append(field.name)
 
-    def check(self, line: Line, _: Sequence[Any]) -> None:
+    def check(self, line: ImportLine, _: Sequence[Any]) -> None:
         """Add a notice for each gap in the line; the line is still written."""
         asked = {problem.field for problem in line.problems}
         for name in self.by_row.get(line.row, ()):

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from daibiao.lib import dates
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.departed_people import DIED
 
@@ -33,7 +33,7 @@ _RETURNED = re.compile(
 _VOID = re.compile(r"(?:^|[\s（(，,；;。、【\[])(?:已|此[条行笔])?作废(?=$|[)）】\]，,；;。])")
 
 
-def has_dated_outcomes(body: Body, match: Match, state: str) -> bool:
+def has_dated_outcomes(body: TableBody, match: RegisterMatch, state: str) -> bool:
     """Whether most outcome cells begin with a date: 2025-1-8签订书面协议."""
     cells = body.column(match.columns[state]) if state in match.columns else []
     texts = [cell for cell in cells if isinstance(cell, str) and cell.strip()]

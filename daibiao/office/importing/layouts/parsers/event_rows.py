@@ -8,14 +8,14 @@ from daibiao.lib import amounts
 from daibiao.lib.names import read_names, split_names
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.surnames import may_be_names
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES
 from daibiao.office.parsing.cells import as_text
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import FROM_ANSWER, FROM_OTHER_CELLS
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.records.activities.event_types import (
     DISPUTE,
     EVENT_TYPES,
@@ -49,7 +49,7 @@ _PARTICIPANTS = re.compile(
 class EventKindRule:
     """Gives an activity the kind that its title names, unless a cell has a known one."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self._match = match
         is_log = match.kind.code == ACTIVITIES.code and not match.matrix
         self.applies = is_log and ACTIVITIES.title in match.columns
@@ -76,7 +76,7 @@ class EventKindRule:
         is_vague = not word or match_choice_codes("ActivityKind", word)
         return types_of_title(title if is_vague else word) if title else []
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         types, is_chosen = self.types_of(row), self.title_of(row) in self._match.event_kinds
         line.facts[EVENT_TYPE] = types[0] if len(types) == 1 else None
         if len(types) == 1:
@@ -97,7 +97,7 @@ class EventKindRule:
         return ACTIVITIES.slug if register.general_register else register.slug
 
 
-def participants_heading(match: Match) -> Heading | None:
+def participants_heading(match: RegisterMatch) -> ColumnHeading | None:
     """Return the column that says who came (参加人员), if no field but a count has taken it."""
     names = ("composition", BY_CODE[match.kind.code].head_count_field)
     headings = (*match.rest, *(match.headings[name] for name in names if name in match.headings))
@@ -107,13 +107,13 @@ def participants_heading(match: Match) -> Heading | None:
 class ParticipantsRule:
     """Takes the names under 参加人员 for the roll, and counts a whole list that has no count."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self._count = BY_CODE[match.kind.code].import_hints.attendees_field
         self.heading = participants_heading(match) if self._count and not match.matrix else None
         self.applies = self.heading is not None
         self._is_count = self.heading == match.headings.get(self._count)
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         text = as_text(cell_at(row, self.heading.column)) if self.heading else ""
         line.facts[PARTICIPANTS] = text
         entries = split_names(text)
@@ -130,7 +130,7 @@ class ParticipantsRule:
             flaws[:] = [flaw for flaw in flaws if flaw.field != self._count]
             line.values.remove(self._count)
             if counted:
-                flaws.append(Flaw(self._count, "not_a_number", text, len(came)))
+                flaws.append(ValueFlaw(self._count, "not_a_number", text, len(came)))
         if not counted and all(flaw.field != self._count for flaw in flaws):
             line.values.set_if_empty(self._count, len(came), FROM_OTHER_CELLS)
         if others and line.values.get(self._count) == len(came):

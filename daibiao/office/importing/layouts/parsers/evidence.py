@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.ending_columns import (
     VOID,
     extract_ending,
@@ -11,7 +11,7 @@ from daibiao.office.importing.layouts.parsers.ending_columns import (
     is_void,
     was_returned,
 )
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.parsers.unmapped_columns import (
     extract_cancellation,
     extract_lone_note,
@@ -24,12 +24,12 @@ from daibiao.office.importing.layouts.parsers.unmapped_columns import (
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.evidence import (
     NO_EVIDENCE,
-    Evidence,
+    LineEvidence,
     comments_of,
     remarks_in_date_cells,
 )
-from daibiao.office.parsing.lines import Line
-from daibiao.office.parsing.remarks import Remark
+from daibiao.office.parsing.lines import ImportLine
+from daibiao.office.parsing.remarks import ParsedRemark
 from daibiao.records.catalogue import BY_CODE, EVENT_REGISTERS
 
 NAME_AND_REASON_CELLS = 2  # values
@@ -39,7 +39,9 @@ STATES = ("state", "outcome", "result", "fate")
 class EvidenceCollector:
     """Collects evidence for one table; `by_index` maps column indexes to fields."""
 
-    def __init__(self, body: Body, match: Match, by_index: dict[int, str], year: int) -> None:
+    def __init__(
+        self, body: TableBody, match: RegisterMatch, by_index: dict[int, str], year: int
+    ) -> None:
         self.sheet, self.by_index, self.year = body.sheet, by_index, year
         self.mentions_void = body.mentions(VOID)
         self.span = sorted({*match.columns.values(), *(h.column for h in match.rest)})
@@ -69,7 +71,9 @@ class EvidenceCollector:
         days = {*body.column(self.day)} if self.day is not None and self.has_fast_path else ()
         self.annotated_dates = frozenset(raw for raw in days if remarks_in_date_cells([raw]))
 
-    def of(self, line: Line, at: int, row: Sequence[Any], known_remarks: list[Remark]) -> Evidence:
+    def of(
+        self, line: ImportLine, at: int, row: Sequence[Any], known_remarks: list[ParsedRemark]
+    ) -> LineEvidence:
         """Return the line's evidence, including `known_remarks`."""
         if (
             self.has_fast_path
@@ -103,12 +107,14 @@ class EvidenceCollector:
             remarks_in_date_cells(row[self.day : self.day + 1]) if self.day is not None else []
         )
         if not self.sheet.comments:
-            return Evidence(remark, loose=loose_remarks) if text or loose_remarks else NO_EVIDENCE
+            return (
+                LineEvidence(remark, loose=loose_remarks) if text or loose_remarks else NO_EVIDENCE
+            )
         comments = {c: words for (r, c), words in self.sheet.comments.items() if r == at}
         named, loose = comments_of(comments, self.by_index)
-        return Evidence(remark, named, loose_remarks + loose)
+        return LineEvidence(remark, named, loose_remarks + loose)
 
-    def _has_no_evidence(self, line: Line, row: Sequence[Any]) -> bool:
+    def _has_no_evidence(self, line: ImportLine, row: Sequence[Any]) -> bool:
         """Whether the line has no remark and no text beside its date: the common case."""
         values = line.values
         if len(values) <= NAME_AND_REASON_CELLS and extract_lone_note(row):
@@ -117,7 +123,7 @@ class EvidenceCollector:
             return False
         return not self.annotated_dates or self.annotated_dates.isdisjoint(row)
 
-    def _remark_with_ending(self, line: Line, row: Sequence[Any]) -> str:
+    def _remark_with_ending(self, line: ImportLine, row: Sequence[Any]) -> str:
         """Return the line's remark, plus any ending written in another cell such as the post."""
         text = str(line.values.get("remark") or line.values.get("event__remark") or "")
         if not text and len(line.values) <= NAME_AND_REASON_CELLS:

@@ -7,12 +7,12 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.register import Register
 from daibiao.lib.cell_text import is_ditto
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.column import Column
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.column import ColumnParser
 from daibiao.office.importing.layouts.parsers.notice import TableNotice
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.lines import FILLED_DOWN
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.records.catalogue import BY_CODE
 
 MIN_BLANKS = 2
@@ -29,7 +29,9 @@ _NAME = "name"
 _PERSON_NAME = "person__name"
 
 
-def mark_fill_down(match: Match, columns: Sequence[Column], body: Body) -> TableNotice:
+def mark_fill_down(
+    match: RegisterMatch, columns: Sequence[ColumnParser], body: TableBody
+) -> TableNotice:
     """Mark the columns whose blanks repeat the cell above, and return the notice.
 
     A value may simply have been omitted, so filling it into another record is reported.
@@ -68,7 +70,7 @@ def mark_fill_down(match: Match, columns: Sequence[Column], body: Body) -> Table
 
 
 def _limit_fill_down(
-    register: Register, column: Column, columns: Sequence[Column], body: Body
+    register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> bool:
     """Keep the column blank in records of their own, unless it is written once for each group.
 
@@ -85,7 +87,7 @@ def _limit_fill_down(
 
 
 def _blanks_of_other_records(
-    register: Register, column: Column, columns: Sequence[Column], body: Body
+    register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> frozenset[int]:
     """Return the rows where the column is blank and was not filled earlier in the same record."""
     by_name = {other.field.name: other.index for other in columns}
@@ -105,7 +107,7 @@ def _blanks_of_other_records(
 
 
 def _is_written_per_group(
-    register: Register, column: Column, columns: Sequence[Column], body: Body
+    register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> bool:
     """Whether the table's shape shows that the column's values head groups of records.
 
@@ -130,7 +132,9 @@ def _is_written_per_group(
     return blanks >= len(cells) - blanks >= MIN_GROUPS
 
 
-def _grouping(register: Register, columns: Sequence[Column], column: Column) -> list[int]:
+def _grouping(
+    register: Register, columns: Sequence[ColumnParser], column: ColumnParser
+) -> list[int]:
     """Return the columns that may group rows for `column`: the day, and places or people before."""
     return [
         other.index
@@ -143,7 +147,9 @@ def _grouping(register: Register, columns: Sequence[Column], column: Column) -> 
     ]
 
 
-def _changes_beside_blanks(body: Body, cells: Sequence[Any], before: Mapping[str, int]) -> bool:
+def _changes_beside_blanks(
+    body: TableBody, cells: Sequence[Any], before: Mapping[str, int]
+) -> bool:
     """Whether a column of `before`, except a serial number, has a new value beside a blank cell."""
     for name, index in before.items():
         if name != "number" and index != body.header.seq:
@@ -164,7 +170,7 @@ def _repeats_above(cells: Iterable[Any]) -> list[bool]:
     return repeats
 
 
-def _is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
+def _is_blank_within_groups(body: TableBody, index: int, groups: Iterable[int]) -> bool:
     """Whether a cell is empty just where the line above is of the same group.
 
     Single empty cells prove nothing: a board that does not hang yet has no day either.
@@ -181,7 +187,7 @@ def _is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bo
     return False
 
 
-def _heads_groups(field: Field, body: Body, index: int) -> bool:
+def _heads_groups(field: ImportField, body: TableBody, index: int) -> bool:
     """Whether each category or home appears once, on the first row of its group."""
     sorts = field.choices.endswith(_GROUPING_CHOICES)
     if not sorts and field.name != _PLACE:

@@ -11,7 +11,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.headers import is_known
 from daibiao.office.importing.layouts.tables.row_kinds import is_fill_in, margin_kind
 from daibiao.office.parsing.cells import as_text
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 MIN_LABELS = 3
@@ -35,19 +35,19 @@ class LabelledValue(NamedTuple):
 
 
 @dataclass
-class Record:
+class FilledForm:
     """One filled form: label → value with its place, from row ``first`` to ``last``."""
 
     first: int
     last: int
-    cells: list[tuple[Heading, int, Any]] = field(default_factory=list)
+    cells: list[tuple[ColumnHeading, int, Any]] = field(default_factory=list)
     labels: set[str] = field(default_factory=set)
     caption: str = ""  # a line of its own right above: 第二代表小组
 
     def add(self, at: int, pairs: list[LabelledValue]) -> None:
         for pair in pairs:
             self.labels.add(plain(pair.label))
-            self.cells.append((Heading(pair.place, pair.label), at, pair.value))
+            self.cells.append((ColumnHeading(pair.place, pair.label), at, pair.value))
         self.last = at
 
     def add_continuation(self, at: int, filled: list[tuple[int, Any]]) -> None:
@@ -65,7 +65,7 @@ class Record:
         if previous not in ("", None) and (alone or heading.text == _REST):
             self.cells[-1] = heading, above, f"{as_text(previous)}\n{text}"
         else:
-            self.cells.append((Heading(filled[0][0], _REST), at, text))
+            self.cells.append((ColumnHeading(filled[0][0], _REST), at, text))
         self.last = at
 
 
@@ -74,13 +74,13 @@ def find_forms(
     start: int,
     end: int,
     printed: Collection[tuple[int, int]] = frozenset(),
-) -> list[Record]:
+) -> list[FilledForm]:
     """The forms among these rows; a label that comes again begins the next one.
 
     ``printed`` are the places of the labels where the paper is known.
     """
-    forms: list[Record] = []
-    current: Record | None = None
+    forms: list[FilledForm] = []
+    current: FilledForm | None = None
     label_columns = _label_columns(rows[start:end])
     for at in range(start, end):
         filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
@@ -93,7 +93,7 @@ def find_forms(
                 current.add_continuation(at, filled)
             continue
         if current is None or any(plain(pair.label) in current.labels for pair in pairs):
-            current = Record(at, at, caption=_sole_text(rows[at - 1]) if at else "")
+            current = FilledForm(at, at, caption=_sole_text(rows[at - 1]) if at else "")
             forms.append(current)
         current.add(at, pairs)
     return [record for record in forms if _is_filled(record)]
@@ -104,7 +104,7 @@ def _sole_text(row: Sequence[Any]) -> str:
     return as_text(cells[0]) if len(cells) == 1 else ""
 
 
-def _is_filled(record: Record) -> bool:
+def _is_filled(record: FilledForm) -> bool:
     """A row of headings is no form: a form says something beside its labels."""
     filled = sum(value not in ("", None) for _, _, value in record.cells)
     known = sum(is_known(heading.text) for heading, _, _ in record.cells)
@@ -181,13 +181,15 @@ def _join_values(cells: list[Any]) -> Any:
     return ("、" if numbers > 1 else "").join(map(as_text, cells))
 
 
-def as_table(sheet: Sheet, forms: list[Record]) -> tuple[list[Heading], Sheet, list[list[int]]]:
+def as_table(
+    sheet: Sheet, forms: list[FilledForm]
+) -> tuple[list[ColumnHeading], Sheet, list[list[int]]]:
     """The records as rows of one table; the third part says from which row each cell came."""
     _add_caption_names(forms)
     words = {plain(h.text): h.text for record in forms for h, _, _ in reversed(record.cells)}
     order = {word: 0 for record in forms for word in (plain(h.text) for h, _, _ in record.cells)}
     order = {word: at for at, word in enumerate(order)}
-    headings = [Heading(at, words[word]) for word, at in order.items()]
+    headings = [ColumnHeading(at, words[word]) for word, at in order.items()]
     flat = Sheet(sheet.name, [[""] * len(order) for _ in forms])
     places = [[record.first] * len(order) for record in forms]
     for i, record in enumerate(forms):
@@ -203,13 +205,13 @@ def as_table(sheet: Sheet, forms: list[Record]) -> tuple[list[Heading], Sheet, l
     return headings, flat, places
 
 
-def _add_caption_names(forms: list[Record]) -> None:
+def _add_caption_names(forms: list[FilledForm]) -> None:
     """Add each form's caption as its group or meeting name, where it is one: 第二代表小组."""
     captions = {record.caption for record in forms}
     named = len(forms) > 1 and len(captions) == len(forms) and "" not in captions
     if named and all(text.endswith("组") for text in captions):
         for record in forms:
-            record.cells.append((Heading(0, _GROUP_NAME), record.first - 1, record.caption))
+            record.cells.append((ColumnHeading(0, _GROUP_NAME), record.first - 1, record.caption))
     elif (
         captions
         and all(map(_A_SESSION.search, captions))
@@ -217,4 +219,4 @@ def _add_caption_names(forms: list[Record]) -> None:
     ):
         for record in forms:
             name = _DOCUMENT_SUFFIX.sub("", record.caption)
-            record.cells.append((Heading(0, _MEETING_NAME), record.first - 1, name))
+            record.cells.append((ColumnHeading(0, _MEETING_NAME), record.first - 1, name))

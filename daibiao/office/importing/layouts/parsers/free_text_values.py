@@ -9,15 +9,15 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import ABSENCE, read_names
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import is_named_like_them
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.parsing.cells import are_people, counts_items, says_none
 from daibiao.office.parsing.choice_matching import preferred_label
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.schemas import Field
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.schemas import ImportField
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import origin_of_words
 from daibiao.records.catalogue import BY_CODE
 
@@ -38,7 +38,7 @@ _A_GROUP = re.compile(r"代表|群众|村民|选民|居民|党员|干部|农户|
 class NarrativeRule:
     """Reads counts and outcomes from free text in number and state columns."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.match = match
         self.listing = [f for f in match.kind.fields if f.name in match.columns and counts_items(f)]
         self.written_out = {f.name for f in self.listing if _holds_words(body, match, f.name)}
@@ -56,7 +56,7 @@ class NarrativeRule:
     def applies(self) -> bool:
         return True  # any column may leave a flaw
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         if "composition" in line.values:
             self._read_composition(line, flaws)
         if self.has_explanations:
@@ -68,7 +68,9 @@ class NarrativeRule:
             self._count_nil_and_single(line, flaws)
             self._read_as_done(line, flaws)
 
-    def _question_refusals(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def _question_refusals(
+        self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]
+    ) -> None:
         """Ask about an answer that begins with a reason: 价格由市场定，跟他讲清楚了 refuses."""
         place = self.match.columns[self.state.name] if self.state else len(row)
         text = cell_at(row, place)
@@ -77,9 +79,9 @@ class NarrativeRule:
         value = line.values.get(self.state.name)
         if value is not None and outcomes.is_refused(self.state.choices, text, value):
             line.values.remove(self.state.name)
-            flaws.append(Flaw(self.state.name, "unknown_word", text))
+            flaws.append(ValueFlaw(self.state.name, "unknown_word", text))
 
-    def _read_as_done(self, line: Line, flaws: list[Flaw]) -> None:
+    def _read_as_done(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
         """Read a description of what was done as an outcome: 换了一台变压器 under 结果.
 
         A sentence is read in part; a single unknown word only gets a suggestion.
@@ -111,7 +113,9 @@ class NarrativeRule:
             details = {"suggestion": code, "evidence": why or None, "written": flaw.note}
             line.repair("read_as", message, field=field.name, **details)
 
-    def _end_date_disagrees(self, line: Line, field: Field, code: str, text: str) -> bool:
+    def _end_date_disagrees(
+        self, line: ImportLine, field: ImportField, code: str, text: str
+    ) -> bool:
         """Whether the end date contradicts the outcome: 已调减 has none, 调成，没写字据 has one."""
         end = BY_CODE[self.match.kind.code].column(field.name).import_hints.inference.end_date_field
         if end not in self.match.columns:
@@ -120,7 +124,7 @@ class NarrativeRule:
             return end in line.values
         return end not in line.values and outcomes.is_only_a_verb(text)
 
-    def _count_written_items(self, line: Line, row: Sequence[Any]) -> None:
+    def _count_written_items(self, line: ImportLine, row: Sequence[Any]) -> None:
         """Count items, not the numeral with which a text begins: 三级沉淀池布局不合理 is one."""
         for field in self.listing:
             place = self.match.columns[field.name]
@@ -128,7 +132,7 @@ class NarrativeRule:
             if isinstance(raw, str) and _STARTS_WITH_NUMERAL.match(remove_spaces(raw)):
                 line.values.set(field.name, len(numbered_items.split(raw)), WHOLE_CELL)
 
-    def _count_nil_and_single(self, line: Line, flaws: list[Flaw]) -> None:
+    def _count_nil_and_single(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
         """Count 没有提意见 as 0, and unparsed text in a column of sentences as 1."""
         for flaw in [f for f in flaws if f.code == "counted_items" and says_none(f.note)]:
             line.values.set(flaw.field, 0, WHOLE_CELL)
@@ -137,7 +141,7 @@ class NarrativeRule:
             flaw.code = "counted_items"  # 统一供种 among sentences is one more of them
             line.values.set(flaw.field, 1, WHOLE_CELL)
 
-    def _count_rare_names(self, line: Line, flaws: list[Flaw]) -> None:
+    def _count_rare_names(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
         """Count names in a column of names, however rare their surname: 及建旺."""
         for flaw in [f for f in flaws if f.code in _NO_NUMBER and f.field in self.named]:
             names = read_names(flaw.note)
@@ -145,7 +149,9 @@ class NarrativeRule:
                 line.values.set(flaw.field, len(names), WHOLE_CELL)
                 flaw.code = "counted_names"
 
-    def _read_group_counts(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def _read_group_counts(
+        self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]
+    ) -> None:
         """Read numbers by group out of one cell: 代表28群众22 gives both parts and their sum."""
         self._count_rare_names(line, flaws)
         for flaw in [flaw for flaw in flaws if flaw.code in _NO_NUMBER]:
@@ -173,7 +179,7 @@ class NarrativeRule:
             flaws.remove(flaw)
 
     @staticmethod
-    def _read_composition(line: Line, flaws: list[Flaw]) -> None:
+    def _read_composition(line: ImportLine, flaws: list[ValueFlaw]) -> None:
         """Read deputies and residents out of one cell; 代表8人、群众35人左右 is asked about."""
         text = line.values.get("composition")
         if not isinstance(text, str):
@@ -196,16 +202,16 @@ class NarrativeRule:
         for part in filter(None, _BETWEEN_GROUPS.split(text)):
             if amounts.read_text(_A_LABEL.sub("", part, count=1)).about:
                 name = "deputies" if "代表" in part else "residents"
-                flaws.append(Flaw(name, "approximate_number", part))
+                flaws.append(ValueFlaw(name, "approximate_number", part))
 
 
-def _holds_names(body: Body, match: Match, name: str) -> bool:
+def _holds_names(body: TableBody, match: RegisterMatch, name: str) -> bool:
     """Whether most filled cells of a column that counts people name them."""
     cells = [raw for _, raw in body.cells(match.columns[name]) if raw not in ("", None)]
     return sum(map(are_people, cells)) * 2 > len(cells)
 
 
-def _holds_words(body: Body, match: Match, name: str) -> bool:
+def _holds_words(body: TableBody, match: RegisterMatch, name: str) -> bool:
     """Whether most cells of a column that counts things write them out."""
     cells = [raw for _, raw in body.cells(match.columns[name]) if raw not in ("", None)]
     return sum(isinstance(raw, str) and amounts.read(raw).value is None for raw in cells) * 2 > len(

@@ -8,14 +8,14 @@ from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.import_hints import ChoiceEvidence
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.free_text_values import OWN_WORDS
 from daibiao.office.parsing.choice_matching import match_choice_codes, names_unit
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.schemas import Field, choice_words
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.schemas import ImportField, choice_words
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import is_tentative, origin_of_choice
 from daibiao.office.parsing.words import plain_cell
 from daibiao.records.catalogue import BY_CODE
@@ -25,14 +25,14 @@ _UNKNOWN = "unknown_word"
 _LEVELS = frozenset({"village", "township", "county"})
 
 
-def _has_flaw(flaws: list[Flaw], field: Field) -> bool:
+def _has_flaw(flaws: list[ValueFlaw], field: ImportField) -> bool:
     return any(flaw.field == field.name for flaw in flaws) if flaws else False
 
 
 class ImpliedChoiceRule:
     """Fills the choice that settles a state, where no column says it."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         register = BY_CODE[match.kind.code]
         columns = (column for column in register.columns if column.field == register.state)
         proof = next((column.import_hints.inference for column in columns), ChoiceEvidence())
@@ -58,7 +58,7 @@ class ImpliedChoiceRule:
     def applies(self) -> bool:
         return any((self.settling_field, self.bracket_fields, self.route))
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         self._keep_unit(line, row, self.route)
         bracketed = _BRACKETED.search(self._name(row)) if self.bracket_fields else None
         if bracketed is not None:
@@ -93,7 +93,7 @@ class ImpliedChoiceRule:
             line.values.set_if_empty(self.settling_field.name, codes[0], origin)
 
     @staticmethod
-    def _keep_unit(line: Line, row: Sequence[Any], route: Heading | None) -> None:
+    def _keep_unit(line: ImportLine, row: Sequence[Any], route: ColumnHeading | None) -> None:
         """水利站 is read as 镇级交办; without a column for the unit its name would be lost."""
         text = str(row[route.column]).strip() if route and route.column < len(row) else ""
         if route and names_unit(text):

@@ -7,10 +7,10 @@ from typing import Any
 
 from daibiao.lib import amounts
 from daibiao.lib.bigrams import tokens
-from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import MONEY_FIELDS, RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import cells
-from daibiao.office.parsing.lines import Line, Standing
+from daibiao.office.parsing.lines import ImportLine, LineStanding
 from daibiao.office.parsing.origins import FROM_TITLE, WHOLE_CELL, LineValues
 from daibiao.records.money.models.funds import is_carried_over
 
@@ -21,7 +21,7 @@ _LABELLED_AMOUNT = re.compile(r"([一-鿿\d]{2,10}?)\s*[:：]?\s*([\d,.]+\s*万?
 ROWS_ABOVE = 3  # lines
 
 
-def is_opening(match: Match, row: Sequence[Any]) -> bool:
+def is_opening(match: RegisterMatch, row: Sequence[Any]) -> bool:
     """Whether a ledger row is the balance carried over from last year."""
     place = match.columns.get("text", -1) if all(map(match.kind.field, MONEY_FIELDS)) else -1
     return 0 <= place < len(row) and is_carried_over(str(row[place]))
@@ -30,7 +30,7 @@ def is_opening(match: Match, row: Sequence[Any]) -> bool:
 class LedgerRule:
     """Finds a ledger's reversals and carried balances; does nothing for other tables."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         columns = match.columns
         money_columns = [columns[name] for name in MONEY_FIELDS if name in columns]
         self.reversals: dict[int, int] = {}  # row → the row it reverses, and vice versa
@@ -90,10 +90,10 @@ class LedgerRule:
             self.reductions[reduced] = self.reductions.get(reduced, 0) + value
             self.reversals[at] = reduced
 
-    def mark(self, line: Line) -> None:
+    def mark(self, line: ImportLine) -> None:
         """Void, reduce or fill in the line, with a notice."""
         at = line.row - 1
-        if at in self.reductions and line.standing is Standing.CONFIRMED:
+        if at in self.reductions and line.standing is LineStanding.CONFIRMED:
             name = next(name for name in MONEY_FIELDS if line.values.get(name))
             line.values.set(name, line.values[name] - self.reductions[at], line.values.origin(name))
             line.repair(
@@ -106,10 +106,10 @@ class LedgerRule:
             return
         if (
             not (at in self.reversals or at in self.carried_rows)
-            or line.standing is not Standing.CONFIRMED
+            or line.standing is not LineStanding.CONFIRMED
         ):
             return
-        line.standing = Standing.VOID
+        line.standing = LineStanding.VOID
         line.repair("told_again", self._void_reason(at), field="text")
 
     def _void_reason(self, at: int) -> str:
@@ -120,7 +120,9 @@ class LedgerRule:
         return less if first in self.reductions else f"与第{first + 1}行相抵，两行都不计入"
 
 
-def read_opening_balance(match: Match, body: Body, year: int, unit: str) -> Iterator[Line]:
+def read_opening_balance(
+    match: RegisterMatch, body: TableBody, year: int, unit: str
+) -> Iterator[ImportLine]:
     """Yield 上年结转：3200元 above a ledger as its first line, unless a row already has it."""
     income = match.kind.field(MONEY_FIELDS[0])
     if income is None or any(is_opening(match, row) for _, row in body.data()):
@@ -131,7 +133,7 @@ def read_opening_balance(match: Match, body: Body, year: int, unit: str) -> Iter
             parsed = cells.cell_parser_for(income, unit=unit)(amount)
             if is_carried_over(label) and parsed.value and not parsed.flaw:
                 values = {"text": label, income.name: parsed.value}
-                yield Line(
+                yield ImportLine(
                     match.kind.code,
                     at + 1,
                     LineValues(values | {match.kind.day: dt.date(year, 1, 1)}, FROM_TITLE),

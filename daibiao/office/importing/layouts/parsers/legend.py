@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.cells import CellParser, ParsedCell, as_text
 from daibiao.office.parsing.words import plain_cell
 
@@ -26,10 +26,10 @@ ROWS_BELOW = 12
 MIN_ENTRIES = 2
 
 
-class Legend:
+class SignLegend:
     """Sign → the word that explains it; empty where a table explains nothing."""
 
-    def __init__(self, body: Body) -> None:
+    def __init__(self, body: TableBody) -> None:
         rows, start, end = body.rows, body.start, body.end
         around = [
             *rows[max(0, start - ROWS_ABOVE) : start],

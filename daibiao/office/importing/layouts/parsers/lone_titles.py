@@ -7,9 +7,9 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.notice import TableNotice
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.lines import RowKind
 from daibiao.records.catalogue import BY_CODE
 
@@ -24,7 +24,7 @@ _END_OF_TABLE = re.compile(r"空白|以下|以上|[下此本]页")
 _DAY = re.compile(r"\d[年月./-]|年.+月")
 
 
-def find_lone_titles(match: Match, body: Body, villages: Collection[str]) -> list[int]:
+def find_lone_titles(match: RegisterMatch, body: TableBody, villages: Collection[str]) -> list[int]:
     """Return the section rows that are records: one cell, worded like the titles in its column."""
     register = BY_CODE[match.kind.code]
     index = match.columns.get(register.title)
@@ -58,7 +58,7 @@ def find_lone_titles(match: Match, body: Body, villages: Collection[str]) -> lis
     return found
 
 
-def report_lone_cells(match: Match, body: Body) -> TableNotice:
+def report_lone_cells(match: RegisterMatch, body: TableBody) -> TableNotice:
     """Return a warning of the single cells that may each be the beginning of a record.
 
     In a table that begins with a section title, only those below the last record are meant.
@@ -88,7 +88,7 @@ def report_lone_cells(match: Match, body: Body) -> TableNotice:
     return TableNotice({field: message}, "lone_title")
 
 
-def _lone_name(body: Body, at: int, index: int) -> str:
+def _lone_name(body: TableBody, at: int, index: int) -> str:
     """Return the row's only cell if it is in that column and may name a record, else ""."""
     row = body.rows[at]
     text = remove_spaces(str(cell_at(row, index) or ""))

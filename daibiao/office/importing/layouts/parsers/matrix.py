@@ -16,15 +16,15 @@ from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.names import read_name
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.parsers.equipment_notes import condition_from_notes
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.tables.sections import split_day
 from daibiao.office.parsing import cells, remarks
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.office.parsing.evidence import Evidence, comments_of
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.evidence import LineEvidence, comments_of
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import FROM_TITLE, WHOLE_CELL, part_of
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import is_tentative, origin_of_choice
 from daibiao.office.parsing.years import to_date_or_month
 from daibiao.records.catalogue import BY_CODE
@@ -60,7 +60,7 @@ def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
     return raw, {}
 
 
-def split_renewal(line: Line) -> Iterator[Line]:
+def split_renewal(line: ImportLine) -> Iterator[ImportLine]:
     """Yield the board and, if it was renewed, its replacement."""
     renewed_on, quantity = line.facts.pop(_RENEWED_ON, None), line.facts.pop(_QUANTITY, None)
     if quantity is not None:
@@ -81,14 +81,14 @@ def split_renewal(line: Line) -> Iterator[Line]:
 class ColumnMeaning:
     """What a wide column stands for: values that hold for every cell of it."""
 
-    heading: Heading
+    heading: ColumnHeading
     values: dict[str, Any]
 
 
-class Matrix(Table):
+class MatrixParser(TableParser):
     """Yields one line per filled cell; a dash or an empty cell gives none."""
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         sides = [
             ColumnMeaning(heading, self._column_values(heading)) for heading in self.match.rest
         ]
@@ -107,7 +107,7 @@ class Matrix(Table):
         """Whether the cells hold dates: when each board was put up."""
         return self.register.column(self.register.import_hints.matrix_field).kind is Kind.DATE
 
-    def _column_values(self, heading: Heading) -> dict[str, Any]:
+    def _column_values(self, heading: ColumnHeading) -> dict[str, Any]:
         if not self.register.is_roll:
             text = _UNIT_SUFFIX.sub("", cells.as_text(heading.text))
             thing = self.register.title or "item"
@@ -116,7 +116,7 @@ class Matrix(Table):
             return {"person": read_name(heading.text)}
         return self._event(heading)
 
-    def _event(self, heading: Heading) -> dict[str, Any]:
+    def _event(self, heading: ColumnHeading) -> dict[str, Any]:
         """An event from its heading and the line under or over it; either may be the day."""
         parsed = dates.read_text(heading.text)  # in any notation: 2024、1、18
         is_a_day = parsed.days and parsed.days[0].day and not _WORDS.search(heading.text)
@@ -137,13 +137,13 @@ class Matrix(Table):
             )
         return values
 
-    def _cell_line(self, row_line: Line, side: ColumnMeaning) -> Line | None:
+    def _cell_line(self, row_line: ImportLine, side: ColumnMeaning) -> ImportLine | None:
         at, column = row_line.row - 1, side.heading.column
         row = self.sheet.rows[at]
         raw = cell_at(row, column)
         if not row_line.values or (raw in ("", None) and not self._is_unmarked(row, side)):
             return None
-        line = Line(
+        line = ImportLine(
             self.code,
             row_line.row,
             row_line.values.changed(side.values, FROM_TITLE),
@@ -173,8 +173,8 @@ class Matrix(Table):
             {c: t for (r, c), t in self.sheet.comments.items() if (r, c) == (at, column)}, {}
         )
         if flaw.code:
-            self.judge.names.setdefault(flaw.field, crossed.heading)
-            self.judge.judge(line, [flaw], Evidence(remarks.EMPTY_REMARK, named, loose))
+            self.validator.names.setdefault(flaw.field, crossed.heading)
+            self.validator.validate(line, [flaw], LineEvidence(remarks.EMPTY_REMARK, named, loose))
         return line
 
     def _is_unmarked(self, row: Sequence[Any], side: ColumnMeaning) -> bool:
@@ -201,7 +201,7 @@ class Matrix(Table):
                     usual[column] = word
         return usual
 
-    def _read_cell(self, line: Line, side: ColumnMeaning, raw: Any) -> Flaw | None:
+    def _read_cell(self, line: ImportLine, side: ColumnMeaning, raw: Any) -> ValueFlaw | None:
         """Put the cell's value into the line; return a flaw (empty if fine), or None for no
         line.
         """
@@ -220,18 +220,18 @@ class Matrix(Table):
                 line.values.set(
                     "condition", state, part_of(text) if is_tentative(text) else WHOLE_CELL
                 )
-            return Flaw("", "") if amount.value else None
+            return ValueFlaw("", "") if amount.value else None
         return self._read_condition(line, text)
 
-    def _read_board_date(self, line: Line, raw: Any) -> Flaw:
+    def _read_board_date(self, line: ImportLine, raw: Any) -> ValueFlaw:
         """Read when a board was put up and renewed: 2021.7.1，2024.3.26换新."""
         day, more = parse_board_cell(raw)
         line.facts |= more
         crossed = self.match.kind.field(self.register.import_hints.matrix_field)
         flaw = self.days.read(line, crossed, day, {}) if crossed else None
-        return flaw or Flaw("", "")
+        return flaw or ValueFlaw("", "")
 
-    def _read_condition(self, line: Line, text: str) -> Flaw | None:
+    def _read_condition(self, line: ImportLine, text: str) -> ValueFlaw | None:
         codes = match_choice_codes("Condition", text) or (
             (_BROKEN,) if _IS_BROKEN.search(text) else ()
         )
@@ -240,32 +240,32 @@ class Matrix(Table):
         if codes:
             line.values.set("condition", codes[0], origin_of_choice("Condition", text))
         elif not parse_yes_no(text):  # 有 says that it is there
-            return Flaw("quantity", "not_a_number", text)
+            return ValueFlaw("quantity", "not_a_number", text)
         line.values.set("quantity", 1, WHOLE_CELL)
-        return Flaw("", "")
+        return ValueFlaw("", "")
 
-    def _unmarked_flaw(self, column: int) -> Flaw:
+    def _unmarked_flaw(self, column: int) -> ValueFlaw:
         likely = match_choice_codes(
             "Presence", cells.as_text(self.legend.word_for(self.usual[column]))
         )
         if len(likely) != 1:
-            return Flaw("presence", "not_marked")
-        return Flaw(
+            return ValueFlaw("presence", "not_marked")
+        return ValueFlaw(
             "presence", "not_marked", "", likely[0], f"这一次多数人写的是“{self.usual[column]}”"
         )
 
-    def _read_presence(self, line: Line, raw: Any) -> Flaw | None:
+    def _read_presence(self, line: ImportLine, raw: Any) -> ValueFlaw | None:
         text = cells.as_text(self.legend.word_for(raw))
         codes = match_choice_codes("Presence", text)
         if codes:
             line.values.set("presence", codes[0], origin_of_choice("Presence", text))
-            return Flaw("", "")
+            return ValueFlaw("", "")
         if is_nothing(text) or isinstance(raw, dt.date) or _NO_DEPUTY.search(text):
             return None
-        return Flaw("presence", "unknown_word", text)
+        return ValueFlaw("presence", "unknown_word", text)
 
 
-def _condition_in_remark(line: Line, side: ColumnMeaning) -> str:
+def _condition_in_remark(line: ImportLine, side: ColumnMeaning) -> str:
     """What the remark of a home says of the thing in this column: 电脑坏了，还没修."""
     thing = side.values.get("item")
     return (

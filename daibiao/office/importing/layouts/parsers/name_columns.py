@@ -6,8 +6,8 @@ from itertools import islice
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 
 SAMPLE_ROWS = 200
 MIN_NAMES = 3
@@ -17,7 +17,7 @@ _A_SURNAME = "王"
 _LONG = re.compile(r"[一-鿿]{4,6}")
 
 
-def columns_of_names(match: Match, body: Body) -> frozenset[str]:
+def columns_of_names(match: RegisterMatch, body: TableBody) -> frozenset[str]:
     """The fields of persons whose cells are all shaped like names, some of them plain ones."""
     return frozenset(
         field.name
@@ -27,7 +27,7 @@ def columns_of_names(match: Match, body: Body) -> frozenset[str]:
     )
 
 
-def _holds_names(body: Body, column: int) -> bool:
+def _holds_names(body: TableBody, column: int) -> bool:
     texts = (raw for _, raw in islice(body.cells(column), SAMPLE_ROWS) if isinstance(raw, str))
     names = [name.text for raw in texts for name in read_names(raw)]
     shaped, plain = sum(map(is_name_shaped, names)), sum(map(may_be_a_name, names))

@@ -4,12 +4,12 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.columns.step_columns import find_named_step
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.date_cells import TICKED
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import part_of
 from daibiao.office.parsing.undated_steps import (
     AWAITS_LATER_STEP,
@@ -17,7 +17,7 @@ from daibiao.office.parsing.undated_steps import (
     STATES_ITS_STAGE,
     step_named,
 )
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.records.catalogue import BY_CODE
 
 _SETTLED_BY_STEP = ("says_nothing", "unreadable_date")
@@ -31,7 +31,9 @@ _DENIAL = re.compile("^(?:[尚暂还]?[未没]有?|[否待×])")
 class NamedSteps:
     """Ticks the step that a word names. `states` are the columns of states without a field."""
 
-    def __init__(self, match: Match, states: Sequence[Heading], body: Body) -> None:
+    def __init__(
+        self, match: RegisterMatch, states: Sequence[ColumnHeading], body: TableBody
+    ) -> None:
         register = BY_CODE[match.kind.code]
         self.steps, self.state = register.import_hints.steps, register.state
         self.fields: dict[int, str] = {}  # by column
@@ -46,7 +48,7 @@ class NamedSteps:
         is_informal = _SOLVED in words and not any(map(_CLASS_LETTER.search, words))
         self._informal_column = column if is_informal else None
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         for column, field in self.fields.items():
             word = row[column] if column < len(row) else ""
             if not word or not isinstance(word, str):
@@ -65,7 +67,7 @@ class NamedSteps:
                 flaws[:] = [flaw for flaw in flaws if flaw.field != _CLASS]
                 line.values.set(_CLASS, "A", part_of(word, f"这一列不分类，另有写“{_SOLVED}”的"))
 
-    def _tick(self, line: Line, step: str, field: str, flaws: list[Flaw]) -> None:
+    def _tick(self, line: ImportLine, step: str, field: str, flaws: list[ValueFlaw]) -> None:
         ticked = list(line.facts.get(TICKED, ()))
         if step == self.steps[0].field:
             # A matter that has only been handed over has no tick for its reply, and no class.

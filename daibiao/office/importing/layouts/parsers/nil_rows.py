@@ -4,8 +4,8 @@ import re
 
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.choice_matching import parse_yes_no
 from daibiao.office.parsing.lines import RowKind
 from daibiao.records.catalogue import BY_CODE
@@ -31,7 +31,7 @@ _AN_OFFICE = re.compile(
 )
 
 
-def find_nil_returns(match: Match, body: Body) -> dict[int, RowKind]:
+def find_nil_returns(match: RegisterMatch, body: TableBody) -> dict[int, RowKind]:
     """Return the rows whose subject is a nil return (本月未排查出矛盾纠纷) and that name nobody."""
     subjects = [match.columns[name] for name in _SUBJECTS if name in match.columns]
     if not subjects or match.matrix or BY_CODE[match.kind.code].is_roll:
@@ -48,7 +48,7 @@ def find_nil_returns(match: Match, body: Body) -> dict[int, RowKind]:
     return found
 
 
-def find_empty_entries(match: Match, body: Body) -> dict[int, RowKind]:
+def find_empty_entries(match: RegisterMatch, body: TableBody) -> dict[int, RowKind]:
     """Return the untitled rows that report no visitors, or where a yes/no column is not yes.
 
     That column must be unmapped, and yes in every titled row.
@@ -80,7 +80,7 @@ def _parse_yes(raw: object) -> bool | None:
     return parse_yes_no(text) is True if 0 < len(text) <= MAX_ANSWER_LENGTH else None
 
 
-def find_office_rows(match: Match, body: Body) -> dict[int, RowKind]:
+def find_office_rows(match: RegisterMatch, body: TableBody) -> dict[int, RowKind]:
     """Return the rows of a list of people that name an office: 镇人大办公室."""
     column = match.columns.get(_NAME, -1)
     if column < 0 or match.matrix:

@@ -1,6 +1,6 @@
 """A notice about how a whole table was read, attached to its first line."""
 
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 
 class TableNotice:
@@ -14,7 +14,7 @@ class TableNotice:
     def applies(self) -> bool:
         return bool(self.words)
 
-    def mark(self, line: Line) -> None:
+    def mark(self, line: ImportLine) -> None:
         """Attach the notice to the first line, on every pass over the table."""
         if self.words and self.notice_row in (0, line.row):
             self.notice_row = line.row

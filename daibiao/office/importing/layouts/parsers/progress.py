@@ -5,17 +5,17 @@ from collections import Counter, defaultdict
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.parsing.choice_matching import (
     is_interim_state,
     match_choice_codes,
     preferred_label,
 )
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.values import as_text
 from daibiao.office.parsing.whole_cells import is_understood, origin_of_choice
 from daibiao.records.catalogue import BY_CODE
@@ -37,7 +37,7 @@ MIN_DISTINCT_SHARE = 0.7
 class ProgressRule:
     """Reads progress for one table's lines; `year` is the table's year."""
 
-    def __init__(self, match: Match, body: Body, year: int) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody, year: int) -> None:
         self.match, self.year = match, year
         state = BY_CODE[match.kind.code].state
         state_field = match.kind.field(state)
@@ -54,7 +54,7 @@ class ProgressRule:
                 self.state_counts[text] += times
         self.outcomes_by_remark = self._collect_outcomes(body) if self.state else {}
 
-    def _collect_outcomes(self, body: Body) -> dict[str, set[str]]:
+    def _collect_outcomes(self, body: TableBody) -> dict[str, set[str]]:
         """Return, for each remark, the final outcomes of the rows that have it."""
         columns, field, ends = self.match.columns, self.state, defaultdict[str, set[str]](set)
         if field is None or not {field.name, "remark"} <= columns.keys():
@@ -73,7 +73,7 @@ class ProgressRule:
     def applies(self) -> bool:
         return True  # any column may hold an unknown word
 
-    def read(self, line: Line, _: object, flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, _: object, flaws: list[ValueFlaw]) -> None:
         if flaws:
             for flaw in [flaw for flaw in flaws if flaw.code == "unknown_word"]:
                 self._read_dated_state(line, flaw, flaws)
@@ -84,7 +84,7 @@ class ProgressRule:
             self._read_remark(line, flaws)
             self._suggest_done(flaws)
 
-    def _read_dated_state(self, line: Line, flaw: Flaw, flaws: list[Flaw]) -> None:
+    def _read_dated_state(self, line: ImportLine, flaw: ValueFlaw, flaws: list[ValueFlaw]) -> None:
         """Read a state without its date: in 2025, 2024年停用 is 停用 but 2026年完成 is not 完成."""
         match, field = _DAY.search(flaw.note), self.match.kind.field(flaw.field)
         if match is None or field is None or not field.choices:
@@ -99,7 +99,7 @@ class ProgressRule:
             line.values.set(field.name, codes[0], WHOLE_CELL if is_whole else part_of(flaw.note))
             flaws.remove(flaw)
 
-    def _read_remark(self, line: Line, flaws: list[Flaw]) -> None:
+    def _read_remark(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
         """Let an outcome in the remark (4月已修复) replace an open state (已报交通所)."""
         field = self.state
         raw_remark = line.values.get("remark")
@@ -124,7 +124,7 @@ class ProgressRule:
             "read_as", message, field=field.name, suggestion=code, evidence=f"备注：{remark}"
         )
 
-    def _suggest_done(self, flaws: list[Flaw]) -> None:
+    def _suggest_done(self, flaws: list[ValueFlaw]) -> None:
         """Suggest "done" for a unique phrase without 还没 or 正在, such as 镇里专项整治."""
         field = self.state
         if not field:

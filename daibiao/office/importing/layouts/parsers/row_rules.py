@@ -12,7 +12,7 @@ from daibiao.core.registers.import_hints import ChoiceEvidence
 from daibiao.lib.date_ranges import Month, Span, YearOnly
 from daibiao.lib.date_text import format_day
 from daibiao.lib.dates import find_day_in_cell
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.cancellations import (
     CancellationRule,
     infer_cancellation,
@@ -43,7 +43,7 @@ from daibiao.office.importing.layouts.parsers.second_state import SecondStateRul
 from daibiao.office.importing.layouts.parsers.several_numbers import (
     SeveralNumbersRule,
 )
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.parsers.withdrawals import ELSEWHERE, WithdrawalRule
 from daibiao.office.importing.layouts.parsers.written_texts import WrittenTexts
 from daibiao.office.parsing import cells
@@ -53,14 +53,14 @@ from daibiao.office.parsing.date_cells import (
     DateCellReader,
     is_historic_field,
 )
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import NAME_COLUMNS_FACT, Line, Standing
-from daibiao.office.parsing.origins import FROM_TITLE, FROM_UPLOAD, WHOLE_CELL, Origin, assumed
-from daibiao.office.parsing.remarks import Remark
-from daibiao.office.parsing.schemas import UNSURE, Field, unsure_words
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import NAME_COLUMNS_FACT, ImportLine, LineStanding
+from daibiao.office.parsing.origins import FROM_TITLE, FROM_UPLOAD, WHOLE_CELL, ValueOrigin, assumed
+from daibiao.office.parsing.remarks import ParsedRemark
+from daibiao.office.parsing.schemas import UNSURE, ImportField, unsure_words
 from daibiao.office.parsing.similarity import is_due
 from daibiao.office.parsing.undated_steps import mark_step_done
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.values import first_of
 from daibiao.office.parsing.words import plain_cell
 from daibiao.records.catalogue import BY_CODE, EVENT_REGISTERS, REGISTERS
@@ -100,7 +100,7 @@ _YEAR = re.compile(r"((?:19|20)\d{2})年?")
 class RowYears:
     """Finds the year of an undated row, from a 年度 column or from its text."""
 
-    def __init__(self, match: Match, body: Body, year: int) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody, year: int) -> None:
         headings = [h for h in match.rest if _A_YEARS_COLUMN.fullmatch(h.spellings[-1])]
         self.column = headings[0].column if len(headings) == 1 and not match.matrix else -1
         self.body, self.year = body, year
@@ -142,14 +142,16 @@ class RowRule(Protocol):
     def applies(self) -> bool:
         """Whether the rule can affect any line of the table."""
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Update the line and its flaws from the row."""
 
 
 class RowRules:
     """Fills and doubts the lines of one table."""
 
-    def __init__(self, match: Match, days: DateCellReader, body: Body, *, names_year: bool) -> None:
+    def __init__(
+        self, match: RegisterMatch, days: DateCellReader, body: TableBody, *, names_year: bool
+    ) -> None:
         self.match, self.days = match, days
         self.second = SecondStateRule(match)
         self.steps = DatedStepRule(match, self.second.headings, days)
@@ -204,21 +206,23 @@ class RowRules:
         self.is_of_its_year = names_year and alone and not is_historic_field(self.day)
 
     @property
-    def headings(self) -> list[Heading]:
+    def headings(self) -> list[ColumnHeading]:
         """The columns without a field that the rules read."""
         states = self.second.read_from if self.second in self.active_rules else []
         steps = self.steps.headings if self.steps in self.active_rules else []
         people = self.participants.heading if self.participants in self.active_rules else None
         return [*states, *steps, *([people] if people else [])]
 
-    def _lacks_one_state(self, body: Body) -> bool:
+    def _lacks_one_state(self, body: TableBody) -> bool:
         """Whether every line but one says what became of its matter."""
         if self.state not in self.match.columns:
             return False
         column = body.column(self.match.columns[self.state])
         return len(column) >= MIN_ROWS and column.count("") + column.count(None) == 1
 
-    def fill(self, line: Line, row: Sequence[Any], flaws: list[Flaw], section: Any) -> None:
+    def fill(
+        self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw], section: Any
+    ) -> None:
         if self.names:
             line.facts[NAME_COLUMNS_FACT] = self.names
         for part in self.active_rules:
@@ -243,7 +247,7 @@ class RowRules:
             line.repair("state_missing", f"没有写“{heading}”，先按还没有结果登记", field=self.state)
 
     def _fill_date(
-        self, line: Line, row: Sequence[Any], flaws: list[Flaw], section_values: Any
+        self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw], section_values: Any
     ) -> None:
         if self.day in self.match.columns:
             if all(flaw.field != self.day for flaw in flaws):
@@ -251,7 +255,7 @@ class RowRules:
         elif self.day:
             self._infer_date(line)
 
-    def _is_likely_finished(self, flaws: list[Flaw], row: Sequence[Any]) -> bool:
+    def _is_likely_finished(self, flaws: list[ValueFlaw], row: Sequence[Any]) -> bool:
         """Whether an unclear state still shows that the matter ended: 1月7日调解成功."""
         field = self.match.kind.field(self.state)
         asked = [flaw for flaw in flaws if flaw.field == self.state]
@@ -267,7 +271,9 @@ class RowRules:
         place = self.match.columns.get(self.state, -1)
         return str(row[place]).replace("元月", "1月") if 0 <= place < len(row) else ""
 
-    def read_date(self, line: Line, field: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
+    def read_date(
+        self, line: ImportLine, field: ImportField, raw: Any, section: dict[str, Any]
+    ) -> ValueFlaw | None:
         """Read a date cell into the line; a bare 2016年 is accepted where the row can keep it."""
         year = None
         if field.kind is Kind.DATE and not isinstance(raw, dt.date):
@@ -289,11 +295,11 @@ class RowRules:
         line.repair("year_only", f"“{heading}”只写了{year[1]}年，只登记年份", field=field.name)
         return None
 
-    def find_cancellations(self, line: Line, row: Sequence[Any]) -> list[Remark]:
+    def find_cancellations(self, line: ImportLine, row: Sequence[Any]) -> list[ParsedRemark]:
         """Return remarks that void or cancel a line: not held, or of another register."""
         if ELSEWHERE in line.facts and (text := line.facts.pop(ELSEWHERE)):
             line.repair("elsewhere", f"写明“{text}”，不在这本台账里计数")
-            return [Remark(text=text, standing=Standing.VOID)]
+            return [ParsedRemark(text=text, standing=LineStanding.VOID)]
         if self.not_held.applies and (taken_back := self.not_held.of(line, row)):
             return taken_back
         nobody = self.headcount_fields and not any(
@@ -302,7 +308,7 @@ class RowRules:
         nobody = nobody and not any(ALL_DEPUTIES.fullmatch(str(cell)) for cell in row)
         return infer_cancellation(line, self.day) if nobody else []
 
-    def _find_headcount_fields(self, body: Body) -> list[str]:
+    def _find_headcount_fields(self, body: TableBody) -> list[str]:
         """Return an event's headcount fields, if one of them is filled in most rows."""
         columns, fields = self.match.columns, self.match.kind.fields
         if self.match.kind.slug not in EVENT_REGISTERS or self.day not in columns:
@@ -315,7 +321,7 @@ class RowRules:
                 return names
         return []
 
-    def _infer_date(self, line: Line) -> None:
+    def _infer_date(self, line: ImportLine) -> None:
         """Give a line without a column for its day a year, if one is stated or likely."""
         register, own = BY_CODE[self.match.kind.code], self.match.kind.field(self.day)
         lack = f"表里没有“{own.heading if own else ''}”"
@@ -339,15 +345,15 @@ class RowRules:
             evidence = f"{register.column(first).heading}：{format_day(days[first])}"
             self._set_year(line, days[first].year, assumed(sentence, evidence), sentence)
 
-    def _set_year(self, line: Line, year: int, origin: Origin, notice: str) -> None:
+    def _set_year(self, line: ImportLine, year: int, origin: ValueOrigin, notice: str) -> None:
         line.values.set(self.day, YearOnly.of(year), origin)
         # once for the whole table, however often it is walked
         if self.notice_rows.setdefault(notice, line.row) == line.row:
             line.repair("usual", notice, field=self.day)
 
     def _handle_blank_date(
-        self, line: Line, row: Sequence[Any], section: dict[str, Any]
-    ) -> list[Flaw]:
+        self, line: ImportLine, row: Sequence[Any], section: dict[str, Any]
+    ) -> list[ValueFlaw]:
         """Date a line from 去年结转, or return a flaw suggesting its section's or neighbours'
         date.
         """
@@ -368,11 +374,13 @@ class RowRules:
             return []
         month = section.get("_month")
         if month is None:
-            return [self.days.add_line_context(line, Flaw(self.day, "missing_date"))]
+            return [self.days.add_line_context(line, ValueFlaw(self.day, "missing_date"))]
         likely = Month(month.year or self.days.guide.year, month.month)
-        return [Flaw(self.day, "missing_date", "", likely, f"这一行在{month.month}月的一段里")]
+        return [ValueFlaw(self.day, "missing_date", "", likely, f"这一行在{month.month}月的一段里")]
 
-    def _fill_end_date(self, line: Line, row: Sequence[Any], flaws: list[Flaw], asked: Any) -> None:
+    def _fill_end_date(
+        self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw], asked: Any
+    ) -> None:
         """Read the end date from the state (已完成（7月7日）), or let a remark supply it."""
         field = self.match.kind.field(self.ended)
         text = self._state_text(row)
@@ -380,4 +388,4 @@ class RowRules:
             if flaw := self.days.read(line, field, day, {}):
                 flaws.append(flaw)
         elif self.needs_its_day and self.has_end_dates and self.ended not in asked:
-            flaws.append(Flaw(self.ended, "missing_date"))
+            flaws.append(ValueFlaw(self.ended, "missing_date"))

@@ -6,18 +6,18 @@ from typing import Any
 
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.columns.step_columns import find_named_step
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.office.parsing.date_cells import TICKED, is_historic_field
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL
-from daibiao.office.parsing.schemas import Field, choice_words
+from daibiao.office.parsing.schemas import ImportField, choice_words
 from daibiao.office.parsing.similarity import is_due
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import is_qualified, origin_of_choice
 from daibiao.records.catalogue import BY_CODE
 from daibiao.records.matters.models.suggestions import Fate
@@ -39,7 +39,7 @@ _CLOSED = "closed"
 class SecondStateRule:
     """Fills the outcome, fate or step date that the main state column leaves open."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         fields = [] if match.matrix else match.kind.fields
         state = match.kind.field(BY_CODE[match.kind.code].state or "state")
         words = state.words if state else frozenset()
@@ -67,7 +67,7 @@ class SecondStateRule:
         self.date_columns = [match.columns[name] for name in openings if name in dates]
 
     @property
-    def read_from(self) -> list[Heading]:
+    def read_from(self) -> list[ColumnHeading]:
         states = self.headings + self.method_headings if self.state or self.fate else []
         return [*states, *self.steps]
 
@@ -75,7 +75,7 @@ class SecondStateRule:
     def applies(self) -> bool:
         return bool(self.headings or self.method_headings or self.date_columns or self.steps)
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         asked = self.state is not None and any(flaw.field == self.state.name for flaw in flaws)
         if asked:
             for heading in self.method_headings:
@@ -101,7 +101,7 @@ class SecondStateRule:
             self._read_undated_state(line, cell_at(row, column))
 
     @staticmethod
-    def _read_tick(line: Line, step: Field, text: str, flaws: list[Flaw]) -> None:
+    def _read_tick(line: ImportLine, step: ImportField, text: str, flaws: list[ValueFlaw]) -> None:
         """Read √ under 是否答复. Of words that are neither yes nor no, the day is asked."""
         is_known = step.name in (*line.values, *line.facts.get(TICKED, ()))
         if not text or is_nothing(text) or is_known or any(f.field == step.name for f in flaws):
@@ -110,16 +110,16 @@ class SecondStateRule:
         if answer and not is_qualified(text):
             line.facts[TICKED] = (*line.facts.get(TICKED, ()), step.name)
         elif answer is not False and not _STILL_TO_COME.search(text):
-            flaws.append(Flaw(step.name, "unreadable_date", text))
+            flaws.append(ValueFlaw(step.name, "unreadable_date", text))
 
-    def _read_undated_state(self, line: Line, raw: Any) -> None:
+    def _read_undated_state(self, line: ImportLine, raw: Any) -> None:
         """Take a state that stands in place of its date: 在建 under 挂牌日期, beside 未验收."""
         if self.stated and self.stated.choices and isinstance(raw, str):
             code = choice_words(self.stated.choices).get(remove_spaces(raw))
             if code in self.undated:
                 line.values.set(self.stated.name, code, WHOLE_CELL)
 
-    def _read_state(self, line: Line, text: str, flaws: list[Flaw]) -> None:
+    def _read_state(self, line: ImportLine, text: str, flaws: list[ValueFlaw]) -> None:
         field = self.state
         asked = [flaw for flaw in flaws if field and flaw.field == field.name]
         codes = match_choice_codes(field.choices, text) if field else ()
@@ -133,11 +133,11 @@ class SecondStateRule:
         if asked and code is not None:  # 成了 says less than 签了协议 beside it
             flaws[:] = [flaw for flaw in flaws if flaw not in asked]
         if code is None and not asked:
-            flaws.append(Flaw(field.name, "unknown_word", text))
+            flaws.append(ValueFlaw(field.name, "unknown_word", text))
         elif code is not None:
             line.values.set(field.name, code, origin_of_choice(field.choices, text))
 
-    def _read_fate(self, line: Line, text: str) -> None:
+    def _read_fate(self, line: ImportLine, text: str) -> None:
         codes = match_choice_codes(self.fate.choices, text) if self.fate else ()
         # A paper that was handed over had been accepted: 已退回 then sends it back to the unit.
         if codes == (Fate.NOT_ACCEPTED,) and line.values.get("handed_over_on"):
@@ -145,7 +145,7 @@ class SecondStateRule:
         if len(codes) == 1:
             line.values.set_if_empty(FATE, codes[0], origin_of_choice("Fate", text))
 
-    def _read_step(self, line: Line, text: str) -> None:
+    def _read_step(self, line: ImportLine, text: str) -> None:
         """Note a step that is only named (办结) as done; the line gives it a year later."""
         field = self.days.get(_ALREADY.sub("", text))
         if field is not None and field.name not in line.values:

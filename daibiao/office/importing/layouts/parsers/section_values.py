@@ -10,13 +10,13 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.dates import PartialDate
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import is_named_like_them, may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.columns.surroundings import (
     before_labels,
     parse_labelled_values,
     village_in,
 )
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables.row_kinds import ordinal
 from daibiao.office.importing.layouts.tables.sections import read_section
 from daibiao.office.importing.layouts.tables.title_dates import day_in
@@ -25,8 +25,8 @@ from daibiao.office.parsing.cells import are_people
 from daibiao.office.parsing.choice_guesses import guess_choice
 from daibiao.office.parsing.choice_matching import match_choice_codes
 from daibiao.office.parsing.lines import RowKind, WorkbookContext
-from daibiao.office.parsing.schemas import Field
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.schemas import ImportField
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.years import YearGuide, to_date_or_month
 from daibiao.records.catalogue import BY_CODE
 
@@ -47,8 +47,8 @@ UNKNOWN_TITLE = "_stage"  # key of a section's values: its title, if not underst
 
 
 def infer_section_field(
-    match: Match, words: Sequence[str], villages: Collection[str]
-) -> Field | None:
+    match: RegisterMatch, words: Sequence[str], villages: Collection[str]
+) -> ImportField | None:
     """Return the one field without a heading that most section titles fit, or None."""
     occasion = next((field for field in match.open if field.name == _OCCASION), None)
     if occasion and words and all(map(_AN_EVENT.fullmatch, words)):
@@ -83,7 +83,7 @@ def _are_names(words: Sequence[str]) -> bool:
     return len(names) >= MIN_MATCHING_SHARE * len(words) and any(map(may_be_a_name, names))
 
 
-def _score_choices(field: Field, words: Sequence[str]) -> float:
+def _score_choices(field: ImportField, words: Sequence[str]) -> float:
     """Return the number of choices that the words name; a near match counts half."""
     known = {code for word in words for code in match_choice_codes(field.choices, word)[:1]}
     alike = {guess_choice(field.choices, word) for word in words} - {None, *known}
@@ -98,8 +98,8 @@ class SectionValues:
     another field without a column.
     """
 
-    match: Match
-    body: Body
+    match: RegisterMatch
+    body: TableBody
     workbook: WorkbookContext
     guide: YearGuide
     stages: dict[int, str] = field(init=False)
@@ -157,10 +157,10 @@ class SectionValues:
             values["event__held_on"] = to_date_or_month(day, self.guide.first(day, at))
         return values
 
-    def flaws_of(self, section: dict[str, Any]) -> list[Flaw]:
+    def flaws_of(self, section: dict[str, Any]) -> list[ValueFlaw]:
         """Return a flaw if the section's title was not understood."""
         words = section.get(UNKNOWN_TITLE)
-        return [Flaw(self.state, "unknown_word", words)] if words else []
+        return [ValueFlaw(self.state, "unknown_word", words)] if words else []
 
     def _text(self, at: int) -> str:
         first, *more = (str(value) for value in self.body.rows[at] if value not in ("", None))

@@ -4,8 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.parsing.lines import Line
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.records.catalogue import BY_CODE
 
 _SEPARATOR = re.compile(r"\s*[、,，;；]\s*")
@@ -16,7 +16,7 @@ NUMBERS = "numbers"  # key of a line's facts: all document numbers in its cell
 class SeveralNumbersRule:
     """7、12 under 编号: two papers that are handled as one stand on one line."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         numbered = BY_CODE[match.kind.code].auto_numbered
         self.column_index = match.columns.get("number") if numbered else None
 
@@ -24,7 +24,7 @@ class SeveralNumbersRule:
     def applies(self) -> bool:
         return self.column_index is not None
 
-    def read(self, line: Line, row: Sequence[Any], _: object) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], _: object) -> None:
         cell = (
             row[self.column_index]
             if self.column_index is not None and self.column_index < len(row)

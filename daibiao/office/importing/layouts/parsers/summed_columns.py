@@ -9,13 +9,13 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading, is_share
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import ColumnHeading, is_share
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import MIN_HEADING_SIMILARITY, fields_like, is_due
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.catalogue import BY_CODE
@@ -30,7 +30,7 @@ TEN_THOUSAND = 10_000
 class SummedParts:
     """Adds up the columns under one parent heading, of which a field got only the first."""
 
-    def __init__(self, match: Match, body: Body, unit: str = "") -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody, unit: str = "") -> None:
         self.myriads = {
             field.name
             for field in match.kind.fields
@@ -85,7 +85,7 @@ class SummedParts:
     def applies(self) -> bool:
         return bool(self.parts or self.wholes)
 
-    def add(self, line: Line, row: Sequence[Any]) -> None:
+    def add(self, line: ImportLine, row: Sequence[Any]) -> None:
         """Store the written total, or else the sum of the parts; ask if they differ."""
         for name in {*self.parts, *self.wholes}:
             scale = TEN_THOUSAND if name in self.myriads else 1
@@ -105,24 +105,24 @@ class SummedParts:
                 )
 
 
-def _stage(heading: Heading) -> tuple[bool, bool]:
+def _stage(heading: ColumnHeading) -> tuple[bool, bool]:
     """Return (is planned, is not done): 计划, 已落实 and 未落实 must not be added up."""
     word = plain(heading.text)
     return is_due(word) or word.startswith("应"), word.startswith(_NOT_DONE)
 
 
-def _words_and_figures(headings: Sequence[Heading]) -> list[int]:
+def _words_and_figures(headings: Sequence[ColumnHeading]) -> list[int]:
     """The columns of one sum in words and in figures: 大写 and 小写 must agree, not add up."""
     return [h.column for way in ("大写", "小写") for h in headings if way in h.text]
 
 
-def _parent_names_field(match: Match, target: Field, parent: str) -> bool:
+def _parent_names_field(match: RegisterMatch, target: ImportField, parent: str) -> bool:
     """Whether the parent heading resembles this field at least as much as any other."""
     likely = fields_like(plain(parent), match.kind.code)
     return bool(likely) and likely.get(target.name, 0.0) == max(likely.values())
 
 
-def _is_alike(match: Match, target: Field, heading: Heading) -> bool:
+def _is_alike(match: RegisterMatch, target: ImportField, heading: ColumnHeading) -> bool:
     """Whether the heading is one more of the same kind: 镇代表 beside 县代表, not 村干部."""
     word = plain(heading.text)
     return (
@@ -131,7 +131,7 @@ def _is_alike(match: Match, target: Field, heading: Heading) -> bool:
     )
 
 
-def _is_a_part(match: Match, target: Field, heading: Heading) -> bool:
+def _is_a_part(match: RegisterMatch, target: ImportField, heading: ColumnHeading) -> bool:
     """Whether only the group over a heading is known, not the heading: 上午 under 来访选民."""
     word = plain(heading.text)
     if not heading.parent or match_choice_codes(
@@ -141,7 +141,7 @@ def _is_a_part(match: Match, target: Field, heading: Heading) -> bool:
     return not any(word in field.words for field in match.kind.fields if field is not target)
 
 
-def _is_numeric_column(body: Body, column: int) -> bool:
+def _is_numeric_column(body: TableBody, column: int) -> bool:
     cells = [raw for _, raw in body.cells(column) if raw not in ("", None)]
     return bool(cells) and all(amounts.read(raw).value is not None for raw in cells)
 

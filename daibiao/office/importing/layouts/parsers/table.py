@@ -12,7 +12,7 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import ERRORS, Sheet
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.amount_checks import (
     BalanceCheck,
     MissingAmountCheck,
@@ -24,7 +24,7 @@ from daibiao.office.importing.layouts.parsers.amount_checks import (
 from daibiao.office.importing.layouts.parsers.attendee_rows import AttendeeRowsRule
 from daibiao.office.importing.layouts.parsers.chunk_reader import ChunkReader
 from daibiao.office.importing.layouts.parsers.column import (
-    Column,
+    ColumnParser,
     cells_by_row,
     cells_of,
     columns_of,
@@ -35,7 +35,7 @@ from daibiao.office.importing.layouts.parsers.composite_columns import (
     ask_signature,
 )
 from daibiao.office.importing.layouts.parsers.continuations import ContinuationRule
-from daibiao.office.importing.layouts.parsers.count_columns import Tally, find_tallies
+from daibiao.office.importing.layouts.parsers.count_columns import CountColumn, find_tallies
 from daibiao.office.importing.layouts.parsers.duplicate_rows import RepeatRule
 from daibiao.office.importing.layouts.parsers.empty_cells import BlankAnswers, GapCheck
 from daibiao.office.importing.layouts.parsers.ending_columns import is_ending_heading
@@ -43,7 +43,7 @@ from daibiao.office.importing.layouts.parsers.evidence import EvidenceCollector
 from daibiao.office.importing.layouts.parsers.fill_down import mark_fill_down
 from daibiao.office.importing.layouts.parsers.free_text_values import OWN_WORDS
 from daibiao.office.importing.layouts.parsers.ledger import LedgerRule, read_opening_balance
-from daibiao.office.importing.layouts.parsers.legend import Legend
+from daibiao.office.importing.layouts.parsers.legend import SignLegend
 from daibiao.office.importing.layouts.parsers.lone_titles import find_lone_titles, report_lone_cells
 from daibiao.office.importing.layouts.parsers.nil_rows import (
     find_empty_entries,
@@ -56,30 +56,30 @@ from daibiao.office.importing.layouts.parsers.section_values import (
     SECTION_TITLES_LABEL,
     SectionValues,
 )
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.parsers.totals import TotalCheck
 from daibiao.office.importing.layouts.parsers.unmapped_columns import (
     UnmappedColumns,
     take_void_remarks,
 )
 from daibiao.office.importing.layouts.parsers.withdrawals import ELSEWHERE
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing import cells, deadlines
 from daibiao.office.parsing.context_guesses import ContextGuesser
 from daibiao.office.parsing.date_cells import DateCellReader
 from daibiao.office.parsing.extra_words import has_extra_words
 from daibiao.office.parsing.lines import (
     POSSIBLY_UNREAD_FACT,
-    Line,
+    ImportLine,
+    LineStanding,
     RowKind,
-    Standing,
     UnreadColumn,
     WorkbookContext,
 )
 from daibiao.office.parsing.origins import FROM_TITLE, WHOLE_CELL, LineValues, part_of
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.spelling import plain
-from daibiao.office.parsing.validation import Flaw, LineValidator
+from daibiao.office.parsing.validation import LineValidator, ValueFlaw
 from daibiao.office.parsing.whole_cells import is_listed
 from daibiao.records.catalogue import BY_CODE
 
@@ -92,20 +92,20 @@ TITLE_ROWS = 4
 CHUNK_ROWS = 1000
 RETAINED_ROWS = 5000
 _HEAD_COUNTS = frozenset({"due", "present", "leave", "absent"})
-_Check = Tally | SignatureCheck | GapCheck | BalanceCheck | MissingAmountCheck | RateCheck
+_Check = CountColumn | SignatureCheck | GapCheck | BalanceCheck | MissingAmountCheck | RateCheck
 
 
 # Flags rosters whose unread text mentions another level, so that no default is assumed.
 
 
-def flag_unread_levels(match: Match, body: Body) -> dict[str, tuple[str, ...]]:
+def flag_unread_levels(match: RegisterMatch, body: TableBody) -> dict[str, tuple[str, ...]]:
     """Return the fact for every line if unread text mentions a county or city, else {}."""
     is_open = any(field.name == _LEVEL and field.required for field in match.open)
     mentions_level = is_open and any(map(_ANOTHER_LEVEL.search, _unread_texts(match, body)))
     return {POSSIBLY_UNREAD_FACT: (_LEVEL,)} if mentions_level else {}
 
 
-def _unread_texts(match: Match, body: Body) -> Iterator[str]:
+def _unread_texts(match: RegisterMatch, body: TableBody) -> Iterator[str]:
     yield body.sheet.name
     for heading in match.rest:
         yield heading.text.strip()
@@ -117,21 +117,21 @@ def _unread_texts(match: Match, body: Body) -> Iterator[str]:
 # The table parser.
 
 
-def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:
+def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[ValueFlaw]:
     """Yield flaws for uncomputed formulas and unclear photo cells in the mapped `fields`."""
     for spots, code in (sheet.unsolved, "unsolved_formula"), (sheet.unclear, "unclear_picture"):
         for column in (column for row, column in spots if row == at and column in fields):
-            yield Flaw(fields[column], code, cells.as_text(sheet.rows[at][column]))
+            yield ValueFlaw(fields[column], code, cells.as_text(sheet.rows[at][column]))
 
 
-def _may_be_lost(field: Field, raw: Any, flaw: Flaw | None) -> bool:
+def _may_be_lost(field: ImportField, raw: Any, flaw: ValueFlaw | None) -> bool:
     """Whether a cell has extra words, or an unknown word whose flaw another cell may settle."""
     if flaw and flaw.code == "unknown_word" and field.choices:
         return not is_listed(field.choices, flaw.note)
     return has_extra_words(field, raw)
 
 
-def _keep_unless_shown(line: Line, field: Field, text: str) -> None:
+def _keep_unless_shown(line: ImportLine, field: ImportField, text: str) -> None:
     """Put a cell into the remark, unless the line stores its words or a problem quotes them."""
     asked = (p.text or p.written for p in line.problems if p.field == field.name)
     texts = (value for value in line.values.values() if isinstance(value, str))
@@ -140,12 +140,12 @@ def _keep_unless_shown(line: Line, field: Field, text: str) -> None:
 
 
 @dataclass
-class Table:
+class TableParser:
     """The rows of one header, up to ``end``; ``context`` holds what the title says."""
 
     sheet: Sheet
-    header: Header
-    match: Match
+    header: TableHeader
+    match: RegisterMatch
     workbook: WorkbookContext
     end: int
     context: dict[str, Any] = dataclasses.field(default_factory=dict)
@@ -154,7 +154,7 @@ class Table:
     def __post_init__(self) -> None:
         self.kind = self.match.kind
         self.code = self.kind.code
-        self.body = Body(self.sheet, self.header, self.end)
+        self.body = TableBody(self.sheet, self.header, self.end)
         self._find_records()
         year = self.context.get("_year") or self.workbook.year
         guide = self.body.guide(self.match.columns.get(self.kind.day), year)
@@ -162,7 +162,7 @@ class Table:
             self.match, self.body, self.workbook, guide
         )  # it may free a column
         self.facts = self.context.get("_facts", {}) | flag_unread_levels(self.match, self.body)
-        self.legend = Legend(self.body)
+        self.legend = SignLegend(self.body)
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
         self.content_columns = (*self.by_index, *self.match.content_columns)
@@ -179,7 +179,7 @@ class Table:
         self._prepare_defaults()
         self._prepare_other_columns()
         names = {c.field.name: c.field.heading for c in self.columns}
-        self.judge = LineValidator(
+        self.validator = LineValidator(
             self.kind,
             self.workbook,
             names,
@@ -210,7 +210,7 @@ class Table:
         self.joins_attendees = self.attendee_rows.applies and use("attendee_rows")
         self.has_opening_balance = any(self._opening_balance()) and use("opening_balance")
 
-    def _opening_balance(self) -> Iterator[Line]:
+    def _opening_balance(self) -> Iterator[ImportLine]:
         unit = self.context.get("_unit", "")
         return read_opening_balance(self.match, self.body, self.days.guide.year, unit)
 
@@ -314,17 +314,17 @@ class Table:
         rows = [pick(r if len(r) >= width else [*r, *[""] * width]) for _, r in self.body.data()]
         return len(set(rows)) < len(rows)
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         return self.total.checked(self.unchecked())
 
-    def unchecked(self) -> Iterator[Line]:
+    def unchecked(self) -> Iterator[ImportLine]:
         """Return the lines without comparing them with the table's totals."""
         lines = self._lines()
         if self.joins_attendees:
             lines = self.attendee_rows.joined(lines)
         return self.continuations.joined(lines) if self.joins else lines
 
-    def _lines(self) -> Iterator[Line]:
+    def _lines(self) -> Iterator[ImportLine]:
         month = self.context.get("_month")
         section: dict[str, Any] = {"_month": month} if month else {}
         year_section: dict[str, Any] = {}  # a line with a year alone, and lines of months below it
@@ -345,7 +345,7 @@ class Table:
                 year_section = {name: section[name] for name in ("_year",) if name in section}
                 if "due" in section:
                     values = LineValues(dict(section), FROM_TITLE)
-                    yield Line(self.code, at + 1, values, {}, kind=RowKind.SECTION)
+                    yield ImportLine(self.code, at + 1, values, {}, kind=RowKind.SECTION)
 
     def _has_content(self, at: int) -> bool:
         """Whether a mapped column is filled; ticks and formulas may run on below a table."""
@@ -355,15 +355,15 @@ class Table:
                 return True
         return False
 
-    def _line(self, at: int, section: dict[str, Any], chunks: ChunkReader) -> Line:
+    def _line(self, at: int, section: dict[str, Any], chunks: ChunkReader) -> ImportLine:
         cached = chunks.plain(at)
-        line = Line(self.code, at + 1, LineValues(cached or {}, WHOLE_CELL), self.places)
+        line = ImportLine(self.code, at + 1, LineValues(cached or {}, WHOLE_CELL), self.places)
         line.hidden, line.stated_year = at in self.sheet.hidden_rows, self.stated_year
         line.shaped_row, line.shaped_columns = at, self.match.columns
         if self.facts:
             line.facts |= self.facts
-        flaws: list[Flaw] = []
-        wordy: list[tuple[Field, str]] = []
+        flaws: list[ValueFlaw] = []
+        wordy: list[tuple[ImportField, str]] = []
         if cached is None or not self._read_cached_dates(line, section, flaws):
             line.values, flaws = LineValues({}, WHOLE_CELL), []
             for column, raw in chunks.cells(at):
@@ -378,7 +378,7 @@ class Table:
             self._add_rows_below(line, at)
         return line
 
-    def _add_rows_below(self, line: Line, at: int) -> None:
+    def _add_rows_below(self, line: ImportLine, at: int) -> None:
         """Keep the words of following rows that fill only unmapped columns: a second finding."""
         for below in range(at + 1, self.end):
             if below in self.body.kinds or self._has_content(below):
@@ -389,7 +389,9 @@ class Table:
                 line.unmapped_cells += self.unmapped.of(below, row)
                 self.row_rules.written_texts.extend_story(line, row)
 
-    def _read_cached_dates(self, line: Line, section: dict[str, Any], flaws: list[Flaw]) -> bool:
+    def _read_cached_dates(
+        self, line: ImportLine, section: dict[str, Any], flaws: list[ValueFlaw]
+    ) -> bool:
         """Replace the raw dates of a line; return False if its cells must be read one by one."""
         if self.sheet.half_struck:
             return False
@@ -399,11 +401,13 @@ class Table:
                 return False
         return True
 
-    def _cell(self, line: Line, column: Column, raw: Any, section: dict[str, Any]) -> Flaw | None:
+    def _cell(
+        self, line: ImportLine, column: ColumnParser, raw: Any, section: dict[str, Any]
+    ) -> ValueFlaw | None:
         """Read a cell by itself."""
         name = column.field.name
         if isinstance(raw, str) and raw in ERRORS:
-            return Flaw(name, "broken_formula", raw)
+            return ValueFlaw(name, "broken_formula", raw)
         if self.sheet.half_struck.get((line.row - 1, column.index)) == raw:
             words = f"“{column.field.heading}”里画了删除线的部分没有读入，读作“{raw}”。"
             line.repair("half_struck", words, field=name)
@@ -420,14 +424,16 @@ class Table:
             line.values.set(name, reading.value, WHOLE_CELL)
         if reading.note and not reading.flaw:
             self._keep_words(line, column, reading.note)
-        return Flaw(name, reading.flaw, reading.note) if reading.flaw else None
+        return ValueFlaw(name, reading.flaw, reading.note) if reading.flaw else None
 
-    def _keep_words(self, line: Line, column: Column, words: str) -> None:
+    def _keep_words(self, line: ImportLine, column: ColumnParser, words: str) -> None:
         """Keep unparsed text for the remark: 票决通过 under 到哪一步 is no percentage."""
         text = f"{column.field.heading}：{words}"
         line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), text)
 
-    def _finish(self, line: Line, at: int, section: dict[str, Any], flaws: list[Flaw]) -> None:
+    def _finish(
+        self, line: ImportLine, at: int, section: dict[str, Any], flaws: list[ValueFlaw]
+    ) -> None:
         row = self.sheet.rows[at]
         if section or self.uses_other_cells:
             self._apply_other_cells(line, at, section, flaws)
@@ -441,10 +447,10 @@ class Table:
             more += self.row_rules.find_cancellations(line, row)
         evidence = self.evidence_collector.of(line, at, row, more)
         line.unmapped_cells += line.facts.pop(OWN_WORDS, ())
-        self.judge.judge(line, flaws, evidence)
+        self.validator.validate(line, flaws, evidence)
         for marker in self.markers:
             marker.mark(line)
-        if line.standing is Standing.CONFIRMED:
+        if line.standing is LineStanding.CONFIRMED:
             for check in self.checks:
                 check.check(line, row)
         if self.shared_sums:
@@ -456,7 +462,9 @@ class Table:
         if self.match.enforce:
             self.match.enforce(line, self.match.columns)
 
-    def _apply_other_cells(self, line: Line, at: int, section: Any, flaws: list[Flaw]) -> None:
+    def _apply_other_cells(
+        self, line: ImportLine, at: int, section: Any, flaws: list[ValueFlaw]
+    ) -> None:
         """Add values from composite columns, the section title and the table's defaults."""
         row = self.sheet.rows[at]
         if self.has_extras:
@@ -473,20 +481,20 @@ class Table:
         if self.outliers or self.is_marked:
             self._flag_suspect_cells(line, at, flaws)
 
-    def _apply_section(self, line: Line, section: dict[str, Any]) -> None:
+    def _apply_section(self, line: ImportLine, section: dict[str, Any]) -> None:
         """Fill empty fields from the section title, which takes precedence over defaults."""
         for name, value in section.items():
             if name[0] != "_" and name not in _HEAD_COUNTS:
                 line.values.set_if_empty(name, value, FROM_TITLE)
 
-    def _note_shared_sums(self, line: Line) -> None:
+    def _note_shared_sums(self, line: ImportLine) -> None:
         for name, column in self.match.columns.items():
             if (top := self.shared_sums.get((line.row - 1, column))) is not None:
                 heading = self.match.headings[name].text.strip()
                 words = f"“{heading}”与第{top + 1}行合用一格，只在第{top + 1}行算一次"
                 line.repair("merged_sum", words, field=name)
 
-    def _flag_suspect_cells(self, line: Line, at: int, flaws: list[Flaw]) -> None:
+    def _flag_suspect_cells(self, line: ImportLine, at: int, flaws: list[ValueFlaw]) -> None:
         """An amount far from its column, and a formula without its result."""
         odd = self.outliers.get(at)
         if odd and not any(flaw.field == odd.field for flaw in flaws):
@@ -494,6 +502,6 @@ class Table:
             # Evidence lets it be taken in bulk, which a guess that multiplies money never is.
             is_less = odd.likely and abs(odd.likely) < abs(line.values.get(odd.field) or 0)
             why = "换成同列的单位就和其他各行相近" if is_less else ""
-            flaws.append(Flaw(odd.field, "unit_suspect", note, odd.likely, why))
+            flaws.append(ValueFlaw(odd.field, "unit_suspect", note, odd.likely, why))
         if self.is_marked:
             flaws += uncertain_cell_flaws(self.sheet, at, self.by_index)

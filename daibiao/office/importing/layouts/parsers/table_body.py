@@ -12,7 +12,7 @@ from daibiao.lib import dates
 from daibiao.lib.cell_text import is_ditto
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier, is_column_numbering
 from daibiao.office.parsing.lines import RowKind
 from daibiao.office.parsing.years import YearGuide, to_calendar_date, with_turn_of_year
@@ -32,11 +32,11 @@ CHUNK_ROWS = 1000  # rows that are searched together
 
 
 @dataclass
-class Body:
+class TableBody:
     """The rows under a header; ``kinds`` holds those that are no data, counted from 0."""
 
     sheet: Sheet
-    header: Header
+    header: TableHeader
     end: int
     kinds: dict[int, RowKind] = field(default_factory=dict)
 

@@ -6,19 +6,19 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
 from daibiao.lib.cell_text import is_nothing
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import (
     match_choice_codes,
     parse_congress_levels,
     parse_yes_no,
 )
-from daibiao.office.parsing.headings import LEVEL_HEADING, Heading
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.headings import LEVEL_HEADING, ColumnHeading
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL
 from daibiao.office.parsing.outcomes import OUTCOME_PROOFS
-from daibiao.office.parsing.schemas import Field
+from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.years import to_date_or_month
 
 _ONES = (1, "1")
@@ -33,7 +33,7 @@ class TickColumns:
 
     start_field = "started_on"
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.code = match.kind.code
         self.answers: dict[str, list[Answer]] = {}
         self.single_choice: set[str] = set()
@@ -53,7 +53,7 @@ class TickColumns:
                 self.single_choice.add(field.name)
 
     @staticmethod
-    def _are_one_question(field: Field, answers: Sequence[Answer], body: Body) -> bool:
+    def _are_one_question(field: ImportField, answers: Sequence[Answer], body: TableBody) -> bool:
         if field.kind is Kind.CHOICES:
             return bool(answers)
         different = len({code for _, code in answers}) == len(answers) > 1
@@ -67,7 +67,7 @@ class TickColumns:
     def applies(self) -> bool:
         return bool(self.answers)
 
-    def add(self, line: Line, row: Sequence[Any]) -> None:
+    def add(self, line: ImportLine, row: Sequence[Any]) -> None:
         for name, answers in self.answers.items():
             marked = tuple(code for c, code in answers if c < len(row) and _is_marked(row[c]))
             if name in self.single_choice and len(marked) == 1:
@@ -80,7 +80,7 @@ class TickColumns:
             elif name in self.single_choice:
                 self._ask_missing_tick(line, name)
 
-    def _read_start_date(self, line: Line, row: Sequence[Any], answers: list[Answer]) -> None:
+    def _read_start_date(self, line: ImportLine, row: Sequence[Any], answers: list[Answer]) -> None:
         """Set the beginning to the day under a level: 2021.11.18 under 镇级; the town's first."""
         if self.start_field not in self.open_days:
             return
@@ -92,7 +92,7 @@ class TickColumns:
                 )
                 return
 
-    def _ask_missing_tick(self, line: Line, name: str) -> None:
+    def _ask_missing_tick(self, line: ImportLine, name: str) -> None:
         """Ask for the outcome if the line has an end date but no tick."""
         proof = OUTCOME_PROOFS.get((self.code, name))
         if proof and proof.end_date_field in line.values:
@@ -105,7 +105,7 @@ class TickColumns:
             )
 
 
-def _choice_of_heading(field: Field, heading: Heading) -> str:
+def _choice_of_heading(field: ImportField, heading: ColumnHeading) -> str:
     word = heading.spellings[-1]
     if field.kind is Kind.CHOICES:
         codes = parse_congress_levels(word) if LEVEL_HEADING.fullmatch(word) else ()
@@ -114,7 +114,7 @@ def _choice_of_heading(field: Field, heading: Heading) -> str:
     return codes[0] if len(codes) == 1 else ""
 
 
-def _hold_ticks(body: Body, columns: Sequence[int]) -> bool:
+def _hold_ticks(body: TableBody, columns: Sequence[int]) -> bool:
     """Ticks and nothing else: a number under 满意 counts votes, but 1 in one of them is a tick."""
     marks = [(at, raw) for c in columns for at, raw in body.cells(c) if raw not in ("", None)]
     if len(marks) >= MIN_TICKS and all(raw in _ONES for _, raw in marks):
@@ -122,7 +122,7 @@ def _hold_ticks(body: Body, columns: Sequence[int]) -> bool:
     return bool(marks) and all(isinstance(raw, str) and _is_a_tick(raw) for _, raw in marks)
 
 
-def _holds_marks(body: Body, column: int) -> bool:
+def _holds_marks(body: TableBody, column: int) -> bool:
     """Whether the column holds only ticks and ones."""
     marks = [raw for _, raw in body.cells(column) if raw not in ("", None)]
     return all(raw in _ONES or (isinstance(raw, str) and _is_a_tick(raw)) for raw in marks)

@@ -8,10 +8,10 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.cell_names import cell_name
-from daibiao.office.importing.layouts.parsers.column import Column
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.column import ColumnParser
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing.flaws import TOTAL_DIFFERS
-from daibiao.office.parsing.lines import Line, RowKind, Severity, Standing
+from daibiao.office.parsing.lines import ImportLine, LineStanding, ProblemSeverity, RowKind
 
 _PART = re.compile(r"[（(]共?(\d+)[条件项户人名个次起场]?[）)][:：]?$")
 TOLERANCE = 0.01
@@ -29,16 +29,16 @@ class _Sums:
         self.doubted: set[str] = set()
         self.by_row: dict[str, list[tuple[int, float]]] = {name: [] for name in self.every}
 
-    def add(self, line: Line) -> None:
-        self.doubted |= {p.field for p in line.problems if p.kind is not Severity.REPAIRED}
+    def add(self, line: ImportLine) -> None:
+        self.doubted |= {p.field for p in line.problems if p.kind is not ProblemSeverity.REPAIRED}
         for name in self.every:
             value: Any = line.values.get(name)
             if isinstance(value, int | float | Decimal):
                 self.every[name] += float(value)
-                if value and line.standing is Standing.CONFIRMED:
+                if value and line.standing is LineStanding.CONFIRMED:
                     self.by_row[name].append((line.row, float(value)))
-                self.counted[name] += float(value) if line.standing is Standing.CONFIRMED else 0
-                if line.standing is Standing.CONFIRMED and not line.struck:
+                self.counted[name] += float(value) if line.standing is LineStanding.CONFIRMED else 0
+                if line.standing is LineStanding.CONFIRMED and not line.struck:
                     self.unstruck[name] += float(value)
 
     def agree(self, name: str, total: float) -> bool:
@@ -61,7 +61,7 @@ class _Sums:
 class TotalCheck:
     """Compares the written totals with the sums of the lines read."""
 
-    def __init__(self, body: Body, columns: Sequence[Column]) -> None:
+    def __init__(self, body: TableBody, columns: Sequence[ColumnParser]) -> None:
         totals = [at for at, kind in body.kinds.items() if kind is RowKind.TOTAL]
         self.body, self.at = body, totals[0] if len(totals) == 1 else -1
         row = body.rows[self.at] if totals else []
@@ -75,13 +75,13 @@ class TotalCheck:
         }
         self.parts = dict(_section_counts(body))
 
-    def checked(self, lines: Iterator[Line]) -> Iterator[Line]:
+    def checked(self, lines: Iterator[ImportLine]) -> Iterator[ImportLine]:
         """Return the lines, with any differences reported on the last one."""
         return self._compared(lines) if self.totals or self.parts else lines
 
-    def _compared(self, lines: Iterable[Line]) -> Iterator[Line]:
+    def _compared(self, lines: Iterable[ImportLine]) -> Iterator[ImportLine]:
         sums = _Sums(self.totals)
-        previous: Line | None = None
+        previous: ImportLine | None = None
         for line in lines:
             if previous is not None:
                 yield previous
@@ -91,7 +91,7 @@ class TotalCheck:
             self._compare(previous, sums)
             yield previous
 
-    def _compare(self, last: Line, sums: _Sums) -> None:
+    def _compare(self, last: ImportLine, sums: _Sums) -> None:
         for name, (column, total) in self.totals.items():
             if name not in sums.doubted and not sums.agree(name, total):
                 self._report_difference(last, name, column, total, sums)
@@ -101,7 +101,7 @@ class TotalCheck:
                 last.repair(TOTAL_DIFFERS, text, cell=cell_name(at + 1, 0))
 
     def _report_difference(
-        self, line: Line, name: str, column: int, total: float, sums: _Sums
+        self, line: ImportLine, name: str, column: int, total: float, sums: _Sums
     ) -> None:
         heading = next(
             (h.text.strip() for h in self.body.header.headings if h.column == column), ""
@@ -112,7 +112,7 @@ class TotalCheck:
         line.repair(TOTAL_DIFFERS, text, field=name, cell=cell_name(self.at + 1, column))
 
 
-def _section_counts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:
+def _section_counts(body: TableBody) -> Iterator[tuple[int, tuple[int, int]]]:
     """Yield (row, (announced, actual)) for each section title with a count."""
     sections = [at for at, kind in body.kinds.items() if kind is RowKind.SECTION]
     for at, end in itertools.pairwise([*sections, body.end]):

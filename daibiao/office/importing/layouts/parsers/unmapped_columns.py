@@ -10,22 +10,22 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import cells, remarks
 from daibiao.office.parsing.choice_matching import parse_yes_no
 from daibiao.office.parsing.clerical_columns import is_needless
-from daibiao.office.parsing.headings import Heading, is_auxiliary_heading
-from daibiao.office.parsing.lines import Standing, UnreadColumn
-from daibiao.office.parsing.remarks import Remark
+from daibiao.office.parsing.headings import ColumnHeading, is_auxiliary_heading
+from daibiao.office.parsing.lines import LineStanding, UnreadColumn
+from daibiao.office.parsing.remarks import ParsedRemark
 from daibiao.office.parsing.schemas import SEQ
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 
 MAX_COLUMNS = 60
 MAX_FEW_WORDS = 6
 MAX_WORD_LENGTH = 8
 MAX_REASON_LENGTH = 24  # characters
-_PUT_OFF = (Standing.CANCELLED, Standing.POSTPONED)
-_NOT_HELD = (Standing.CANCELLED, Standing.PLANNED, Standing.POSTPONED)
+_PUT_OFF = (LineStanding.CANCELLED, LineStanding.POSTPONED)
+_NOT_HELD = (LineStanding.CANCELLED, LineStanding.PLANNED, LineStanding.POSTPONED)
 _STAYED_AWAY = re.compile(r"未到场|没来|没到|爽约")
 _FAILED = re.compile(r"失败|[未不]成功|退[汇票回]|撤[销回消]|[中终]止|驳回|关闭|作罢")
 _CARRYING_OUT = "成功|到账|支付|付款|发放|打款|拨付|报销|领取|举行|举办|召开|开展|通过|有效"
@@ -70,7 +70,11 @@ class UnmappedColumns:
     """
 
     def __init__(
-        self, body: Body, headings: Iterable[Heading], taken: set[int], noted: Collection[str]
+        self,
+        body: TableBody,
+        headings: Iterable[ColumnHeading],
+        taken: set[int],
+        noted: Collection[str],
     ) -> None:
         named = {h.column: h for h in headings if h.column not in taken}
         self.columns: list[tuple[int, str]] = []
@@ -91,7 +95,7 @@ class UnmappedColumns:
                     self.unread.append(UnreadColumn(text, filled, _few_words(body, index), label))
         self._merged = body.filled_down({index for index, _ in self.columns})
 
-    def read_elsewhere(self, headings: Iterable[Heading]) -> None:
+    def read_elsewhere(self, headings: Iterable[ColumnHeading]) -> None:
         """Stop reporting these columns as unread, because a rule reads them."""
         elsewhere = {" ".join(heading.text.split()) for heading in headings}
         self.unread = [column for column in self.unread if column.heading not in elsewhere]
@@ -109,7 +113,7 @@ class UnmappedColumns:
         )
 
 
-def label_of(heading: Heading) -> str:
+def label_of(heading: ColumnHeading) -> str:
     """Return the words that stand before a column's cells in a remark."""
     text = " ".join(heading.text.split())
     # 是否通过 and 时间 say of what only with 县级验收 over them
@@ -148,11 +152,11 @@ def _state_from_checkbox(note: str) -> str:
     return "没有举行" if tick == "否" and _HELD.search(heading) else ""
 
 
-def take_void_remarks(flaws: list[Flaw], state: str) -> list[Remark]:
+def take_void_remarks(flaws: list[ValueFlaw], state: str) -> list[ParsedRemark]:
     """Remove the flaws for voiding words (无效, 重复件) in the state column; return remarks."""
     void = []
     for flaw in [flaw for flaw in flaws if flaw.field == state and flaw.note]:
-        if (remark := remarks.parse_remark(flaw.note)).standing is Standing.VOID:
+        if (remark := remarks.parse_remark(flaw.note)).standing is LineStanding.VOID:
             void.append(remark)
             flaws.remove(flaw)
     return void
@@ -191,7 +195,7 @@ def was_not_opened(raw: Any) -> bool:
 
 
 @lru_cache(maxsize=4096)
-def parse_informal_remark(text: str) -> Remark:
+def parse_informal_remark(text: str) -> ParsedRemark:
     """A remark, in whatever words: 停电，没有上 and 推到明年一月."""
     written = text
     for pattern, word in _INFORMAL_WORDS:
@@ -200,7 +204,7 @@ def parse_informal_remark(text: str) -> Remark:
     return remark if written == text else replace(remark, text=text.strip())
 
 
-def _few_words(body: Body, index: int) -> tuple[tuple[str, int], ...]:
+def _few_words(body: TableBody, index: int) -> tuple[tuple[str, int], ...]:
     """Return the words of a column with their counts, if they are few and short; else ()."""
     counts = Counter(body.column(index))
     words = Counter[str]()
@@ -222,7 +226,7 @@ def _has_value(raw: Any) -> bool:
     return raw not in ("", None) and not (isinstance(raw, str) and is_nothing(raw))
 
 
-def _unheaded_columns(body: Body, taken: set[int]) -> Iterable[int]:
+def _unheaded_columns(body: TableBody, taken: set[int]) -> Iterable[int]:
     headed = {heading.column for heading in body.header.headings} | body.header.apart
     headed |= {index for index, text in enumerate(body.header.texts) if text}
     width = min(max((len(row) for _, row in body.data()), default=0), MAX_COLUMNS)

@@ -7,12 +7,12 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.second_state import FATE
 from daibiao.office.parsing import remarks
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL, part_of
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.whole_cells import is_tentative
 from daibiao.office.parsing.years import to_date_or_month
 
@@ -41,7 +41,7 @@ _DISSOLUTION = re.compile(
 class WithdrawalRule:
     """Reads 代表撤回 in place of a reply date, or 2023年3月撤销 in place of a group's area."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         self.area = match.columns.get(_AREA, -1)
         self.has_fate = match.kind.field(FATE) is not None
         self.began = match.columns.get(_BEGAN, -1)
@@ -49,7 +49,7 @@ class WithdrawalRule:
         has_fields = self.has_fate or self.area >= 0 or self.began >= 0 or self.may_dissolve
         self.applies = not match.matrix and (has_fields or match.kind.day in match.columns)
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         """Record the ending, and drop the flaws that it explains."""
         if self.has_fate and _BY_NO_DEPUTY.search(
             cell_text := str(line.values.get("remark") or "")
@@ -69,7 +69,7 @@ class WithdrawalRule:
         if 0 <= self.began < len(row) and _BY_ELECTION in str(row[self.began]):
             line.facts["by_election"] = True  # 2024.6.26补选
 
-    def _resolve_flaws(self, line: Line, flaws: list[Flaw]) -> None:
+    def _resolve_flaws(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
         flaw_codes = (_NO_DAY, _UNKNOWN) if self.has_fate else ()
         for flaw in [flaw for flaw in flaws if flaw.code in flaw_codes]:
             if _BY_NO_DEPUTY.search(flaw.note):  # 退回：提交人不是人大代表
@@ -90,7 +90,7 @@ def _is_dissolution(raw: Any) -> bool:
     return isinstance(raw, str) and _DISSOLUTION.match(remove_spaces(raw)) is not None
 
 
-def _confirm_written_year(line: Line, flaw: Flaw) -> dt.date | None:
+def _confirm_written_year(line: ImportLine, flaw: ValueFlaw) -> dt.date | None:
     """Return the date as written if the line's other cells support its year, else None.
 
     A matter handled in April arose the November before, not the one after.

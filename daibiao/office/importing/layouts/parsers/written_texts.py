@@ -9,12 +9,12 @@ from daibiao.lib import amounts, numbered_items
 from daibiao.lib.cell_text import as_written, is_ditto, is_nothing, remove_spaces
 from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.parsing.cells import EMPTY_MARKS, says_none
 from daibiao.office.parsing.line_checks import LISTED_OPINIONS, OPINIONS, ListedOpinions
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.origins import WHOLE_CELL
-from daibiao.office.parsing.validation import Flaw
+from daibiao.office.parsing.validation import ValueFlaw
 from daibiao.office.parsing.village_names import ends_with_group
 from daibiao.records.catalogue import BY_CODE
 
@@ -33,7 +33,7 @@ _STATED_COUNT = re.compile(
 class WrittenTexts:
     """Notes such words among a line's facts. Unlike a row rule, it cannot be switched off."""
 
-    def __init__(self, match: Match) -> None:
+    def __init__(self, match: RegisterMatch) -> None:
         hints = BY_CODE[match.kind.code].import_hints
         self._content = match.columns.get("content") if match.kind.code == OPINIONS else None
         villages = (field.name for field in match.kind.fields if field.kind is Kind.VILLAGE)
@@ -53,7 +53,7 @@ class WrittenTexts:
             if name in match.columns
         ]
 
-    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
         if self._content is not None:
             _note_listed_opinions(line, cell_at(row, self._content))
         for column in self._village_columns:
@@ -81,26 +81,26 @@ class WrittenTexts:
                 line.values.set(flaw.field, len(line.facts[ON_LEAVE]), WHOLE_CELL)
                 flaw.note = f"请假：{flaw.note}"
 
-    def extend_story(self, line: Line, row: Sequence[Any]) -> None:
+    def extend_story(self, line: ImportLine, row: Sequence[Any]) -> None:
         """Add the statements of a row to the line's story."""
         for part, column in self._story_columns.items():
             if _is_statement(cell := cell_at(row, column)):
                 add_to_story(line, part, as_written(cell))
 
 
-def add_to_story(line: Line, part: str, text: str) -> None:
+def add_to_story(line: ImportLine, part: str, text: str) -> None:
     story = line.facts.setdefault(STORY, {})
     story[part] = f"{story[part]}\n{text}" if part in story else text
 
 
-def _note_listed_opinions(line: Line, cell: Any) -> None:
+def _note_listed_opinions(line: ImportLine, cell: Any) -> None:
     if isinstance(cell, str) and numbered_items.may_be_list(cell):
         items = numbered_items.split(cell)
         if items:
             line.facts[LISTED_OPINIONS] = ListedOpinions(as_written(cell), items)
 
 
-def _find_column(match: Match, name: str) -> int | None:
+def _find_column(match: RegisterMatch, name: str) -> int | None:
     """Return the field's column. One of words, not numbers, may have been left unassigned."""
     field = match.kind.field(name)
     words = field.words if field else frozenset()

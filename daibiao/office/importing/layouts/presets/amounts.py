@@ -10,9 +10,9 @@ from typing import Any
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.schemas import Field, schemas_by_code
+from daibiao.office.importing.layouts.tables.headers import TableHeader
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.schemas import ImportField, schemas_by_code
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.money.models.funds import is_carried_over
 
@@ -50,7 +50,7 @@ _HEADING_BY_UNIT = {
 # Splits one amount column into income and expense, by a 收/支 column or by its sign.
 
 
-def split_by_direction(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def split_by_direction(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Add income and expense columns on the right, according to the direction column."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -75,13 +75,13 @@ def split_by_direction(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, H
         row[direction.column] = ""
         rows[at] = row
     unit = f"（{sums[0].unit}）" if sums[0].unit else ""
-    new = (Heading(width, INCOME + unit), Heading(width + 1, EXPENSE + unit))
+    new = (ColumnHeading(width, INCOME + unit), ColumnHeading(width + 1, EXPENSE + unit))
     remaining = (h for h in header.headings if h not in (direction, sums[0]))
     moved = (*header.moved, (width, column), (width + 1, column))
     return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
-def _is_direction_column(heading: Heading, rows: Sequence[Sequence[Any]]) -> bool:
+def _is_direction_column(heading: ColumnHeading, rows: Sequence[Sequence[Any]]) -> bool:
     """Whether nearly all cells say only that money came or went: 收, 支, 上年留存."""
     if _DIRECTION.match(heading.spellings[-1]) or _DIRECTION.match(plain(heading.text)):
         return True
@@ -100,7 +100,7 @@ def _is_direction_column(heading: Heading, rows: Sequence[Sequence[Any]]) -> boo
     return len({*directions}) > 1 and len(others) <= MAX_OTHER_WORD_SHARE * len(words)
 
 
-def _find_purpose_column(rows: Sequence[Sequence[Any]], direction: Heading) -> int:
+def _find_purpose_column(rows: Sequence[Sequence[Any]], direction: ColumnHeading) -> int:
     """Return the column with text in most rows, whatever its heading."""
     texts = Counter(
         column
@@ -111,7 +111,7 @@ def _find_purpose_column(rows: Sequence[Sequence[Any]], direction: Heading) -> i
     return max(texts, key=lambda column: texts[column], default=direction.column)
 
 
-def _is_sum(heading: Heading, direction: int, rows: Sequence[Sequence[Any]]) -> bool:
+def _is_sum(heading: ColumnHeading, direction: int, rows: Sequence[Sequence[Any]]) -> bool:
     """Whether the column has an amount wherever a direction is given, and is no balance."""
     if not (SUM.match(heading.spellings[-1]) or "元" in heading.unit) or names_fund_field(
         "balance", heading
@@ -123,13 +123,13 @@ def _is_sum(heading: Heading, direction: int, rows: Sequence[Sequence[Any]]) -> 
     return bool(directed_rows) and sums >= MIN_MATCHING_SHARE * len(directed_rows)
 
 
-def names_fund_field(name: str, heading: Heading) -> bool:
+def names_fund_field(name: str, heading: ColumnHeading) -> bool:
     """Whether the heading is a word for this field of an account book."""
-    field: Field | None = schemas_by_code()[FUNDS].field(name)
+    field: ImportField | None = schemas_by_code()[FUNDS].field(name)
     return field is not None and heading.spellings[-1] in field.words
 
 
-def split_by_sign(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def split_by_sign(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Split +20000 and -1200 into income and expense columns, if the balance agrees."""
     sums = [h for h in header.headings if SUM.match(h.spellings[-1])]
     start = header.row + header.height
@@ -149,13 +149,15 @@ def split_by_sign(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
             row[width + is_expense] = row[column] if value is None else float(abs(value))
             row[column], rows[at] = "", row
     unit = f"（{sums[0].unit}）" if sums[0].unit else ""
-    new = (Heading(width, INCOME + unit), Heading(width + 1, EXPENSE + unit))
+    new = (ColumnHeading(width, INCOME + unit), ColumnHeading(width + 1, EXPENSE + unit))
     remaining = (h for h in header.headings if h is not sums[0])
     moved = (*header.moved, (width, column), (width + 1, column))
     return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
-def _moves_balance(rows: Sequence[Sequence[Any]], sums: Heading, balance: Heading) -> bool:
+def _moves_balance(
+    rows: Sequence[Sequence[Any]], sums: ColumnHeading, balance: ColumnHeading
+) -> bool:
     """Whether the balance goes up and down by each sum as its sign says."""
     read = ((_signed(row, sums.column), _signed(row, balance.column)) for row in rows)
     pairs = [pair for pair in read if None not in pair]
@@ -174,7 +176,7 @@ def _signed(row: Sequence[Any], column: int) -> Any:
 # Totals that only their unit distinguishes: 合计（天） and 合计（元）.
 
 
-def rename_totals_by_unit(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:
+def rename_totals_by_unit(sheet: Sheet, header: TableHeader, _: int) -> tuple[Sheet, TableHeader]:
     """Rename each 合计 after its unit, if the table has several units."""
     units = {heading.unit for heading in header.headings} - {""}
     if len(units) < 2:

@@ -12,11 +12,11 @@ from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables import outcomes
 from daibiao.office.importing.layouts.tables.column_fit import is_date
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.cells import as_text
 from daibiao.office.parsing.choice_matching import is_a_tick, match_choice_codes
 from daibiao.office.parsing.colloquial import formalize_heading
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import REMARK
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.catalogue import REGISTERS
@@ -32,10 +32,10 @@ SAMPLE_ROWS = 200
 _DAY_AFTER = re.compile(r"(?<=\w)\s*[\d./年月-]+日?$")
 
 
-def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_answers(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Replace such columns with one that names the filled column.
 
-    Dates and other text move to new columns on the right (`Header.moved`).
+    Dates and other text move to new columns on the right (`TableHeader.moved`).
     """
     start = header.row + header.height
     sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -54,10 +54,10 @@ def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
                 rows[at] = _join_row(rows[at], run, width)
             remarked = any(plain(h.text) in REMARK for h in header.headings)
             new = (
-                Heading(width, _DATE_HEADING),
-                Heading(width + 1, _SECOND_REMARK_HEADING if remarked else _REMARK_HEADING),
+                ColumnHeading(width, _DATE_HEADING),
+                ColumnHeading(width + 1, _SECOND_REMARK_HEADING if remarked else _REMARK_HEADING),
             )
-            first = Heading(columns[0], _heading_for_choices(choices))
+            first = ColumnHeading(columns[0], _heading_for_choices(choices))
             remaining = (
                 first if h is run[0] else h for h in header.headings if h is run[0] or h not in run
             )
@@ -69,7 +69,7 @@ def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
 
 def state_heading_for(words: Sequence[str]) -> str:
     """Return the column heading for words that are states of one matter, or ""."""
-    headings = [Heading(0, word) for word in words]
+    headings = [ColumnHeading(0, word) for word in words]
     fitting = (
         (len({_code_of_heading(c, h) for h in headings}), c)
         for c in _state_choices()
@@ -79,7 +79,7 @@ def state_heading_for(words: Sequence[str]) -> str:
     return _heading_for_choices(choices) if most > 1 else ""
 
 
-def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> bool:
+def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading]) -> bool:
     """Whether some column holds states: 好了 1/17, 还在办, 办不成."""
     for heading in headings:
         cells = [row[heading.column] for row in rows[:SAMPLE_ROWS] if heading.column < len(row)]
@@ -93,11 +93,11 @@ def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[Heading])
     return False
 
 
-def _runs(headings: Sequence[Heading]) -> Iterator[tuple[list[Heading], str]]:
+def _runs(headings: Sequence[ColumnHeading]) -> Iterator[tuple[list[ColumnHeading], str]]:
     """Yield the longest run of adjacent headings that are options of one choice, and its name."""
-    runs: list[tuple[int, list[Heading], str]] = []
+    runs: list[tuple[int, list[ColumnHeading], str]] = []
     for choices in _all_choices():
-        run: list[Heading] = []
+        run: list[ColumnHeading] = []
         for heading in (*headings, None):
             if heading is not None and _code_of_heading(choices, heading):
                 run.append(heading)
@@ -133,7 +133,7 @@ def _heading_for_choices(choices: str) -> str:
     return next(c.heading for c in columns if c.choices and c.choices.__name__ == choices)
 
 
-def _code_of_heading(choices: str, heading: Heading) -> str:
+def _code_of_heading(choices: str, heading: ColumnHeading) -> str:
     word = plain(heading.text)
     if formalize_heading(word) != word:  # 讲了什么 asks
         return ""
@@ -162,7 +162,7 @@ def _only_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     return all(map(is_a_tick, cells))
 
 
-def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
+def _join_row(row: Sequence[Any], run: Sequence[ColumnHeading], width: int) -> list[Any]:
     filled = [h for h in run if cell_at(row, h.column) not in ("", None)]
     if len(filled) != 1:
         return [*row]

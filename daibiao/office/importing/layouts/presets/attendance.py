@@ -10,9 +10,9 @@ from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 _ALL = re.compile(
@@ -37,7 +37,9 @@ _PRESENCE_BY_ANSWERS = {(True, False): "出席", (False, True): "请假", (False
 # Resolves 都来了 and 只有李世忠来了 under 来的谁 against the names under 排的谁.
 
 
-def resolve_attendee_names(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def resolve_attendee_names(
+    sheet: Sheet, header: TableHeader, end: int
+) -> tuple[Sheet, TableHeader]:
     """Replace such phrases with the names of those who were due and came."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -60,7 +62,7 @@ def _texts(body: Sequence[Sequence[Any]], column: int) -> list[str]:
     return [remove_spaces(cell) for cell in cells if isinstance(cell, str) and cell.strip()]
 
 
-def _refers_to_duty_list(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _refers_to_duty_list(body: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool:
     texts = _texts(body, heading.column)
     who_came = bool(_WHO_CAME.search(heading.text))
     matches = (_ALL.fullmatch(text) or (who_came and _THE_SAME.fullmatch(text)) for text in texts)
@@ -98,7 +100,7 @@ def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
 # Attendance given by two columns together: 是否签到 beside 是否请假.
 
 
-def join_presence(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_presence(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Join the two columns; unclear answers become text that will raise a question."""
     came, excused = (
         next((h for h in header.headings if pattern.fullmatch(plain(h.text))), None)

@@ -12,10 +12,10 @@ from daibiao.office.importing.layouts.presets.answer_columns import (
     has_state_column,
     state_heading_for,
 )
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import SEQ
 
 _COLOUR_DEFINITION = re.compile(
@@ -48,7 +48,7 @@ MIN_CELLS = 3
 # Colours that a note beside the table defines: 绿色：已经办好, 黄底＝票决通过.
 
 
-def add_colour_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def add_colour_columns(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Add columns that give the meaning of each row's colour."""
     start = header.row + header.height
     around = (
@@ -90,9 +90,9 @@ def add_colour_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, H
         rows[at] = row
     headings = {c: _REMARK if c in cancelling else word for c, word in words.items()}
     new = (
-        [Heading(width, state_heading)]
+        [ColumnHeading(width, state_heading)]
         if state_heading
-        else [Heading(columns[c], headings[c]) for c in words]
+        else [ColumnHeading(columns[c], headings[c]) for c in words]
     )
     moved = (*header.moved, *((h.column, header.headings[0].column) for h in new))
     return replace(sheet, rows=rows), replace(
@@ -120,7 +120,7 @@ def _row_colour(sheet: Sheet, at: int, words: dict[str, str]) -> str:
 # Letters that a table explains itself: 类型：A一般户；B脱贫户；C监测户.
 
 
-def expand_letter_codes(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def expand_letter_codes(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Replace letters with their words, in columns that hold nothing else.
 
     A heading may define its own: 调处结果（①签订协议书②口头协议）.
@@ -175,7 +175,7 @@ def expand_letter_codes(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _legend_names_column(legend: str, headings: Sequence[Heading]) -> bool:
+def _legend_names_column(legend: str, headings: Sequence[ColumnHeading]) -> bool:
     """Whether a legend of numbers names the one column that has them: 类型：1一般户."""
     label = _LABEL.match(remove_spaces(legend))
     return len(headings) == 1 and (
@@ -199,7 +199,7 @@ def _attendance_legend(around: Sequence[Sequence[Any]]) -> dict[str, str]:
 
 
 def _attendance_columns(
-    rows: Sequence[Sequence[Any]], headings: Sequence[Heading], words: dict[str, str]
+    rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading], words: dict[str, str]
 ) -> dict[int, dict[str, str]]:
     """Return the legend for each event column; unlike others, one may hold a single code."""
     marked = {}

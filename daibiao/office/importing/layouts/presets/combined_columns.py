@@ -12,9 +12,9 @@ from daibiao.lib.names import read_names
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
-from daibiao.office.importing.layouts.tables.headers import Header, is_known
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading, headings_in
+from daibiao.office.parsing.headings import ColumnHeading, headings_in
 from daibiao.office.parsing.schemas import REMARK, register_schemas
 from daibiao.office.parsing.spelling import plain
 
@@ -44,7 +44,9 @@ MIN_PREFIXED_CELLS = 4
 MAX_KINDS = 10
 
 
-def split_combined_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def split_combined_columns(
+    sheet: Sheet, header: TableHeader, end: int
+) -> tuple[Sheet, TableHeader]:
     """Split columns whose heading names several things; new columns go on the right."""
     start = header.row + header.height
     for heading in header.headings:
@@ -75,7 +77,7 @@ def split_combined_columns(sheet: Sheet, header: Header, end: int) -> tuple[Shee
     return sheet, header
 
 
-def _split_numeric_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
+def _split_numeric_heading(heading: ColumnHeading, rows: Sequence[Sequence[Any]]) -> list[str]:
     """Return the parts of an unknown heading whose cells match them: 派票/收票 with 65/63."""
     words = [word for word in map(str.strip, _SLASH.split(heading.text)) if word]
     texts = _texts(rows, heading) if 1 < len(words) <= MAX_PARTS else []
@@ -88,7 +90,7 @@ def _split_numeric_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> l
     )
 
 
-def _split_text_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
+def _split_text_heading(heading: ColumnHeading, rows: Sequence[Sequence[Any]]) -> list[str]:
     """Return the parts of a partly known heading whose cells match them: 领款人/因何事."""
     words = [word for word in map(str.strip, _SLASH.split(heading.text)) if word]
     if not 1 < len(words) <= MAX_PARTS or not any(map(is_known, words)):
@@ -98,7 +100,7 @@ def _split_text_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> list
     return words if len(texts) >= MIN_CELLS and alike >= MIN_PAIRED_SHARE * len(texts) else []
 
 
-def _split_bracketed_heading(heading: Heading) -> list[str]:
+def _split_bracketed_heading(heading: ColumnHeading) -> list[str]:
     """Return a heading for each group in 听课人数（代表+群众）."""
     match = _BRACKETED_GROUPS.fullmatch(heading.text.strip())
     parts = _BETWEEN_PARTS.split(match[2]) if match else []
@@ -106,8 +108,8 @@ def _split_bracketed_heading(heading: Heading) -> list[str]:
 
 
 def _keep_numerator(
-    sheet: Sheet, header: Header, end: int, heading: Heading, text: str
-) -> tuple[Sheet, Header]:
+    sheet: Sheet, header: TableHeader, end: int, heading: ColumnHeading, text: str
+) -> tuple[Sheet, TableHeader]:
     """Reduce 2/3 under 已落实/总数 to 2; the total is counted from the items."""
     rows, column = list(sheet.rows), heading.column
     for at in range(header.row + header.height, min(end, len(rows))):
@@ -119,7 +121,7 @@ def _keep_numerator(
     return replace(sheet, rows=rows), replace(header, headings=new_headings)
 
 
-def _texts(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
+def _texts(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> list[str]:
     cells = (row[heading.column] for row in rows if heading.column < len(row))
     return [cell.strip() for cell in cells if isinstance(cell, str) and cell.strip()]
 
@@ -151,8 +153,13 @@ def _are_several_people(text: str) -> bool:
 
 
 def _split_column(
-    sheet: Sheet, header: Header, end: int, heading: Heading, words: list[str], separator: str
-) -> tuple[Sheet, Header]:
+    sheet: Sheet,
+    header: TableHeader,
+    end: int,
+    heading: ColumnHeading,
+    words: list[str],
+    separator: str,
+) -> tuple[Sheet, TableHeader]:
     start, column = header.row + header.height, heading.column
     rows = list(sheet.rows)
     width = max(map(len, rows[start:end]), default=0)
@@ -164,7 +171,7 @@ def _split_column(
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = first
             rows[at] = [*row, *(other.strip() for other in others)]
-    new = [Heading(width + i, word, heading.parent) for i, word in enumerate(words[1:])]
+    new = [ColumnHeading(width + i, word, heading.parent) for i, word in enumerate(words[1:])]
     first_one = replace(heading, text=words[0])
     headings = (first_one if h is heading else h for h in header.headings)
     moved = (*header.moved, *((h.column, column) for h in new))
@@ -174,7 +181,7 @@ def _split_column(
 # Cells with a kind before the title: 走访慰问：看望五保户.
 
 
-def split_kind_prefix(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def split_kind_prefix(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Move the prefix to a new column on the right, unless a kind column exists."""
     if any(_KIND_HEADING.search(heading.text) for heading in header.headings):
         return sheet, header
@@ -210,8 +217,8 @@ def _is_kind(word: str) -> bool:
 
 
 def _split_prefixed_column(
-    sheet: Sheet, header: Header, end: int, heading: Heading
-) -> tuple[Sheet, Header]:
+    sheet: Sheet, header: TableHeader, end: int, heading: ColumnHeading
+) -> tuple[Sheet, TableHeader]:
     start, column = header.row + header.height, heading.column
     rows: list[list[Any]] = list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
@@ -221,7 +228,7 @@ def _split_prefixed_column(
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = cell[match.end() :]
             rows[at] = [*row, remove_spaces(match[1])]
-    headings = (*header.headings, Heading(width, _HEADING))
+    headings = (*header.headings, ColumnHeading(width, _HEADING))
     return replace(sheet, rows=rows), replace(
         header, headings=headings, moved=(*header.moved, (width, column))
     )

@@ -10,13 +10,13 @@ from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import is_ditto
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.column_fit import is_date
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import total_kind
 from daibiao.office.importing.layouts.tables.sections import split_day
 from daibiao.office.parsing.date_cells import is_historic_field
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 from daibiao.records.money.models.funds import is_carried_over
 
@@ -49,7 +49,7 @@ MEETING_SAMPLE_ROWS = 200
 # Dates split over year, month and day columns, or displayed without their year.
 
 
-def join_days(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_days(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Join the columns 月 and 日 into one date column; a month is filled down."""
     places = _find_date_columns(header)
     if places is None:
@@ -79,7 +79,7 @@ def join_days(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         rows[at][month], rows[at][day] = text, ""
     removed = {day, year}
     headings = tuple(
-        Heading(month, _HEADING if default_year else h.parent or _HEADING)
+        ColumnHeading(month, _HEADING if default_year else h.parent or _HEADING)
         if h.column == month
         else h
         for h in header.headings
@@ -116,14 +116,14 @@ def _section_year(row: Sequence[Any]) -> int | None:
     return int(match[1]) if match else None
 
 
-def _year_in_parent_heading(header: Header, month: int) -> int | None:
+def _year_in_parent_heading(header: TableHeader, month: int) -> int | None:
     parent = next((h.parent for h in header.headings if h.column == month), "")
     parsed = dates.read_text(parent).days if parent.strip().endswith(("年", "年度")) else ()
     match = _A_YEAR.match(parent.strip())
     return int(match[1]) if match else parsed[0].year if parsed else None  # 二〇二四年
 
 
-def _rename_day_column(header: Header) -> Header:
+def _rename_day_column(header: TableHeader) -> TableHeader:
     """Rename a lone 日 column to 日期; its months are in section rows."""
     if any(word in heading.text for heading in header.headings for word in _OTHER_DAYS):
         return header
@@ -135,7 +135,7 @@ def _rename_day_column(header: Header) -> Header:
     )
 
 
-def _find_date_columns(header: Header) -> tuple[int | None, int, int] | None:
+def _find_date_columns(header: TableHeader) -> tuple[int | None, int, int] | None:
     """The columns of year, month and day; month and day stand side by side, whichever is first."""
     words = {heading.column: plain(heading.text) for heading in header.headings}
     for month, word in words.items():
@@ -167,7 +167,7 @@ def _number(row: Sequence[Any], index: int) -> int | None:
     return int(value) if value and value > 0 and value == int(value) else None
 
 
-def use_displayed_dates(sheet: Sheet, match: Match, year: int) -> Sheet:
+def use_displayed_dates(sheet: Sheet, match: RegisterMatch, year: int) -> Sheet:
     """Return the sheet with dates as displayed, where the stored value differs.
 
     A date shown without a year belongs to `year`, even if typed the next January. The stored year
@@ -194,7 +194,7 @@ def use_displayed_dates(sheet: Sheet, match: Match, year: int) -> Sheet:
     return replace(sheet, rows=rows)
 
 
-def add_years(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def add_years(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Prefix each row's first date (3月9日) with its 年度 cell; a year is filled down."""
     columns = [heading.column for heading in header.headings if plain(heading.text) in _YEARS]
     if len(columns) != 1:
@@ -218,7 +218,7 @@ def _first_day(row: Sequence[Any]) -> int | None:
 # Extracts a row's only date from a meeting's name: 第2次主席团会议（3月14日）.
 
 
-def extract_meeting_date(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def extract_meeting_date(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Add a date column on the right, if no other column has the row's date."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + MEETING_SAMPLE_ROWS)]
@@ -234,12 +234,12 @@ def extract_meeting_date(sheet: Sheet, header: Header, end: int) -> tuple[Sheet,
             rows[at] = [*rows[at], *[""] * (width - len(rows[at])), day]
         elif column < len(rows[at]) and is_ditto(str(rows[at][column])):
             rows[at] = [*rows[at], *[""] * (width - len(rows[at])), rows[at][column]]
-    headings = (*header.headings, Heading(width, _HEADING))
+    headings = (*header.headings, ColumnHeading(width, _HEADING))
     moved = (*header.moved, (width, column))
     return replace(sheet, rows=rows), replace(header, headings=headings, moved=moved)
 
 
-def _is_own_day(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _is_own_day(body: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool:
     """Whether the column may be the row's own date, not that of a later step."""
     if _LATER.search(heading.text):
         return False
@@ -247,7 +247,7 @@ def _is_own_day(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
     return bool(_ANY_DATE_HEADING.search(heading.text)) or any(map(is_date, cells))
 
 
-def _holds_dated_meetings(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _holds_dated_meetings(body: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool:
     cells = [row[heading.column] for row in body if heading.column < len(row)]
     filled = [cell for cell in cells if cell not in ("", None) and not is_ditto(str(cell))]
     days = sum(bool(_day_in([cell], 0)) for cell in filled)

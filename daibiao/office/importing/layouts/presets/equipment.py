@@ -12,9 +12,9 @@ from daibiao.office.importing.layouts.splitters.equipment_lists import (
     EQUIPMENT_CODE,
     parse_equipment,
 )
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.choice_matching import preferred_label
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import EQUIPMENT, REMARK, SEQ, schemas_by_code
 from daibiao.office.parsing.spelling import plain
 
@@ -37,7 +37,7 @@ MIN_PAIRS = 2
 # Equipment listed by condition: 现有：桌椅11套，电脑2台 beside 损坏：打印机1台.
 
 
-def spread_equipment(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def spread_equipment(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Give each listed item its own column on the right."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -68,13 +68,13 @@ def spread_equipment(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Hea
                     number, state or ("" if item_state == good else item_state)
                 )
         rows[at] = row
-    new = [Heading(place, name) for (_, name), place in places.items()]
+    new = [ColumnHeading(place, name) for (_, name), place in places.items()]
     remaining = (h for h in header.headings if h.column not in states)
     moved = (*header.moved, *((place, column) for (column, _), place in places.items()))
     return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
-def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
+def _may_list_things(rows: Sequence[Sequence[Any]], header: TableHeader) -> bool:
     """Whether the first column beside the homes does: in most tables it does not."""
     others = (h for h in header.headings if plain(h.text) not in SEQ | REMARK)
     first = next((h for h in others if not _names_homes(h)), None)
@@ -84,7 +84,7 @@ def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
     return is_state or _lists_things(rows, first.column)
 
 
-def _names_homes(heading: Heading) -> bool:
+def _names_homes(heading: ColumnHeading) -> bool:
     home = schemas_by_code()[EQUIPMENT_CODE].field("home")
     return home is not None and not home.words.isdisjoint(heading.spellings)
 
@@ -93,7 +93,7 @@ def _format_cell(number: str, state: str) -> str:
     return state if state == _LACKING else f"{number}（{state}）" if state else number
 
 
-def _condition_in_heading(heading: Heading) -> str | None:
+def _condition_in_heading(heading: ColumnHeading) -> str | None:
     """Return the condition that a heading gives its items, or None."""
     text = remove_spaces(heading.text)
     return next((state for state, pattern in _STATES if pattern.search(text)), None)
@@ -120,7 +120,7 @@ def _names_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
 # Total and usable counts under each home's name: 实有 and 完好.
 
 
-def keep_usable_counts(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:
+def keep_usable_counts(sheet: Sheet, header: TableHeader, _: int) -> tuple[Sheet, TableHeader]:
     """Keep the 完好 column of each pair, renamed after the pair's parent heading."""
     runs = [[*run] for _, run in itertools.groupby(header.headings, lambda heading: heading.parent)]
     pairs = [run for run in runs if run[0].parent and len(run) > 1]
@@ -128,7 +128,10 @@ def keep_usable_counts(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Hea
     if len(pairs) < MIN_PAIRS or len(words) != 1 or len(_GOOD & {*words.pop()}) != 1:
         return sheet, header
     good = {
-        h.column: Heading(h.column, h.parent) for r in pairs for h in r if plain(h.text) in _GOOD
+        h.column: ColumnHeading(h.column, h.parent)
+        for r in pairs
+        for h in r
+        if plain(h.text) in _GOOD
     }
     others = {heading.column for run in pairs for heading in run} - good.keys()
     headings = (good.get(h.column, h) for h in header.headings if h.column not in others)

@@ -9,8 +9,8 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header, is_known
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known
+from daibiao.office.parsing.headings import ColumnHeading
 
 _LABEL = re.compile(r"(?:^|(?<=[\s；;，,。]))([㐀-鿿]{2,8})\s*[:：]\s*")
 # 组　长： is as wide as 副组长： in the line below it
@@ -21,8 +21,8 @@ MIN_LABELLED_SHARE = 0.6
 MIN_LABELS = 2
 
 
-def split_labelled_cells(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Split cells such as 组长：张三；组员：李四 into columns on the right (`Header.moved`)."""
+def split_labelled_cells(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
+    """Split cells such as 组长：张三；组员：李四 into new columns (`TableHeader.moved`)."""
     start = header.row + header.height
     for heading in header.headings:
         body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -66,8 +66,8 @@ def _pairs(text: str) -> list[tuple[str, str]]:
 
 
 def _split_column(
-    sheet: Sheet, header: Header, end: int, heading: Heading, labels: list[str]
-) -> tuple[Sheet, Header]:
+    sheet: Sheet, header: TableHeader, end: int, heading: ColumnHeading, labels: list[str]
+) -> tuple[Sheet, TableHeader]:
     start, column = header.row + header.height, heading.column
     rows: list[list[Any]] = list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
@@ -78,7 +78,7 @@ def _split_column(
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = ""
             rows[at] = [*row, *(pairs.get(label, "") for label in labels)]
-    new = [Heading(width + i, label) for i, label in enumerate(labels)]
+    new = [ColumnHeading(width + i, label) for i, label in enumerate(labels)]
     remaining = (h for h in header.headings if h is not heading)
     moved = (*header.moved, *((h.column, column) for h in new))
     return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)

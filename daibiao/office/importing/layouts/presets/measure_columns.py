@@ -11,9 +11,9 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.presets.numbered_columns import stem_and_number
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 MIN_PAIRS = 2
@@ -37,7 +37,7 @@ _WAS_DONE = re.compile(
 _IN_PROGRESS = re.compile(r"(?:正?在|待|拟|将|暂缓|继续).{1,4}|.{1,4}中")
 
 
-def join_measure_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_measure_columns(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Join pairs of an item and its mark into a list of items and the number of those done."""
     start = header.row + header.height
     pairs = [*_pairs(header.headings)]
@@ -61,7 +61,9 @@ def join_measure_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet,
     return replace(sheet, rows=rows), replace(header, headings=headings)
 
 
-def _count_from_mark_column(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def _count_from_mark_column(
+    sheet: Sheet, header: TableHeader, end: int
+) -> tuple[Sheet, TableHeader]:
     """Count what was done in a column of measures beside one of marks: 措施 and 已落实."""
     start = header.row + header.height
     measures = [h for h in header.headings if _heading_matches(_MEASURES, h) and "序" not in h.text]
@@ -93,7 +95,7 @@ def _count_from_mark_column(sheet: Sheet, header: Header, end: int) -> tuple[She
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _count_inline_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def _count_inline_marks(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Count the marks in a column of measures: 养鸡50只√ 教养蚕×, or 1、养鸡（已办）."""
     start, rows = header.row + header.height, list(sheet.rows)
     measures = [h for h in header.headings if _heading_matches(_MEASURES, h)]
@@ -115,7 +117,7 @@ def _count_inline_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
         parts = _parse_marked_items(row[column])
         row[column] = "\n".join(f"{n}、{text.strip()}" for n, (text, _) in enumerate(parts, 1))
         rows[at] = [*row, sum(done for _, done in parts)]
-    headings = (*header.headings, Heading(place, _DONE_ITEMS))
+    headings = (*header.headings, ColumnHeading(place, _DONE_ITEMS))
     moved = (*header.moved, (place, column))
     return replace(sheet, rows=rows), replace(header, headings=headings, moved=moved)
 
@@ -144,7 +146,7 @@ def _was_done(mark: str) -> bool | None:
     return False if _IN_PROGRESS.fullmatch(mark) else parse_yes_no(mark)
 
 
-def _heading_matches(words: re.Pattern[str], heading: Heading) -> bool:
+def _heading_matches(words: re.Pattern[str], heading: ColumnHeading) -> bool:
     """Whether the heading has the words in one of its spellings: 咋帮 is 帮扶措施."""
     return any(words.search(spelling) for spelling in (heading.text, *heading.spellings))
 
@@ -167,7 +169,7 @@ def is_number(raw: Any) -> bool:
     return isinstance(raw, int | float) or str(raw).strip().isdigit()
 
 
-def _pairs(headings: Sequence[Heading]) -> Iterator[tuple[Heading, Heading]]:
+def _pairs(headings: Sequence[ColumnHeading]) -> Iterator[tuple[ColumnHeading, ColumnHeading]]:
     """Yield adjacent (numbered item, mark) headings."""
     wanted, stem, word = 1, "", ""
     for heading, after in itertools.pairwise(headings):
@@ -178,7 +180,9 @@ def _pairs(headings: Sequence[Heading]) -> Iterator[tuple[Heading, Heading]]:
             yield heading, after
 
 
-def _join_row(row: Sequence[Any], pairs: Sequence[tuple[Heading, Heading]]) -> list[Any]:
+def _join_row(
+    row: Sequence[Any], pairs: Sequence[tuple[ColumnHeading, ColumnHeading]]
+) -> list[Any]:
     cells = [*row, *[""] * (pairs[-1][1].column + 1 - len(row))]
     listed = [
         (str(cells[measure.column]).strip(), parse_yes_no(str(cells[mark.column])))

@@ -9,11 +9,11 @@ from typing import Any, NamedTuple
 from daibiao.lib import dates
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.parsers.legend import Legend
-from daibiao.office.importing.layouts.parsers.table_body import Body
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.parsers.legend import SignLegend
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.time_headings import is_month
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 
 _TO_DO = re.compile(r"工作|任务|事项|内容|活动|项目|计划|要点|安排|[做干办]什么|什么事")
 _NOT_YET = re.compile(r"[未没]|尚|还在|正在|推[迟后]|延期")
@@ -37,14 +37,14 @@ class _Mark(NamedTuple):
     unknown: str = ""
 
 
-def join_month_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_month_marks(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Replace the month columns with planned date, state and completion date."""
     months = [h for h in header.headings if is_month(h.text)]
     others = [h for h in header.headings if h not in months]
     if len(months) < MIN_MONTHS or not any(_TO_DO.search(h.text) for h in others):
         return sheet, header
-    body = Body(sheet, header, end)
-    legend = Legend(body)
+    body = TableBody(sheet, header, end)
+    legend = SignLegend(body)
     marks_at: dict[int, list[_Mark]] = {}
     for at, row in body.data():
         cells = [(h, row[h.column]) for h in months if h.column < len(row)]
@@ -65,12 +65,12 @@ def join_month_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Hea
             rows[at][column] = ""
         for column, value, _ in zip(columns, _summarize_marks(marks), names, strict=False):
             rows[at][column] = value
-    new = [Heading(column, name) for column, name in zip(columns, names, strict=False)]
+    new = [ColumnHeading(column, name) for column, name in zip(columns, names, strict=False)]
     headings = sorted([*others, *new], key=lambda heading: heading.column)
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _parse_mark(month: str, raw: Any, legend: Legend) -> _Mark:
+def _parse_mark(month: str, raw: Any, legend: SignLegend) -> _Mark:
     """Return the cell's mark; `unknown` holds text that is neither planned nor done."""
     if isinstance(raw, dt.date):
         return _Mark(format_day(raw), done=True)

@@ -11,9 +11,9 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.column_fit import is_date
-from daibiao.office.importing.layouts.tables.headers import Header, is_known
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import RowKind
 from daibiao.office.parsing.spelling import plain
 
@@ -50,7 +50,7 @@ MIN_REPEATS = 2
 # Follow-up rows of one matter, with each further step and its outcome.
 
 
-def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_follow_up_rows(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Merge rows that hold only progress into the record above."""
     progress_columns = {
         h.column: h for h in header.headings if _PROGRESS.search(remove_spaces(h.text))
@@ -84,13 +84,13 @@ def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
     return (replace(sheet, rows=rows) if joined else sheet), header
 
 
-def _is_update_column(heading: Heading) -> bool:
+def _is_update_column(heading: ColumnHeading) -> bool:
     text = remove_spaces(heading.text)
     return any(pattern.search(text) for pattern in (_PROGRESS, _OUTCOME, _TIME))
 
 
 def _merge_rows(
-    first: Sequence[Any], later: Sequence[Any], update_columns: dict[int, Heading]
+    first: Sequence[Any], later: Sequence[Any], update_columns: dict[int, ColumnHeading]
 ) -> list[Any]:
     """Join the progress texts; keep the latest outcome and step date, and the first own date."""
     row = [*first, *[""] * (len(later) - len(first))]
@@ -111,7 +111,7 @@ def _merge_rows(
 # Households with one row per member.
 
 
-def count_members(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def count_members(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Keep the first line of each household, with the names of all its members."""
     body = range(header.row + header.height, min(end, len(sheet.rows)))
     kin = next((h for h in header.headings if _is_relationship_column(sheet.rows, h, body)), None)
@@ -134,17 +134,19 @@ def count_members(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
         rows[first] = row
         for at in more:
             rows[at] = []
-    new = [] if counted else [Heading(width, _SIZE_LABEL)]
+    new = [] if counted else [ColumnHeading(width, _SIZE_LABEL)]
     headings = [h for h in header.headings if h is not kin]
     if head is None:
         headings = [replace(h, text=_HEAD_LABEL) if h is name else h for h in headings]
-        new.append(Heading(width + 1, _MEMBERS_LABEL))
+        new.append(ColumnHeading(width + 1, _MEMBERS_LABEL))
     moved = (*header.moved, *((h.column, kin.column) for h in new))
     parted = replace(header, headings=(*headings, *new), moved=moved)
     return replace(sheet, rows=rows), parted
 
 
-def _is_relationship_column(rows: Sequence[Sequence[Any]], heading: Heading, body: range) -> bool:
+def _is_relationship_column(
+    rows: Sequence[Sequence[Any]], heading: ColumnHeading, body: range
+) -> bool:
     if not _KIN.fullmatch(plain(heading.text)):
         return False
     cells = [_text(rows[at], heading.column) for at in body]
@@ -160,7 +162,7 @@ def _is_relationship_column(rows: Sequence[Sequence[Any]], heading: Heading, bod
 
 
 def _families(
-    rows: Sequence[Sequence[Any]], body: range, kin: int, head: Heading | None
+    rows: Sequence[Sequence[Any]], body: range, kin: int, head: ColumnHeading | None
 ) -> list[list[int]]:
     """Return the rows of each household; one starts at a 户主 row or a new head's name."""
     families: list[list[int]] = []
@@ -187,7 +189,7 @@ def _text(row: Sequence[Any], column: int) -> str:
 # Pivots item rows (收入项目 beside 金额, four rows per household) into columns.
 
 
-def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def spread_items(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Give each item a column on the right, and keep one row per record."""
     start = header.row + header.height
     rows = list(sheet.rows)
@@ -216,7 +218,7 @@ def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
             rows[first][place] = number
             rows[at] = _without(rows[at], (labels.column, values.column))
             rows[at] = rows[at] if at == first else []
-        new = [Heading(width + at, item) for at, item in enumerate(items)]
+        new = [ColumnHeading(width + at, item) for at, item in enumerate(items)]
         remaining = [h for h in header.headings if h not in (labels, values)]
         moved = (*header.moved, *((h.column, values.column) for h in new))
         return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)

@@ -11,11 +11,11 @@ from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import ordinal
 from daibiao.office.parsing.cells import as_text
 from daibiao.office.parsing.choice_matching import parse_yes_no
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import SEQ, fields_named
 from daibiao.office.parsing.spelling import plain
 
@@ -44,7 +44,7 @@ SERIAL_SAMPLE_ROWS = 60
 MIN_CONSECUTIVE_SHARE = 0.8
 
 
-def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_numbered(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Join numbered columns (措施一, 措施二) into one list column."""
     start = header.row + header.height
     spread = _merged_runs(sheet, header)
@@ -73,7 +73,7 @@ def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
     return sheet, header
 
 
-def _merged_runs(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]]:
+def _merged_runs(sheet: Sheet, header: TableHeader) -> list[tuple[str, list[ColumnHeading]]]:
     """Headings that are merged over columns without headings of their own: 议题 over three."""
     taken = {heading.column: heading for heading in header.headings}
     runs = []
@@ -86,12 +86,12 @@ def _merged_runs(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]
     return runs
 
 
-def _runs(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
+def _runs(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[ColumnHeading]]]:
     """Neighbours that say the same word, with 1, 2, 3 … behind it or without."""
     for key, same in itertools.groupby(headings, lambda heading: (heading.parent, heading.text)):
         if len(repeated := list(same)) >= MIN_COLUMNS:
             yield key[1].strip(), repeated
-    run: list[Heading] = []
+    run: list[ColumnHeading] = []
     stem = ""
     for heading in headings:
         word, number = stem_and_number(heading)
@@ -105,14 +105,14 @@ def _runs(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
         yield stem, run
 
 
-def _opponents(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
+def _opponents(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[ColumnHeading]]]:
     """The two sides of a dispute, a column each: 甲方 beside 乙方."""
     for one, other in itertools.pairwise(headings):
         if _OPPONENTS.fullmatch(f"{plain(one.text)} {plain(other.text)}"):
             yield _PARTIES, [one, other]
 
 
-def stem_and_number(heading: Heading) -> tuple[str, int | None]:
+def stem_and_number(heading: ColumnHeading) -> tuple[str, int | None]:
     """The word and the number of a heading: 措施二 is 措施 and 2."""
     if nth := _NTH.fullmatch(plain(heading.text)):  # 第二个议题
         return nth[2], ordinal(nth[1])
@@ -171,7 +171,7 @@ def _join_row(row: Sequence[Any], columns: Sequence[int], *, names: bool) -> lis
 # A first column that only numbers the rows, under any heading: 次第, 排次.
 
 
-def rename_serial_column(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def rename_serial_column(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Rename such a column to 序号, unless its heading is a field, such as 会次."""
     first = min(header.headings, key=lambda heading: heading.column, default=None)
     if first is None or _OF_TIME.search(first.text):

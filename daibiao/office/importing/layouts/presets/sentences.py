@@ -11,9 +11,9 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.clauses import LEAD_ROLES, Answer, are_names, clauses_of
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 
 _NOTHING = "—"
 RESULT = "办理结果"  # 2月9日办结 says when and how in one
@@ -25,12 +25,12 @@ WHETHER = "是否"
 
 def split_clauses(
     sheet: Sheet,
-    header: Header,
+    header: TableHeader,
     end: int,
     asked: dict[int, list[str]],
     kept: Collection[int],
     remarks: Collection[int],
-) -> tuple[Sheet, Header]:
+) -> tuple[Sheet, TableHeader]:
     """Return copies with a new column, right of all others, for each question of each column.
 
     The cells of the `kept` columns stay as they were written. So do those of the `remarks`,
@@ -60,7 +60,7 @@ def split_clauses(
         rows[at] = row
     # 打工 and 补贴 under 收入 are sums of it; 应到几人 asks for itself
     new = [
-        Heading(place, question, "" if _ASKS & {*question} else asking[column])
+        ColumnHeading(place, question, "" if _ASKS & {*question} else asking[column])
         for (column, question), place in places.items()
     ]
     moved = (*header.moved, *((place, column) for (column, _), place in places.items()))

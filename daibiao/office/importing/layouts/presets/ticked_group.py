@@ -7,9 +7,9 @@ from typing import Any
 
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.parsing.choice_matching import is_a_tick
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 MIN_COLUMNS = 3
@@ -19,7 +19,7 @@ MAX_MULTIPLE_SHARE = 0.03
 SAMPLE_ROWS = 200
 
 
-def join_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_ticked(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
     """Join ticked columns under one heading into one that says which was ticked."""
     start = header.row + header.height
     for parent, same in itertools.groupby(header.headings, lambda heading: heading.parent):
@@ -33,7 +33,7 @@ def join_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         for at in range(start, min(end, len(rows))):
             if ticked := [h for h in run if _is_ticked(rows[at], h.column)]:
                 rows[at] = _joined_row(rows[at], columns, ticked)
-        first = Heading(columns[0], plain(parent))
+        first = ColumnHeading(columns[0], plain(parent))
         remaining = (
             first if h is run[0] else h for h in header.headings if h is run[0] or h not in run
         )
@@ -56,7 +56,9 @@ def _is_ticked(row: Sequence[Any], column: int) -> bool:
     return column < len(row) and is_a_tick(row[column])
 
 
-def _joined_row(row: Sequence[Any], columns: Sequence[int], ticked: Sequence[Heading]) -> list[Any]:
+def _joined_row(
+    row: Sequence[Any], columns: Sequence[int], ticked: Sequence[ColumnHeading]
+) -> list[Any]:
     new_row = ["" if column in columns else value for column, value in enumerate(row)]
     new_row[columns[0]] = "、".join(plain(heading.text) for heading in ticked)
     return new_row

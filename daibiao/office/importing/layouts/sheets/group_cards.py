@@ -15,10 +15,10 @@ from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
 from daibiao.office.importing.layouts.parsers.name_columns import is_name_shaped
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.presets.labelled_cells import unpad_labels
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
-from daibiao.office.parsing.lines import Line, Page, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, ImportPage, WorkbookContext
 
 GROUPS = "G06"
 _HEADINGS = {
@@ -92,7 +92,7 @@ def _without_leaders(members: str, heads: set[str]) -> str:
     return "、".join(f"{name.text}（{name.note}）" if name.note else name.text for name in others)
 
 
-def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
+def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
     """Yield the page of a headerless list of groups; nothing for other sheets."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
     is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
@@ -104,7 +104,7 @@ def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
     rows = [card.line() for card in cards]
     table = build_table(GROUPS, _HEADINGS, rows, sheet.name, workbook)
     match = table.match
-    yield Page(
+    yield ImportPage(
         sheet.name,
         GROUPS,
         f"按小组名单认定为“{match.kind.name}”",
@@ -138,10 +138,10 @@ def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
 class CardLines:
     """The groups' lines, with the row numbers of their names."""
 
-    table: Table
+    table: TableParser
     rows: Sequence[int]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             line.row = self.rows[line.row - 1] + 1
             line.cells = dict.fromkeys(line.columns, cell_name(line.row, 0))

@@ -12,7 +12,7 @@ from daibiao.office.importing.layouts.splitters.equipment_lists import Readdress
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.importing.layouts.tables.row_kinds import total_kind
-from daibiao.office.parsing.lines import Page, WorkbookContext
+from daibiao.office.parsing.lines import ImportPage, WorkbookContext
 from daibiao.office.parsing.schemas import schemas_by_code
 from daibiao.office.parsing.subjects import registers_named_by
 
@@ -37,7 +37,7 @@ class _MonthCell(NamedTuple):
     number: int
 
 
-def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> Page | None:
+def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> ImportPage | None:
     """Return the receptions' page; None for another table, or if their days are unclear."""
     rows = sheet.rows[:SAMPLE_ROWS]
     text = " ".join(remove_spaces(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
@@ -64,7 +64,7 @@ def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> Pa
     day = f"{days.pop()}日" if len(days) == 1 and not exact else ""
     lines: list[list[Any]] = [[f"{count.time}{day}", count.place, count.number] for count in counts]
     table = build_table(code, headings, lines, sheet.name, workbook)
-    return Page(
+    return ImportPage(
         sheet.name,
         code,
         f"逐月写的是人次，一格登记为一次，登记到“{kind.name}”",

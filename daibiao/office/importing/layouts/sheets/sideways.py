@@ -15,9 +15,9 @@ from daibiao.office.importing.layouts.parsers.form import MIN_LABELS
 from daibiao.office.importing.layouts.parsers.name_columns import is_name_shaped
 from daibiao.office.importing.layouts.tables.boundaries import find_headers, stacked_ranges
 from daibiao.office.importing.layouts.tables.column_fit import is_date
-from daibiao.office.importing.layouts.tables.headers import Header, is_known, read_header
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known, read_header
 from daibiao.office.importing.layouts.tables.row_kinds import are_signatures
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.schemas import EQUIPMENT
 from daibiao.office.parsing.spelling import plain
 
@@ -72,7 +72,7 @@ def has_row_headings(rows: Sequence[Sequence[object]]) -> bool:
     return len(known) >= (MIN_TYPED_KNOWN_SHARE if typed else MIN_KNOWN_SHARE) * len(labelled)
 
 
-def headers_of(upright: Sheet, offset: int, sheet: Sheet) -> list[Header]:
+def headers_of(upright: Sheet, offset: int, sheet: Sheet) -> list[TableHeader]:
     """Return the transposed table's headers, accepting unknown words if they headed rows."""
     found = find_headers(upright.rows)
     return found or ([read_header(upright.rows, offset)] if has_row_headings(sheet.rows) else [])
@@ -169,7 +169,7 @@ def _transpose_with_titles(sheet: Sheet) -> tuple[Sheet, list[int], int]:
     return upright, titles, len(title_rows)
 
 
-def restore_addresses(line: Line, offset: int) -> Line:
+def restore_addresses(line: ImportLine, offset: int) -> ImportLine:
     """Give a line the original sheet's cell addresses; `offset` counts the title rows."""
     line.row -= offset
     line.cells = {name: cell_name(at + 1, line.row - 1) for name, at in line.columns.items()}

@@ -8,12 +8,12 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.importing.layouts.tables.sections import split_day
 from daibiao.office.parsing.choice_matching import match_choice_codes as choose_word
-from daibiao.office.parsing.lines import Line, Page, RowKind, WorkbookContext
+from daibiao.office.parsing.lines import ImportLine, ImportPage, RowKind, WorkbookContext
 from daibiao.office.parsing.lookups.events import is_congress
 from daibiao.office.parsing.schemas import schemas_by_code
 from daibiao.office.parsing.subjects import registers_named_by
@@ -43,7 +43,7 @@ ACTIVITIES = "G15"
 
 
 @dataclass
-class Chain:
+class SignUpChain:
     """`preamble` is the text before the first link; `links` are (row from 0, link)."""
 
     preamble: list[str] = field(default_factory=list)
@@ -68,9 +68,9 @@ class Chain:
         ]
 
 
-def chain_in(sheet: Sheet) -> Chain | None:
+def chain_in(sheet: Sheet) -> SignUpChain | None:
     """The chain of a sheet that holds nothing else; None where it is something else."""
-    chain = Chain()
+    chain = SignUpChain()
     for at, text in _texts(sheet):
         if chain.links and (match := _CAME.match(text)):
             chain.came = int(match[1])
@@ -97,7 +97,7 @@ def _texts(sheet: Sheet) -> Iterator[tuple[int, str]]:
         yield at, lead + " ".join(filled[1:] if lead else filled)
 
 
-def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
+def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
     """Yield the attendance and its activity; nothing if the sheet is no chain."""
     chain = chain_in(sheet)
     if chain is None:
@@ -107,7 +107,7 @@ def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
     )
     kind, match = table.kind, table.match
     linked = {at for at, _ in chain.links}
-    yield Page(
+    yield ImportPage(
         sheet.name,
         kind.code,
         f"按接龙认定为“{kind.name}”",
@@ -122,8 +122,8 @@ def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
 
 
 def _activity_page(
-    sheet: Sheet, workbook: WorkbookContext, chain: Chain, event: dict[str, Any]
-) -> Page:
+    sheet: Sheet, workbook: WorkbookContext, chain: SignUpChain, event: dict[str, Any]
+) -> ImportPage:
     """Return the activity signed up for; it is used only if the upload has no activity table."""
     kind, title = schemas_by_code()[ACTIVITIES], event.get("event__title", sheet.name)
     seconds = (BY_SLUG[slug].general_register for slug in sorted(registers_named_by(title)))
@@ -139,7 +139,7 @@ def _activity_page(
     rows = [[], [title, came, kind_label if is_known_kind else ""]]
     known = {"event__held_on": event["event__held_on"]}
     table = build_table(ACTIVITIES, columns, rows, sheet.name, workbook, known)
-    return Page(sheet.name, kind.code, f"按接龙认定为“{kind.name}”", layout=LOG, source=table)
+    return ImportPage(sheet.name, kind.code, f"按接龙认定为“{kind.name}”", layout=LOG, source=table)
 
 
 def _is_unclear_leave(link: ChainEntry) -> bool:
@@ -152,10 +152,10 @@ def _is_unclear_leave(link: ChainEntry) -> bool:
 class ChainLines:
     """The lines of a chain, with the row numbers of their links."""
 
-    table: Table
-    chain: Chain
+    table: TableParser
+    chain: SignUpChain
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             at, link = self.chain.links[line.row - 1]
             line.row = at + 1

@@ -8,14 +8,14 @@ from typing import Any
 from daibiao.lib import amounts
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.equipment_notes import condition_from_notes
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.parsing.choice_matching import parse_yes_no, preferred_label
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from daibiao.office.parsing.schemas import EQUIPMENT
 from daibiao.office.parsing.spelling import plain
 
@@ -37,11 +37,11 @@ MIN_LIST_SHARE = 0.5
 _LONGEST = max(map(len, EQUIPMENT))
 
 
-def with_furnishings(page: Page, matched: Match) -> Iterator[Page]:
+def with_furnishings(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
     """Yield the page, then a page of the equipment that its columns list."""
     yield page
     homes = page.source
-    if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, Table):
+    if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, TableParser):
         return
     standard = homes.workbook.furniture
     listing = next((h for h in matched.rest if _lists_equipment(homes, h, standard)), None)
@@ -63,7 +63,7 @@ def with_furnishings(page: Page, matched: Match) -> Iterator[Page]:
     rows = [item for *_, item in spots]
     table = build_table(EQUIPMENT_CODE, HEADINGS, rows, homes.sheet.name, homes.workbook)
     match = table.match
-    yield Page(
+    yield ImportPage(
         homes.sheet.name,
         EQUIPMENT_CODE,
         f"“{'、'.join(h.text.strip() for h in read)}”写的是设施，逐件登记到“{match.kind.name}”",
@@ -74,7 +74,12 @@ def with_furnishings(page: Page, matched: Match) -> Iterator[Page]:
 
 
 def _items_in_cell(
-    heading: Heading, homes: Table, at: int, standard: Sequence[str], *, column_per_item: bool
+    heading: ColumnHeading,
+    homes: TableParser,
+    at: int,
+    standard: Sequence[str],
+    *,
+    column_per_item: bool,
 ) -> Iterator[tuple[str, str, str]]:
     row = homes.sheet.rows[at]
     raw = homes.legend.word_for(row[heading.column]) if heading.column < len(row) else ""
@@ -158,7 +163,7 @@ def _leading_item(text: str) -> str:
     return next((start for start in starts if start in EQUIPMENT), "")
 
 
-def _lists_equipment(homes: Table, heading: Heading, standard: Sequence[str]) -> bool:
+def _lists_equipment(homes: TableParser, heading: ColumnHeading, standard: Sequence[str]) -> bool:
     cells = [raw for _, raw in homes.body.cells(heading.column) if raw not in ("", None)]
     if _SHORTAGE_HEADING.search(heading.text):
         cells = [_as_shortage(raw) for raw in cells]
@@ -177,10 +182,10 @@ def _is_list(raw: Any, standard: Sequence[str]) -> bool:
 class ReaddressedLines:
     """The lines of a generated table, each with the address of its source cell."""
 
-    table: Table
+    table: TableParser
     places: Sequence[tuple[int, int]]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             line.row, column = self.places[line.row - 1]
             line.cells = dict.fromkeys(line.columns, cell_name(line.row, column))

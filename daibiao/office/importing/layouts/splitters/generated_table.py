@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
-from daibiao.office.importing.layouts.tables.headers import Header
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
+from daibiao.office.importing.layouts.tables.headers import TableHeader
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import WorkbookContext
 from daibiao.office.parsing.schemas import schemas_by_code
 
@@ -19,11 +19,13 @@ def build_table(
     name: str,
     workbook: WorkbookContext,
     known: dict[str, Any] | None = None,
-) -> Table:
+) -> TableParser:
     """Return generated rows as a table; `columns` maps each field to its heading, in order."""
-    headings = tuple(Heading(at, text) for at, text in enumerate(columns.values()))
-    match = Match(schemas_by_code()[code], headings=dict(zip(columns, headings, strict=True)))
+    headings = tuple(ColumnHeading(at, text) for at, text in enumerate(columns.values()))
+    match = RegisterMatch(
+        schemas_by_code()[code], headings=dict(zip(columns, headings, strict=True))
+    )
     match.columns = {name: at for at, name in enumerate(columns)}
-    return Table(
-        Sheet(name, rows), Header(-1, 1, headings, ()), match, workbook, len(rows), known or {}
+    return TableParser(
+        Sheet(name, rows), TableHeader(-1, 1, headings, ()), match, workbook, len(rows), known or {}
     )

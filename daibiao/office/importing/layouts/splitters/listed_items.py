@@ -9,8 +9,8 @@ from typing import Any
 from daibiao.lib import dates, numbered_items
 from daibiao.lib.names import Name, read_names
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.equipment_lists import (
     EQUIPMENT_CODE,
     HEADINGS,
@@ -18,7 +18,7 @@ from daibiao.office.importing.layouts.splitters.equipment_lists import (
     parse_equipment,
 )
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.origins import WHOLE_CELL, assumed
 from daibiao.office.parsing.years import to_date_or_month
 
@@ -52,9 +52,9 @@ _SHARED = "product_mismatch"  # 10 people got 1000 of 100 each
 class BoardLines:
     """The lines of a table, one for each board where a cell lists as many as the line counts."""
 
-    table: Table
+    table: TableParser
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             names = _boards_in(str(line.values.get("board") or ""), line.values.get("quantity"))
             if len(names) < MIN_BOARDS:
@@ -66,7 +66,7 @@ class BoardLines:
                 own = replace(line, values=values, problems=[] if at else line.problems)
                 yield from _split_renewal(own, what_changed, self.table.workbook.year)
 
-    def _renewal_in(self, line: Line) -> str:
+    def _renewal_in(self, line: ImportLine) -> str:
         row: Sequence[Any] = self.table.sheet.rows[line.row - 1]
         cells = (cell for cell in row if isinstance(cell, str))
         return next((cell for cell in cells if _NAMED.search(cell) and _RENEWED.search(cell)), "")
@@ -82,7 +82,7 @@ def _boards_in(text: str, counted: Any) -> Sequence[str]:
     return [text]
 
 
-def _split_renewal(line: Line, what_changed: str, year: int) -> Iterator[Line]:
+def _split_renewal(line: ImportLine, what_changed: str, year: int) -> Iterator[ImportLine]:
     """The board, and the one that took its place: 取下旧的《代表学习制度》，换了新的."""
     named, written = set(_NAMED.findall(what_changed)), dates.read_text(what_changed).days
     day = to_date_or_month(written[0], written[0].year or year) if written else None
@@ -97,10 +97,14 @@ def _split_renewal(line: Line, what_changed: str, year: int) -> Iterator[Line]:
     yield replace(line, values=values, problems=[])
 
 
-def split_boards(page: Page, match: Match) -> Page:
+def split_boards(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """The page of a table of boards with a line for each."""
     table = page.source
-    if match.kind.slug != BOARDS or "board" not in match.columns or not isinstance(table, Table):
+    if (
+        match.kind.slug != BOARDS
+        or "board" not in match.columns
+        or not isinstance(table, TableParser)
+    ):
         return page
     cells = [str(raw) for _, raw in table.body.cells(match.columns["board"]) if raw]
     if any(_SEPARATOR.search(text) or len(_boards_in(text, None)) > 1 for text in cells):
@@ -111,13 +115,13 @@ def split_boards(page: Page, match: Match) -> Page:
 # Splits a cell that lists a home's equipment (桌椅7套；书柜1个) into one line per item.
 
 
-def split_equipment(page: Page, match: Match) -> Page:
+def split_equipment(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """Return the page with one line for each listed item."""
     table = page.source
     if (
         match.kind.code != EQUIPMENT_CODE
         or _ITEM not in match.columns
-        or not isinstance(table, Table)
+        or not isinstance(table, TableParser)
     ):
         return page
     column = match.columns[_ITEM]
@@ -134,7 +138,7 @@ def split_equipment(page: Page, match: Match) -> Page:
     return page
 
 
-def _item_rows(line: Line, table: Table, column: int) -> Iterator[list[str]]:
+def _item_rows(line: ImportLine, table: TableParser, column: int) -> Iterator[list[str]]:
     """Yield home, item, quantity and condition; shared values go in the first item's remark."""
     row = table.sheet.rows[line.row - 1]
     shared = {
@@ -157,9 +161,9 @@ def _item_rows(line: Line, table: Table, column: int) -> Iterator[list[str]]:
 class PayeeLines:
     """The lines of a table, one for each name that a sum can be shared out among."""
 
-    table: Table
+    table: TableParser
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             payees = line.values.get("deputy")
             # a Name is a tuple
@@ -170,18 +174,18 @@ class PayeeLines:
                 yield from _split_line(_without_unpaid(line, payees))
 
 
-def split_payees(page: Page, match: Match) -> Page:
+def split_payees(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """Return the page with one line per payee, where a cell names several."""
     table = page.source
     is_paid = "deputy" in match.columns and match.kind.field("amount") and match.kind.field("rate")
-    if is_paid and isinstance(table, Table):
+    if is_paid and isinstance(table, TableParser):
         cells = [raw for _, raw in table.body.cells(match.columns["deputy"]) if raw]
         if any(len(read_names(str(raw))) > 1 for raw in cells):
             page.source = PayeeLines(table)
     return page
 
 
-def _split_line(line: Line) -> Iterator[Line]:
+def _split_line(line: ImportLine) -> Iterator[ImportLine]:
     share = _share(line)
     if share is None:
         yield line
@@ -193,7 +197,7 @@ def _split_line(line: Line) -> Iterator[Line]:
         yield replace(line, values=values, problems=[] if at else problems)
 
 
-def _without_unpaid(line: Line, payees: tuple[Name, ...]) -> Line:
+def _without_unpaid(line: ImportLine, payees: tuple[Name, ...]) -> ImportLine:
     """Return the line without the payee whom its remark names as unpaid."""
     unpaid = _unpaid_name(line)
     if not unpaid:
@@ -202,16 +206,16 @@ def _without_unpaid(line: Line, payees: tuple[Name, ...]) -> Line:
     values = line.values.changed(
         {"deputy": tuple(p for p in payees if p.text != unpaid)}, WHOLE_CELL
     )
-    return replace(line, standing=Standing.CONFIRMED, values=values)
+    return replace(line, standing=LineStanding.CONFIRMED, values=values)
 
 
-def _unpaid_name(line: Line) -> str:
+def _unpaid_name(line: ImportLine) -> str:
     """Return the name that the remark reports as unpaid, or "" if it names nobody."""
     match = _GOT_NOTHING.search(str(line.values.get("remark") or ""))
     return match[1] if match and may_be_a_name(match[1]) else ""
 
 
-def _share(line: Line) -> dict[str, Any] | None:
+def _share(line: ImportLine) -> dict[str, Any] | None:
     """What each got: 100元 a day for two days, or their part of a sum for them all.
 
     None where the sum cannot be shared out evenly.
@@ -230,17 +234,17 @@ def _share(line: Line) -> dict[str, Any] | None:
 # Deputies: a posted roster has one cell for all the deputies of a district.
 
 
-def split_deputies(page: Page, match: Match) -> Page:
+def split_deputies(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """Return a roster's page with one line per deputy, where a cell names several."""
     table = page.source
-    if _DEPUTY in match.columns and isinstance(table, Table):
+    if _DEPUTY in match.columns and isinstance(table, TableParser):
         cells = (raw for _, raw in table.body.cells(match.columns[_DEPUTY]))
         if any(len(read_names(str(raw))) > 1 for raw in cells):
             page.source = [own for line in table for own in _line_per_deputy(line)]
     return page
 
 
-def _line_per_deputy(line: Line) -> Iterator[Line]:
+def _line_per_deputy(line: ImportLine) -> Iterator[ImportLine]:
     names = line.values.get(_DEPUTY)
     if type(names) is not tuple:
         yield line

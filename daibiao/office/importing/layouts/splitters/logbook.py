@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.parsers.duplicate_rows import is_no_opinion
-from daibiao.office.parsing.lines import Line, Problem, Severity, Standing
+from daibiao.office.parsing.lines import ImportLine, LineProblem, LineStanding, ProblemSeverity
 from daibiao.office.parsing.origins import WHOLE_CELL
 
 OPINIONS = "G13"
@@ -30,20 +30,20 @@ class OpenDays:
     indexes. With `shares_remark` the opinions read the column of remarks too.
     """
 
-    lines: Iterable[Line]
+    lines: Iterable[ImportLine]
     heading: str = ""
     rows: Sequence[Sequence[Any]] = ()
     content: int = 0
     speaker: int = 0
     shares_remark: bool = False
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         besides = 1 if not self.heading or _EXCLUDES_SPEAKER.search(self.heading) else 0
-        days: dict[tuple[str, str], Line] = {}
+        days: dict[tuple[str, str], ImportLine] = {}
         doubted: dict[tuple[str, str], list[tuple[int, dict[str, int]]]] = defaultdict(list)
         certain: set[tuple[str, str]] = set()
         for line in self.lines:
-            if line.standing is not Standing.CONFIRMED:
+            if line.standing is not LineStanding.CONFIRMED:
                 continue  # somebody who did not come after all
             if self._count_visitors(line):
                 self._leave_words_to_opinion(line)
@@ -76,17 +76,17 @@ class OpenDays:
             _ask_about_visitors(days[key], doubted[key])
         yield from days.values()
 
-    def _leave_words_to_opinion(self, line: Line) -> None:
+    def _leave_words_to_opinion(self, line: ImportLine) -> None:
         """What else a visitor's row says is about that visitor, who may be a secret speaker."""
         line.stored_elsewhere = line.unmapped_cells
         if self.shares_remark:
             line.values.remove("event__remark")
 
-    def _cell(self, line: Line, column: int) -> str:
+    def _cell(self, line: ImportLine, column: int) -> str:
         row = self.rows[line.row - 1] if self.rows else ()
         return str(cell_at(row, column)).strip()
 
-    def _count_visitors(self, line: Line) -> int:
+    def _count_visitors(self, line: ImportLine) -> int:
         """How many came: 李桂英等3人 are three, 无人来访 is nobody."""
         speaker = self._cell(line, self.speaker)
         number = _PARTY_SIZE.search(speaker)
@@ -96,7 +96,7 @@ class OpenDays:
             else int(not _NOBODY.match(speaker))
         )
 
-    def _count_items(self, line: Line) -> int:
+    def _count_items(self, line: ImportLine) -> int:
         """Return the number of opinions in the row; a visitor may have none."""
         content = self._cell(line, self.content)
         if is_no_opinion(content) or (not content and not self._count_visitors(line)):
@@ -104,12 +104,12 @@ class OpenDays:
         return max(len(numbered_items.split(content)), 1)
 
 
-def _doubts_row(problem: Problem) -> bool:
+def _doubts_row(problem: LineProblem) -> bool:
     """Whether it asks if the row counts, as of one that is struck out."""
-    return problem.kind is Severity.DOUBTFUL and isinstance(problem.suggestion, Standing)
+    return problem.kind is ProblemSeverity.DOUBTFUL and isinstance(problem.suggestion, LineStanding)
 
 
-def _ask_about_visitors(day: Line, doubted: list[tuple[int, dict[str, int]]]) -> None:
+def _ask_about_visitors(day: ImportLine, doubted: list[tuple[int, dict[str, int]]]) -> None:
     """Ask for the counts of a day, some of whose rows may not count; the day itself does."""
     day.problems = [problem for problem in day.problems if not _doubts_row(problem)]
     rows = "、".join(str(row) for row, _ in doubted)

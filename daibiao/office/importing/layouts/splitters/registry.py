@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.lib.names import Name
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.listed_items import (
     split_boards,
     split_deputies,
@@ -16,7 +16,7 @@ from daibiao.office.importing.layouts.splitters.listed_items import (
 )
 from daibiao.office.importing.layouts.splitters.sums_by_event import split_payments
 from daibiao.office.importing.layouts.splitters.timetables import join_timetable
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.origins import WHOLE_CELL
 
 CHANGES = "G03"
@@ -27,19 +27,19 @@ _ELECTED = re.compile(r"补选|递补|新当选|补\S{2,4}(?:的|名下的?)?(?:
 
 
 @dataclass(frozen=True)
-class Successors:
+class SuccessorLines:
     """The lines of those who left, each with who came after."""
 
-    table: Table
+    table: TableParser
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         lines = [*self.table]
         elected = [line for line in lines if _ELECTED.search(self._row_text(line))]
         left = [line for line in lines if line not in elected]
         for line in elected:
             before = self._find_predecessor(line, left)
             if before is None:
-                line.standing = Standing.VOID
+                line.standing = LineStanding.VOID
                 words = "写的是补选，没有写补谁的缺额；什么时候当选，请写在代表名册里"
                 line.repair("by_election", words, field="deputy")
                 left.append(line)
@@ -48,10 +48,10 @@ class Successors:
             before.values.set("elected_on", line.values.get("happened_on"), WHOLE_CELL)
         yield from sorted(left, key=lambda line: line.row)
 
-    def _row_text(self, line: Line) -> str:
+    def _row_text(self, line: ImportLine) -> str:
         return _join_cells(self.table.sheet.rows[line.row - 1])
 
-    def _find_predecessor(self, line: Line, left: list[Line]) -> Line | None:
+    def _find_predecessor(self, line: ImportLine, left: list[ImportLine]) -> ImportLine | None:
         """The line of who had the seat, if named (补朱广宏缺额); else the first still free."""
         free = [other for other in left if "successor" not in other.values]
         words = self._row_text(line)
@@ -59,13 +59,17 @@ class Successors:
         return next(iter(named or free), None)
 
 
-def join_successors(page: Page, match: Match) -> Page:
+def join_successors(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """The page with such lines put together, where its table has them."""
     table = page.source
-    if match.kind.code != CHANGES or not isinstance(table, Table) or "successor" in match.columns:
+    if (
+        match.kind.code != CHANGES
+        or not isinstance(table, TableParser)
+        or "successor" in match.columns
+    ):
         return page
     if any(_ELECTED.search(_join_cells(row)) for _, row in table.body.data()):
-        page.source = Successors(table)
+        page.source = SuccessorLines(table)
     return page
 
 
@@ -73,7 +77,7 @@ def _join_cells(row: Sequence[Any]) -> str:
     return " ".join(str(cell) for cell in row)
 
 
-def _name(line: Line) -> str:
+def _name(line: ImportLine) -> str:
     deputy = line.values.get("deputy")
     return deputy.text if isinstance(deputy, Name) else ""
 
@@ -89,7 +93,7 @@ SPLITTERS = {
 }
 
 
-def apply_splitters(page: Page, match: Match) -> Page:
+def apply_splitters(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """Return the page with one line for each record, by the rules that the plan names."""
     for name, split in SPLITTERS.items():
         before = page.source

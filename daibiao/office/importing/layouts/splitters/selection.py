@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.lookups.events import is_congress, session_number
 
 SESSIONS = "G08"
@@ -22,10 +22,10 @@ def is_session(title: str) -> bool:
 class NamedLines:
     """The lines that fill the field `name`, without problems, which the main page reports."""
 
-    lines: Iterable[Line]
+    lines: Iterable[ImportLine]
     name: str
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.lines:
             if line.values.get(self.name):
                 line.problems = []
@@ -33,12 +33,12 @@ class NamedLines:
 
 
 @dataclass(frozen=True)
-class Selected:
+class SelectedLines:
     """The lines for which `test` gives `wanted`; can be iterated more than once."""
 
-    lines: Iterable[Line]
-    test: Callable[[Line], bool]
+    lines: Iterable[ImportLine]
+    test: Callable[[ImportLine], bool]
     wanted: bool = True
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         return (line for line in self.lines if self.test(line) is self.wanted)

@@ -7,9 +7,9 @@ in the remark of a reception day.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
-from daibiao.office.importing.layouts.columns.match import Match
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.unmapped_columns import label_of
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 from daibiao.office.parsing.yes_or_no import SECRET
 
 REMARK_FIELDS = ("remark", "event__remark")
@@ -19,12 +19,12 @@ REMARK_FIELDS = ("remark", "event__remark")
 class WithoutCopies:
     """The lines of `own`, whose remarks leave out the columns of `other` where it `has_row`."""
 
-    lines: Iterable[Line]
-    own: Match
-    other: Match
-    has_row: Callable[[Line], bool] = lambda _: True
+    lines: Iterable[ImportLine]
+    own: RegisterMatch
+    other: RegisterMatch
+    has_row: Callable[[ImportLine], bool] = lambda _: True
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         read = {name: h for name, h in self.other.headings.items() if name not in REMARK_FIELDS}
         labels = tuple(f"{label_of(heading)}：" for heading in self.other.headings.values())
         columns = {heading.column for heading in read.values()}
@@ -46,10 +46,10 @@ class WithoutHouseholdDetails:
     The other cells stay with the visit, where fewer people may read them.
     """
 
-    opinions: Iterable[Line]
-    match: Match
+    opinions: Iterable[ImportLine]
+    match: RegisterMatch
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         own = {field.heading for field in self.match.kind.fields}
         own |= set(map(label_of, self.match.headings.values()))
         for line in self.opinions:
@@ -63,10 +63,10 @@ class WithoutHouseholdDetails:
 class WithoutSecretMatters:
     """The visits, without the problem where its opinion is secret: a visit names the household."""
 
-    visits: Iterable[Line]
-    opinions: Iterable[Line]
+    visits: Iterable[ImportLine]
+    opinions: Iterable[ImportLine]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         secret_rows = {line.row for line in self.opinions if _may_be_secret(line)}
         for line in self.visits:
             if line.row in secret_rows:
@@ -74,5 +74,5 @@ class WithoutSecretMatters:
             yield line
 
 
-def _may_be_secret(line: Line) -> bool:
+def _may_be_secret(line: ImportLine) -> bool:
     return bool(line.values.get(SECRET)) or any(p.field == SECRET for p in line.problems)

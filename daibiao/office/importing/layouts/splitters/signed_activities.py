@@ -7,13 +7,13 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.parsing.choice_matching import match_choice_codes
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line, Page
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine, ImportPage
 from daibiao.office.parsing.lookups.events import is_congress
 from daibiao.office.parsing.origins import WHOLE_CELL
 from daibiao.office.parsing.values import as_text
@@ -28,12 +28,12 @@ MIN_KINDS = 3
 MIN_KNOWN_SHARE = 0.8
 
 
-def with_activities(page: Page, matched: Match) -> Iterator[Page]:
+def with_activities(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
     """Yield the page, then a page of the activities that it implies."""
     yield page
     roll = page.source
     known = {_TITLE, _DAY, "person"} <= matched.columns.keys() and not matched.matrix
-    if matched.kind.code != ROLL or not known or not isinstance(roll, Table):
+    if matched.kind.code != ROLL or not known or not isinstance(roll, TableParser):
         return
     kind = next((h for h in matched.rest if _is_kind_column(roll, h)), None)
     if kind is None:
@@ -44,7 +44,7 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
     rows: list[list[Any]] = [[title, word, came] for (title, _), (_, word, came) in held.items()]
     table = build_table(ACTIVITIES, _HEADINGS, rows, roll.sheet.name, roll.workbook)
     match = table.match
-    yield Page(
+    yield ImportPage(
         roll.sheet.name,
         ACTIVITIES,
         f"“{kind.text.strip()}”写的是活动类型，每次活动登记到“{match.kind.name}”",
@@ -57,7 +57,7 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
     )
 
 
-def _is_kind_column(roll: Table, heading: Heading) -> bool:
+def _is_kind_column(roll: TableParser, heading: ColumnHeading) -> bool:
     """Nearly every cell is a word for a kind of activity, and there are several kinds."""
     words = [remove_spaces(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
     kinds = {word: len(match_choice_codes("ActivityKind", word)) == 1 for word in set(words)}
@@ -65,7 +65,9 @@ def _is_kind_column(roll: Table, heading: Heading) -> bool:
     return enough and sum(kinds[word] for word in words) >= MIN_KNOWN_SHARE * len(words)
 
 
-def _collect_activities(roll: Table, kind: Heading) -> dict[tuple[str, Any], tuple[int, str, int]]:
+def _collect_activities(
+    roll: TableParser, kind: ColumnHeading
+) -> dict[tuple[str, Any], tuple[int, str, int]]:
     """Each activity by its title and day: its first row, its kind, how many came."""
     held: dict[tuple[str, Any], tuple[int, str, int]] = {}
     for line in roll:
@@ -85,10 +87,10 @@ def _collect_activities(roll: Table, kind: Heading) -> dict[tuple[str, Any], tup
 class HeldActivities:
     """The activities' lines, each with its date and the address of its first row."""
 
-    table: Table
+    table: TableParser
     places: list[tuple[Any, int, int]]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             day, line.row, column = self.places[line.row - 1]
             line.values.set(_DAY, day, WHOLE_CELL)

@@ -7,12 +7,12 @@ from typing import Any
 
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.tables.time_headings import is_month
 from daibiao.office.parsing.date_cells import as_value
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.origins import WHOLE_CELL
 
 _PAID = ("amount", "paid_on", "occasion")
@@ -31,15 +31,15 @@ _IN_BRACKETS = re.compile(r"[（(][^）)]*[）)]")
 class PaymentLines:
     """The lines of a table, one for each sum that its columns of events hold."""
 
-    table: Table
-    events: list[Heading]
+    table: TableParser
+    events: list[ColumnHeading]
     by_days: bool = False  # the columns count days, and each day is paid the same
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.table:
             yield from self._split_line(line)
 
-    def _split_line(self, line: Line) -> Iterator[Line]:
+    def _split_line(self, line: ImportLine) -> Iterator[ImportLine]:
         """Each sum of a line as a payment; the line itself where only its total is sure."""
         read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
         row = self.table.sheet.rows[line.row - 1]
@@ -56,7 +56,7 @@ class PaymentLines:
             return
         if len(unreturned) < len(paid):  # the others were paid all the same
             facts = {name: value for name, value in line.facts.items() if name != _RETURNED_FACT}
-            line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), unreturned
+            line, paid = replace(line, standing=LineStanding.CONFIRMED, facts=facts), unreturned
         for at, (heading, number) in enumerate(paid):
             text = remove_spaces(heading.text)
             written = _DAY.search(text)
@@ -75,11 +75,11 @@ class PaymentLines:
             )
 
 
-def split_payments(page: Page, match: Match) -> Page:
+def split_payments(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """The page with a line for each payment, where its columns add up to what a deputy got."""
     table = page.source
     days = "paid_on" in match.columns or "amount" not in match.columns
-    if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, Table):
+    if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, TableParser):
         return page
     if _has_days_by_month(table, match):
         months = [heading for heading in match.rest if is_month(heading.text)]
@@ -103,11 +103,13 @@ def split_payments(page: Page, match: Match) -> Page:
     return page
 
 
-def _days(rows: Sequence[Sequence[Any]], match: Match) -> list[Any]:
+def _days(rows: Sequence[Sequence[Any]], match: RegisterMatch) -> list[Any]:
     return [amounts.number_at(row, match.columns["days"]) or 0 for row in rows]
 
 
-def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple[Heading, Any]]:
+def _without_returned(
+    paid: list[tuple[ColumnHeading, Any]], line: ImportLine
+) -> list[tuple[ColumnHeading, Any]]:
     """The payments without the one that a remark says was returned: 7月人代会补助本人退回."""
     remark = remove_spaces(str(line.values.get("remark") or ""))
     if not _RETURNED.search(remark):
@@ -116,11 +118,11 @@ def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple
     return [payment for payment in paid if payment not in returned] if len(returned) == 1 else paid
 
 
-def _sum(paid: list[tuple[Heading, Any]]) -> Any:
+def _sum(paid: list[tuple[ColumnHeading, Any]]) -> Any:
     return sum(number for _, number in paid)
 
 
-def _has_days_by_month(table: Table, match: Match) -> bool:
+def _has_days_by_month(table: TableParser, match: RegisterMatch) -> bool:
     """Whether columns of months hold the paid days: 2 under 1月 and 1 under 3月 are three."""
     months = [heading for heading in match.rest if is_month(heading.text)]
     if len(months) < MIN_MONTHS or "days" not in match.columns:
@@ -130,7 +132,7 @@ def _has_days_by_month(table: Table, match: Match) -> bool:
     return any(sums) and sums == _days(rows, match)
 
 
-def _rate(line: Line) -> Any:
+def _rate(line: ImportLine) -> Any:
     """What a day is paid, where the sum comes out even."""
     amount, days = line.values.get("amount"), line.values.get("days")
     return amount // days if amount and days and amount % days == 0 else None

@@ -7,11 +7,11 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.office.importing.layouts.columns.match import Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.tables.clock_times import are_hours
 from daibiao.office.parsing.cells import counts_items
-from daibiao.office.parsing.lines import Line, Page, Standing
+from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.origins import WHOLE_CELL, LineValues
 from daibiao.records.catalogue import BY_CODE, EVENT_REGISTERS
 
@@ -29,15 +29,15 @@ _HOURS = "event__hours"  # not joined: the event starts with its first part
 class TimetableLines:
     """The lines of a table as one; a line that did not take place is left out of it."""
 
-    table: Table
+    table: TableParser
     title: str
     place: str
     items: frozenset[str]
     texts: frozenset[str]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         lines = [*self.table]
-        parts = [line for line in lines if line.standing is Standing.CONFIRMED]
+        parts = [line for line in lines if line.standing is LineStanding.CONFIRMED]
         yield from (line for line in lines if not parts and line)
         if not parts:
             return
@@ -71,7 +71,7 @@ class TimetableLines:
             return f"{before}；{value}"
         return value if before is None else before
 
-    def _remark_of(self, part: Line) -> Iterator[str]:
+    def _remark_of(self, part: ImportLine) -> Iterator[str]:
         """Yield the part's own text for the remark, since the joined fields may be truncated."""
         texts = (str(part.values.get(name) or "") for name in (self.place, self.title))
         words = "，".join(dict.fromkeys(filter(None, (*part.unmapped_cells, *texts))))
@@ -79,11 +79,11 @@ class TimetableLines:
             yield words
 
 
-def join_timetable(page: Page, match: Match) -> Page:
+def join_timetable(page: ImportPage, match: RegisterMatch) -> ImportPage:
     """Return the page with a single line, if it is a timetable or tour under one date."""
     table, register = page.source, BY_CODE[match.kind.code]
     happens = match.kind.slug in EVENT_REGISTERS and not register.is_roll and not match.matrix
-    if not happens or not isinstance(table, Table) or register.day in match.columns:
+    if not happens or not isinstance(table, TableParser) or register.day in match.columns:
         return page
     if register.day not in table.context or len([*table.body.data()]) < MIN_ROWS:
         return page

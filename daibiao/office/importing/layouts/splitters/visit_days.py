@@ -10,14 +10,14 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.rows import cell_at
-from daibiao.office.importing.layouts.columns.match import PERIOD_HEADING, Match
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.layouts.columns.match import PERIOD_HEADING, RegisterMatch
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
 from daibiao.office.parsing.cells import as_text
 from daibiao.office.parsing.choice_matching import match_choice_codes, parse_yes_no, preferred_label
-from daibiao.office.parsing.headings import Heading
-from daibiao.office.parsing.lines import ITEM_INDEX_FACT, Line, Page, WorkbookContext
+from daibiao.office.parsing.headings import ColumnHeading
+from daibiao.office.parsing.lines import ITEM_INDEX_FACT, ImportLine, ImportPage, WorkbookContext
 
 HOUSEHOLDS = "G24"
 VISITS = "G23"
@@ -43,11 +43,13 @@ _HEADINGS = {"visited_on": "走访时间", "form": "联系方式", "head": "走�
 _HEADINGS["deputy"] = "走访代表"
 
 
-def with_visits(page: Page, match: Match, workbook: WorkbookContext) -> Iterator[Page]:
+def with_visits(
+    page: ImportPage, match: RegisterMatch, workbook: WorkbookContext
+) -> Iterator[ImportPage]:
     """Yield the page, unless the derived visits replace it, and then their page."""
     table = page.source
-    visits = build_visits_page(table, match, workbook) if isinstance(table, Table) else None
-    if visits and isinstance(table, Table):
+    visits = build_visits_page(table, match, workbook) if isinstance(table, TableParser) else None
+    if visits and isinstance(table, TableParser):
         page.unread = visits.unread = table.unmapped.unread
     if not visits or visits.register != page.register:
         yield page
@@ -55,7 +57,9 @@ def with_visits(page: Page, match: Match, workbook: WorkbookContext) -> Iterator
         yield visits
 
 
-def build_visits_page(households: Table, matched: Match, workbook: WorkbookContext) -> Page | None:
+def build_visits_page(
+    households: TableParser, matched: RegisterMatch, workbook: WorkbookContext
+) -> ImportPage | None:
     """Return the page of visits in such columns, or None.
 
     A visit table without its own date column qualifies too.
@@ -77,7 +81,7 @@ def build_visits_page(households: Table, matched: Match, workbook: WorkbookConte
     table = build_table(VISITS, _HEADINGS, rows, households.sheet.name, workbook, year)
     match = table.match
     headings = "、".join(heading.text.strip() for heading in days)
-    return Page(
+    return ImportPage(
         households.sheet.name,
         VISITS,
         f"“{headings}”写的是走访日期，逐次登记到“{match.kind.name}”",
@@ -87,7 +91,7 @@ def build_visits_page(households: Table, matched: Match, workbook: WorkbookConte
     )
 
 
-def _cell_reader(households: Table, times: Sequence[Heading]) -> Callable[[Any], Any]:
+def _cell_reader(households: TableParser, times: Sequence[ColumnHeading]) -> Callable[[Any], Any]:
     """Return a function that expands cells: under a month, 16电 is a call on the 16th."""
     months = [heading for heading in times if _MONTH.match(heading.text.strip())]
     cells = [str(raw) for h in months for _, raw in households.body.cells(h.column) if raw]
@@ -107,7 +111,7 @@ def _cell_reader(households: Table, times: Sequence[Heading]) -> Callable[[Any],
 
 
 def _collect_visits(
-    households: Table, days: Sequence[Heading], meaning: Callable[[Any], Any]
+    households: TableParser, days: Sequence[ColumnHeading], meaning: Callable[[Any], Any]
 ) -> tuple[list[tuple[int, int]], list[list[Any]]]:
     """Return the source cell and the generated row of each visit."""
     spots: list[tuple[int, int]] = []
@@ -131,7 +135,9 @@ def _is_a_time(word: str) -> bool:
     return bool(PERIOD_HEADING.search(word) or _VISITED.search(word))
 
 
-def _are_days(table: Table, heading: Heading, minimum: int, meaning: Callable[[Any], Any]) -> bool:
+def _are_days(
+    table: TableParser, heading: ColumnHeading, minimum: int, meaning: Callable[[Any], Any]
+) -> bool:
     cells = [raw for _, raw in table.body.cells(heading.column) if raw not in ("", None)]
     values = [raw for raw in map(meaning, cells) if raw not in ("", None)]
     in_a_month = _MONTH.match(heading.text.strip()) is not None
@@ -144,7 +150,7 @@ def _are_days(table: Table, heading: Heading, minimum: int, meaning: Callable[[A
     return len(values) >= minimum and days >= MIN_DATED_SHARE * len(values)
 
 
-def _is_day(raw: Any, heading: Heading) -> bool:
+def _is_day(raw: Any, heading: ColumnHeading) -> bool:
     return all(_DAY.fullmatch(str(visit[0])) for visit in _parse_visits(raw, heading))
 
 
@@ -163,7 +169,7 @@ def _parse_mark(raw: Any) -> tuple[str, int] | None:
     return ("", 1) if parse_yes_no(text) else None
 
 
-def _parse_visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
+def _parse_visits(raw: Any, heading: ColumnHeading) -> Iterator[tuple[Any, str, str]]:
     """Yield (date, form, count of unnamed households). 2.3电话 is a date and a form.
 
     Under 3月, 8日、20日 are two dates and √ is one visit.
@@ -185,7 +191,7 @@ def _parse_visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
     yield raw, "", ""
 
 
-def _value_text(line: Line, name: str) -> str:
+def _value_text(line: ImportLine, name: str) -> str:
     value = line.values.get(name)
     several = value if isinstance(value, tuple) and not hasattr(value, "text") else (value,)
     return "、".join(_name_with_note(part) for part in several if part)
@@ -201,10 +207,10 @@ def _name_with_note(value: Any) -> str:
 class VisitLines:
     """The visits' lines, each with the address of its source cell."""
 
-    table: Table
+    table: TableParser
     spots: list[tuple[int, int]]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         times = Counter[tuple[int, int]]()
         for line in self.table:
             spot = line.row, column = self.spots[line.row - 1]

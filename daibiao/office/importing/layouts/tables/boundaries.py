@@ -10,14 +10,14 @@ from daibiao.office.importing.layouts.tables.column_fit import is_date
 from daibiao.office.importing.layouts.tables.header_by_shape import heads_numbered_lines
 from daibiao.office.importing.layouts.tables.headers import (
     MAX_HEADER_ROW,
-    Header,
+    TableHeader,
     is_header,
     is_known,
     read_header,
 )
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier
 from daibiao.office.importing.layouts.tables.second_line import text_of
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import EQUIPMENT
 from daibiao.office.parsing.spelling import plain
 
@@ -43,7 +43,7 @@ _SUMS = frozenset({"金额", "数额", "额度", "合计金额"})
 # Rows of a form that look like a table's header.
 
 
-def is_inside_form(rows: Sequence[Sequence[Any]], header: Header) -> bool:
+def is_inside_form(rows: Sequence[Sequence[Any]], header: TableHeader) -> bool:
     """Whether the apparent header is a row of a form, like the labelled rows below it.
 
     A form leaves gaps between labels, while headings are adjacent. If values fill the gaps, the
@@ -79,7 +79,7 @@ def _has_gaps(row: Sequence[Any]) -> bool:
     return len(filled) > 1 and all(b - a > 1 for a, b in itertools.pairwise(filled))
 
 
-def _alternates(header: Header) -> bool:
+def _alternates(header: TableHeader) -> bool:
     """Label, value, label, value: the first is a heading, every second is none."""
     known = [is_known(heading.text) for heading in header.headings]
     return known[0] and sum(known[1::2]) * 2 <= len(known[1::2])  # 产业 is a value and a heading
@@ -92,9 +92,9 @@ def _second(row: Sequence[Any]) -> Any:
 # Table boundaries.
 
 
-def find_headers(rows: Sequence[Sequence[Any]]) -> list[Header]:
+def find_headers(rows: Sequence[Sequence[Any]]) -> list[TableHeader]:
     """Every header that begins a table: repeated ones belong to the table above."""
-    headers: list[Header] = []
+    headers: list[TableHeader] = []
     skip = -1
     for at, row in enumerate(rows):
         if at <= skip:
@@ -117,7 +117,7 @@ def find_headers(rows: Sequence[Sequence[Any]]) -> list[Header]:
     return headers
 
 
-def with_dates_above(header: Header, rows: Sequence[Sequence[Any]]) -> Header:
+def with_dates_above(header: TableHeader, rows: Sequence[Sequence[Any]]) -> TableHeader:
     """Return the header with a row of dates above it as the parents of its event columns."""
     over = rows[header.row - 1] if header.row else ()
     days = {c: value for c, value in enumerate(over) if value not in ("", None) and is_date(value)}
@@ -144,7 +144,7 @@ def _has_groups_over(rows: Sequence[Sequence[Any]], at: int) -> bool:
     return _are_words(heads) and max(above - below) <= max(below) + 1
 
 
-def _is_first_line(above: Header, row: Sequence[Any], at: int) -> bool:
+def _is_first_line(above: TableHeader, row: Sequence[Any], at: int) -> bool:
     """Whether known words are data: 组长 and 社区 right under a header that is known as a whole."""
     words = [heading.text for heading in above.headings]
     cells = [value for value in row if value not in ("", None)]
@@ -152,7 +152,7 @@ def _is_first_line(above: Header, row: Sequence[Any], at: int) -> bool:
     return is_below and all(map(is_known, words)) and not all(map(is_known, cells))
 
 
-def _continues_table(above: Header, rows: Sequence[Sequence[Any]], at: int) -> bool:
+def _continues_table(above: TableHeader, rows: Sequence[Sequence[Any]], at: int) -> bool:
     """Whether a row of known words (办结, 满意) is data, repeating cells of the rows above."""
     body = rows[max(above.row + above.height, at - ROWS_ABOVE) : at]
     filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
@@ -160,7 +160,7 @@ def _continues_table(above: Header, rows: Sequence[Sequence[Any]], at: int) -> b
     return again >= PAIR_SIZE
 
 
-def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
+def end_of(rows: Sequence[Sequence[Any]], headers: list[TableHeader], i: int) -> int:
     """Return the end of table `i`: the first title row above the next header."""
     if i + 1 == len(headers):
         return len(rows)
@@ -176,7 +176,7 @@ def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
     return end
 
 
-def split_blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Header]:
+def split_blocks(header: TableHeader, rows: Sequence[Sequence[Any]] = ()) -> list[TableHeader]:
     """Return the headers of side-by-side tables: 序号 姓名 签名 | 序号 姓名 签名.
 
     A caption above each, such as 收入 or 支出, becomes the parent of its headings.
@@ -196,7 +196,9 @@ def split_blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Hea
     return named if is_parted and all(part.headings[0].parent for part in named) else [header]
 
 
-def _split_income_and_expense(header: Header, rows: Sequence[Sequence[Any]]) -> list[Header]:
+def _split_income_and_expense(
+    header: TableHeader, rows: Sequence[Sequence[Any]]
+) -> list[TableHeader]:
     """What came in beside what went out, each side with headings of its own: 收入方 and 支出方."""
     at = header.row if any(h.parent for h in header.headings) else header.row - 1
     over = {c: str(v) for c, v in enumerate(rows[at] if 0 <= at < len(rows) else ()) if v}
@@ -214,8 +216,8 @@ def _split_income_and_expense(header: Header, rows: Sequence[Sequence[Any]]) -> 
 
 
 def _with_captions(
-    header: Header, parts: Sequence[tuple[Heading, ...]], rows: Sequence[Sequence[Any]]
-) -> list[Header]:
+    header: TableHeader, parts: Sequence[tuple[ColumnHeading, ...]], rows: Sequence[Sequence[Any]]
+) -> list[TableHeader]:
     over = _captions_above(rows, header.row, [part[0].column for part in parts])
     return [
         replace(header, headings=tuple(replace(h, parent=name or h.parent) for h in part))
@@ -251,7 +253,7 @@ def _start_with_title(rows: Sequence[Sequence[Any]], at: int) -> int:
     return at
 
 
-def infer_money_direction(header: Header, title: str, subtitle: str = "") -> Header:
+def infer_money_direction(header: TableHeader, title: str, subtitle: str = "") -> TableHeader:
     """Mark a bare 金额 as income or expense from the title (支出明细); `subtitle` comes first."""
     named = _directions(subtitle) or ([] if "收支" in title else _directions(title))
     if len(named) != 1:
@@ -274,7 +276,7 @@ def _captions_above(rows: Sequence[Sequence[Any]], below: int, columns: list[int
     return [names[column] for column in columns] if [*names] == columns else [""] * len(columns)
 
 
-def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+def likely_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
     """Return the first widest row of distinct short words above data, or None.
 
     This finds the exports of other systems, whose headings may all be unknown.
@@ -293,7 +295,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     return None
 
 
-def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+def diary_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
     """The header of a table of two columns: days, and what was done on them (时间, 什么事)."""
     for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
@@ -306,7 +308,7 @@ def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     return None
 
 
-def list_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+def list_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
     """The header of a list of different names, of which most headings are known: 名称, 建设情况."""
     for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]

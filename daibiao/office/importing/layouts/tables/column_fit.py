@@ -20,7 +20,7 @@ from daibiao.office.parsing.choice_matching import (
     parse_congress_levels,
     parse_yes_no,
 )
-from daibiao.office.parsing.schemas import NO_CHOICE, Field, unsure_words
+from daibiao.office.parsing.schemas import NO_CHOICE, ImportField, unsure_words
 from daibiao.office.parsing.words import plain_cell
 from daibiao.office.parsing.yes_or_no import WAGE_FIELDS, are_opposites, is_payer
 
@@ -57,7 +57,7 @@ MAX_CELL_LINE_LENGTH = 12
 MAX_SHORT_TEXT_LENGTH = 10  # characters; longer cells are descriptions, not choices
 
 
-class Samples:
+class ColumnSample:
     """A sample of a column's cells, which caches how well each kind of field fits."""
 
     def __init__(
@@ -69,7 +69,7 @@ class Samples:
         self.blank_count = blank_count
         self._fits: dict[tuple[Kind, str, bool, bool], float] = {}
 
-    def fit(self, field: Field) -> float:
+    def fit(self, field: ImportField) -> float:
         """The share of cells that this field could hold; 0.7 when there is nothing to see."""
         if field.name in WAGE_FIELDS and self.cells and all(map(is_payer, self.cells)):
             return 1.0  # under 工资关系 stands who pays
@@ -80,14 +80,14 @@ class Samples:
             self._fits[kind] = _fit(field, self.cells)
         return self._fits[kind]
 
-    def loose_fit(self, choice: Field) -> float:
+    def loose_fit(self, choice: ImportField) -> float:
         """Like `fit`, but also counting ambiguous words that raise a question: 调解成功."""
         asked = unsure_words(choice.choices)
         known = [c for c in self.cells if asked.get(plain_cell(str(c)), NO_CHOICE) == NO_CHOICE]
-        others = Samples(known).fit(choice) if known else 1.0
+        others = ColumnSample(known).fit(choice) if known else 1.0
         return 1 - (1 - others) * len(known) / max(len(self.cells), 1)
 
-    def is_plausible_for(self, field: Field) -> bool:
+    def is_plausible_for(self, field: ImportField) -> bool:
         """Whether the cells could be meant for the field: not names for a number, for example."""
         if field.kind in (Kind.NUMBER, Kind.MONEY):
             return self.fit(field) > 0 or accepts_words(field)
@@ -140,12 +140,12 @@ class Samples:
         return self.is_repetitive and not self.names_people
 
     @cached_property
-    def texts(self) -> Samples:
+    def texts(self) -> ColumnSample:
         """The cells that are words."""
-        return Samples(cell for cell in self.cells if isinstance(cell, str))
+        return ColumnSample(cell for cell in self.cells if isinstance(cell, str))
 
 
-def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Samples:
+def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> ColumnSample:
     """Return a sample of the column's meaningful cells, skipping its repeated heading."""
     cells: list[Any] = []
     denials: list[str] = []
@@ -166,7 +166,7 @@ def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "")
         cells.append(value)
         if len(cells) == SAMPLE_SIZE:
             break
-    return Samples(cells, denials, blank_count)
+    return ColumnSample(cells, denials, blank_count)
 
 
 def _negates_heading(value: str, heading: str) -> bool:
@@ -180,7 +180,7 @@ def _is_footnote(value: str, row: Sequence[Any]) -> bool:
     return len(value) > MAX_CELL_LINE_LENGTH and sum(cell not in ("", None) for cell in row) == 1
 
 
-def _fit(field: Field, cells: Sequence[Any]) -> float:
+def _fit(field: ImportField, cells: Sequence[Any]) -> float:
     if not cells:
         return 0.7
     special = _special_fit(field, cells)
@@ -193,7 +193,7 @@ def _fit(field: Field, cells: Sequence[Any]) -> float:
 _AWAY = frozenset({"leave", "absent"})
 
 
-def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
+def _special_fit(field: ImportField, cells: Sequence[Any]) -> float | None:
     """The share of cells that fit, for kinds that are judged by all cells; None for other kinds."""
     if field.kind is Kind.CHOICE:
         return _share(cells, lambda cell: _is_chosen(field.choices, as_text(cell)))

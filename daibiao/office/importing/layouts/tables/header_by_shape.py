@@ -7,7 +7,7 @@ from typing import Any
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.tables.headers import (
     MAX_HEADER_ROW,
-    Header,
+    TableHeader,
     is_known,
     read_header,
     sounds_known,
@@ -21,7 +21,7 @@ MIN_COLUMNS = 4
 MAX_NOTE_CELLS = 2
 
 
-def header_by_shape(rows: Sequence[Row]) -> Header | None:
+def header_by_shape(rows: Sequence[Row]) -> TableHeader | None:
     """Return the one or two text rows above the first run of uniform rows, or None."""
     at = 0
     for shape, alike in itertools.groupby(rows[:MAX_HEADER_ROW], _shape):
@@ -50,7 +50,7 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     return [text.removesuffix(".0") for text in below[height - 1 :]][:3] == ["1", "2", "3"]
 
 
-def _header_above(rows: Sequence[Row], first: int) -> Header | None:
+def _header_above(rows: Sequence[Row], first: int) -> TableHeader | None:
     for top in range(max(first - 2, 0), first):
         if len(_shape(rows[top])) > 1 and all(map(_are_words, rows[top:first])):
             header = read_header(rows, top)

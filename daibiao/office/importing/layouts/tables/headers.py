@@ -19,7 +19,7 @@ from daibiao.office.importing.layouts.tables.second_line import (
 from daibiao.office.importing.layouts.tables.time_headings import is_month, non_period_headings
 from daibiao.office.parsing.colloquial import formalize_heading
 from daibiao.office.parsing.headings import (
-    Heading,
+    ColumnHeading,
     canonical_heading,
     corner_words,
     find_synonym,
@@ -38,7 +38,7 @@ _MATRIX_HEADING = re.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class Header:
+class TableHeader:
     """The header of one table: its first row, height and headings.
 
     `moved` pairs each derived column with its source column. Where columns repeat for each
@@ -47,7 +47,7 @@ class Header:
 
     row: int
     height: int
-    headings: tuple[Heading, ...]
+    headings: tuple[ColumnHeading, ...]
     texts: tuple[str, ...]
     moved: tuple[tuple[int, int], ...] = ()
     time: str = ""
@@ -213,7 +213,7 @@ def is_matrix_heading(text: str) -> bool:
     )
 
 
-def read_header(rows: Sequence[Row], at: int) -> Header:
+def read_header(rows: Sequence[Row], at: int) -> TableHeader:
     """The header that begins in this row, with the second line when it has one."""
     first = collapse_repeats(rows[at], rows[at + 1] if at + 1 < len(rows) else ())
     top = [text_of(value) for value in first]
@@ -230,11 +230,11 @@ def read_header(rows: Sequence[Row], at: int) -> Header:
             [h for h in headings if h.column not in {deeper.column for deeper in third}] + third,
             key=lambda heading: heading.column,
         )
-    header = Header(at, 2 + bool(third) if low else 1, tuple(headings), tuple(top))
+    header = TableHeader(at, 2 + bool(third) if low else 1, tuple(headings), tuple(top))
     return _with_units(header, rows)
 
 
-def _with_units(header: Header, rows: Sequence[Row]) -> Header:
+def _with_units(header: TableHeader, rows: Sequence[Row]) -> TableHeader:
     """The header with the units (万元, 张) that stand in a line of their own below it."""
     at = header.row + header.height
     row = rows[at] if at < len(rows) else ()
@@ -248,7 +248,7 @@ def _with_units(header: Header, rows: Sequence[Row]) -> Header:
     return replace(header, height=header.height + 1, headings=tuple(headings))
 
 
-def _third_line(top: list[str], low: Row, row: Row) -> list[Heading]:
+def _third_line(top: list[str], low: Row, row: Row) -> list[ColumnHeading]:
     """What stands under the groups of the second line: 化解 over 时间 and 方式."""
     above = [
         text_of(value) or over for value, over in itertools.zip_longest(low, top, fillvalue="")
@@ -260,23 +260,23 @@ def _third_line(top: list[str], low: Row, row: Row) -> list[Heading]:
     return [heading for heading in headings if heading.column in filled]
 
 
-def _one_line(top: list[str], width: int) -> list[Heading]:
-    return [Heading(i, top[i]) for i in range(width) if top[i].strip()]
+def _one_line(top: list[str], width: int) -> list[ColumnHeading]:
+    return [ColumnHeading(i, top[i]) for i in range(width) if top[i].strip()]
 
 
-def _two_lines(top: list[str], low: list[Any], width: int) -> list[Heading]:
-    headings: list[Heading] = []
+def _two_lines(top: list[str], low: list[Any], width: int) -> list[ColumnHeading]:
+    headings: list[ColumnHeading] = []
     parent = ""
     for i in range(width):
         parent = top[i] or parent
         child = cell_at(low, i)
         if child in ("", None):
             if top[i].strip():
-                headings.append(Heading(i, top[i]))
+                headings.append(ColumnHeading(i, top[i]))
         elif isinstance(child, str) and (not top[i] or _opens_group(top, low, i)):
-            headings.append(Heading(i, child, parent, child))
+            headings.append(ColumnHeading(i, child, parent, child))
         else:
-            headings.append(Heading(i, top[i] or parent, "", child))
+            headings.append(ColumnHeading(i, top[i] or parent, "", child))
     return headings
 
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.office.importing.layouts.tables.headers import Header
+from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import are_signatures
 from daibiao.office.importing.layouts.tables.titles import title_text
 
@@ -18,7 +18,7 @@ class TableRegion:
     """A table in its sheet: the lines above it begin at ``above``, it ends before ``end``."""
 
     sheet: Sheet
-    header: Header
+    header: TableHeader
     above: int
     end: int
     tab: str

@@ -10,7 +10,7 @@ from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.office.importing.layouts.tables.headers import Header, is_known
+from daibiao.office.importing.layouts.tables.headers import TableHeader, is_known
 from daibiao.office.parsing.cells import EMPTY_MARKS
 from daibiao.office.parsing.lines import RowKind
 from daibiao.office.parsing.schemas import EXAMPLES
@@ -73,7 +73,7 @@ _ORDINAL = re.compile(
 class RowClassifier:
     """Classifies the rows under one header."""
 
-    header: Header
+    header: TableHeader
     hints: frozenset[str] = frozenset()
     words: tuple[int, ...] = ()  # where the last line of data had its first two
 

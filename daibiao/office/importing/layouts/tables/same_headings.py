@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.boundaries import find_headers
-from daibiao.office.importing.layouts.tables.headers import MAX_HEADER_ROW, Header
+from daibiao.office.importing.layouts.tables.headers import MAX_HEADER_ROW, TableHeader
 from daibiao.office.parsing.lines import WorkbookContext
 
 Rows = list[list[Any]]
@@ -16,12 +16,12 @@ Rows = list[list[Any]]
 SAMPLE_ROWS = 60  # lines of each
 
 
-def sibling_rows(header: Header, workbook: WorkbookContext) -> Rows:
+def sibling_rows(header: TableHeader, workbook: WorkbookContext) -> Rows:
     """Return the sampled rows of other sheets with the same headings."""
     return workbook.others.get(headings_of(header), [])
 
 
-def headings_of(header: Header) -> tuple[str, ...]:
+def headings_of(header: TableHeader) -> tuple[str, ...]:
     return tuple(f"{h.column} {h.parent} {h.text}" for h in header.headings)
 
 

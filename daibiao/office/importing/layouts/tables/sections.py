@@ -19,7 +19,7 @@ from daibiao.office.importing.layouts.tables.title_kinds import (
 from daibiao.office.importing.layouts.tables.titles import level_named, requires_level
 from daibiao.office.parsing.cells import normalize_village_name
 from daibiao.office.parsing.clauses import AnsweringClause, clauses_of
-from daibiao.office.parsing.headings import Heading
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.schemas import RegisterSchema
 from daibiao.office.parsing.years import to_date_or_month
 from daibiao.records.catalogue import BY_CODE
@@ -117,7 +117,7 @@ def _parse_clauses(kind: RegisterSchema, text: str, year: int) -> dict[str, Any]
     values: dict[str, Any] = {}
     clauses = [clause for part in _BRACKETS.split(text) for clause in clauses_of(part)]
     for question, answer in [pair for clause in clauses for pair in clause.answers]:
-        asked = Heading(0, question).spellings[-1]
+        asked = ColumnHeading(0, question).spellings[-1]
         field = next((f for f in kind.fields if f.kind is Kind.DATE and asked in f.words), None)
         if field and (days := dates.read_text(answer).days):
             values[field.name] = to_date_or_month(days[0], days[0].year or year)
@@ -132,7 +132,7 @@ def _per_row_numbers(kind: RegisterSchema, clauses: Sequence[AnsweringClause]) -
         field.name: amounts.read_text(number).value
         for question, number in answers
         for field in fields
-        if Heading(0, question).spellings[-1] in field.words
+        if ColumnHeading(0, question).spellings[-1] in field.words
     }
 
 

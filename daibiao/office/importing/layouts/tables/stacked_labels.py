@@ -7,7 +7,7 @@ from typing import Any
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.headers import is_known
-from daibiao.office.parsing.lines import Line
+from daibiao.office.parsing.lines import ImportLine
 
 MIN_LABELS = 2
 MIN_LINES = 3
@@ -42,10 +42,10 @@ def unstack_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
 class OriginalAddresses:
     """The lines of such a form, with the original address of each value."""
 
-    lines: Iterable[Line]
+    lines: Iterable[ImportLine]
     places: dict[str, str]
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[ImportLine]:
         for line in self.lines:
             cells = line.cells or {}
             line.cells = {name: self.places.get(cell, cell) for name, cell in cells.items()}

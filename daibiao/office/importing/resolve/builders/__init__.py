@@ -7,7 +7,7 @@ rows, or creates something that other lines look up.
 from collections.abc import Callable
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.resolve.builders import (
     attendance,
     default,
@@ -19,7 +19,7 @@ from daibiao.office.importing.resolve.builders.common import ResolvedLine
 from daibiao.office.importing.resolve.builders.events import build_activities, build_event_rows
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 
-Builder = Callable[[ResolvedLine], list[Draft]]
+Builder = Callable[[ResolvedLine], list[RowDraft]]
 
 BUILDERS: dict[str, Builder] = {
     "deputies": roster.build_mandates,
@@ -37,7 +37,7 @@ BUILDERS: dict[str, Builder] = {
     "funds": default.build_funds,
     "subsidies": default.build_subsidies,
 }
-AFTER_REGISTER: dict[str, Callable[[ImportContext], list[Draft]]] = {
+AFTER_REGISTER: dict[str, Callable[[ImportContext], list[RowDraft]]] = {
     "attendance": attendance.infer_attendance
 }
 ORDER: dict[str, int] = {
@@ -48,7 +48,7 @@ ORDER: dict[str, int] = {
 }
 
 
-def build(resolved: ResolvedLine) -> list[Draft]:
+def build(resolved: ResolvedLine) -> list[RowDraft]:
     """The rows that the line proposes."""
     usual = build_event_rows if BY_SLUG[resolved.register].event_kind else default.build_default
     return BUILDERS.get(resolved.register, usual)(resolved)

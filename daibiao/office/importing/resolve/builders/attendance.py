@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from daibiao.core.people.models import Person
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.context import ImportContext, LeaveList
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, field_values
 from daibiao.office.importing.resolve.builders.events import attendance_event, has_no_day
 from daibiao.office.importing.resolve.builders.roll_calls import (
@@ -24,7 +24,7 @@ PRESENCE_BY_FIELD = {
 HEADCOUNT_FIELDS = ("due", "present", "leave", "absent")
 
 
-def build_attendance(resolved: ResolvedLine) -> list[Draft]:
+def build_attendance(resolved: ResolvedLine) -> list[RowDraft]:
     event, draft = attendance_event(resolved)
     call = get_roll_call(resolved, event, draft)
     lists: dict[int, LeaveList] = resolved.context.leave_lists
@@ -48,12 +48,12 @@ def build_attendance(resolved: ResolvedLine) -> list[Draft]:
     return [draft, resolved.draft(row)]
 
 
-def infer_attendance(context: ImportContext) -> list[Draft]:
+def infer_attendance(context: ImportContext) -> list[RowDraft]:
     """Return drafts that mark serving deputies not on a leave list as present.
 
     If the list's headcounts disagree with that, only the counts are stored.
     """
-    drafts: list[Draft] = []
+    drafts: list[RowDraft] = []
     for listed in [
         leave_list
         for leave_list in context.leave_lists.values()
@@ -78,13 +78,13 @@ def infer_attendance(context: ImportContext) -> list[Draft]:
     return [*draft_roll_call_events(context), *drafts]
 
 
-def _draft_present(listed: LeaveList, person: Person) -> Draft:
+def _draft_present(listed: LeaveList, person: Person) -> RowDraft:
     row = Attendance(event=listed.event, person=person, presence=Presence.PRESENT)
-    draft: Draft = listed.first_line.draft(row)
+    draft: RowDraft = listed.first_line.draft(row)
     return draft
 
 
-def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> Iterator[Draft]:
+def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> Iterator[RowDraft]:
     """Yield rows that count the unnamed people; anyone named later is subtracted."""
     event, came = listed.event, listed.came
     before = Attendance.everybody.filter(event=event, person=None) if event.pk else ()
@@ -104,11 +104,11 @@ def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> I
 
 def _draft_headcount(
     resolved: ResolvedLine, row: Attendance, known: Attendance | None = None
-) -> Draft:
+) -> RowDraft:
     """A row that only counts people; an event has one of them for each presence."""
     if known is None and row.event.pk:
         rows = Attendance.everybody.filter(event=row.event, person=None, presence=row.presence)
         known = rows.first()
-    draft: Draft = resolved.draft(row, known)
+    draft: RowDraft = resolved.draft(row, known)
     draft.key = (resolved.context.uid(row.event), row.presence)
     return draft

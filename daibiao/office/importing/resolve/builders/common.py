@@ -15,10 +15,10 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_ranges import Month, YearOnly, is_month_only
 from daibiao.lib.surnames import sounds_like_a_name
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import key_of
 from daibiao.office.importing.merge.pairing import correction_key
-from daibiao.office.parsing.origins import WHOLE_CELL, Origin
+from daibiao.office.parsing.origins import WHOLE_CELL, ValueOrigin
 from daibiao.office.parsing.values import Convert, as_month_only, as_text, converter, first_of, same
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models import Opinion
@@ -52,13 +52,13 @@ class ResolvedLine:
 
     context: ImportContext
     register: str
-    source: Source
+    source: LineAddress
     values: dict[str, Any]
     standing: Standing = Standing.CONFIRMED
     facts: dict[str, Any] = field(default_factory=dict)
     lost: bool = False
     taken: Collection[int | None] = ()  # the ids of records that the line is not, by an answer
-    origin: Callable[[str], Origin] = lambda _: WHOLE_CELL
+    origin: Callable[[str], ValueOrigin] = lambda _: WHOLE_CELL
     made: Model | None = field(default=None, init=False)
 
     def get(self, name: str, default: Any = None) -> Any:
@@ -75,8 +75,8 @@ class ResolvedLine:
         corrections = self.context.corrections
         return corrections.get(correction_key(row, self.source)) if corrections else None
 
-    def draft(self, row: Model, known: Model | None = None, **more: Any) -> Draft:
-        return Draft(row, key_of(known or row, self.context), self.source, known, **more)
+    def draft(self, row: Model, known: Model | None = None, **more: Any) -> RowDraft:
+        return RowDraft(row, key_of(known or row, self.context), self.source, known, **more)
 
 
 @lru_cache(maxsize=256)
@@ -136,7 +136,7 @@ def _fields_of(table: type[Model]) -> dict[str, Any]:
     return {f.name: f for f in table._meta.concrete_fields if not f.primary_key}
 
 
-def attach_related(resolved: ResolvedLine, draft: Draft) -> Draft:
+def attach_related(resolved: ResolvedLine, draft: RowDraft) -> RowDraft:
     """Add the line's many-to-many links and child rows to the draft, and return it."""
     register = BY_SLUG[resolved.register]
     for name in many_to_many_columns(register.slug):

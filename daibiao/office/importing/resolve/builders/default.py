@@ -8,7 +8,7 @@ from functools import lru_cache
 from daibiao.core.places.models import District, Home
 from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.standing import Standing
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.layouts.parsers.several_numbers import NUMBERS
 from daibiao.office.importing.resolve.builders.common import (
     ResolvedLine,
@@ -31,7 +31,7 @@ REPLY = "reply"
 _TITLE_SEPARATOR = re.compile(r"\s*[；;\n]\s*")
 
 
-def build_default(resolved: ResolvedLine) -> list[Draft]:
+def build_default(resolved: ResolvedLine) -> list[RowDraft]:
     """Return the line's drafts according to the register's declaration alone."""
     if not all(resolved.get(name) for name in _required_home_fields(resolved.register)):
         return []
@@ -64,7 +64,7 @@ def _split_by_number(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
         yield replace(resolved, values=resolved.values | {"number": number} | own_title)
 
 
-def _draft_row(resolved: ResolvedLine) -> list[Draft]:
+def _draft_row(resolved: ResolvedLine) -> list[RowDraft]:
     resolved, earlier = find_earlier_stage(resolved)
     row = build_linked_row(resolved, BY_SLUG[resolved.register].model)
     draft = resolved.draft(row, earlier.target if earlier else None)
@@ -77,7 +77,7 @@ def _required_home_fields(slug: str) -> tuple[str, ...]:
     return tuple(c.field for c in columns if c.required and c.kind is Kind.HOME)
 
 
-def build_opinions(resolved: ResolvedLine) -> list[Draft]:
+def build_opinions(resolved: ResolvedLine) -> list[RowDraft]:
     """A row for each opinion in the cell."""
     content = resolved.get("content")
     items = content if isinstance(content, tuple) else (content,)
@@ -87,7 +87,7 @@ def build_opinions(resolved: ResolvedLine) -> list[Draft]:
     return [*map(resolved.draft, rows)]
 
 
-def build_suggestions(resolved: ResolvedLine) -> list[Draft]:
+def build_suggestions(resolved: ResolvedLine) -> list[RowDraft]:
     """Return the suggestion's drafts; the words of its reply become a letter."""
     drafts = build_default(resolved)
     for draft in drafts:
@@ -97,7 +97,7 @@ def build_suggestions(resolved: ResolvedLine) -> list[Draft]:
     return drafts
 
 
-def build_funds(resolved: ResolvedLine) -> list[Draft]:
+def build_funds(resolved: ResolvedLine) -> list[RowDraft]:
     """Return the entry's draft; a carry-over without an amount takes its balance as income."""
     row = build_row(resolved, FundEntry)
     if isinstance(row, FundEntry) and row.opening and row.income is None and row.expense is None:
@@ -105,7 +105,7 @@ def build_funds(resolved: ResolvedLine) -> list[Draft]:
     return [resolved.draft(row)]
 
 
-def build_subsidies(resolved: ResolvedLine) -> list[Draft]:
+def build_subsidies(resolved: ResolvedLine) -> list[RowDraft]:
     row = build_linked_row(resolved, Subsidy)
     if isinstance(row, Subsidy):
         resolved.lost |= bool(row.occasion) and row.event is None
@@ -116,14 +116,14 @@ def build_subsidies(resolved: ResolvedLine) -> list[Draft]:
     return [resolved.draft(row)]
 
 
-def build_districts(resolved: ResolvedLine) -> list[Draft]:
+def build_districts(resolved: ResolvedLine) -> list[RowDraft]:
     draft = resolved.draft(build_row(resolved, District))
     draft.many["villages"] = resolved.get("villages", ())
     resolved.context.elected.append((draft, resolved.get("elected", ())))
     return [draft]
 
 
-def build_homes(resolved: ResolvedLine) -> list[Draft]:
+def build_homes(resolved: ResolvedLine) -> list[RowDraft]:
     values = field_values(resolved, Home)
     resolved.context.has_homes = True
     villages = resolved.context.villages.named_in(values["name"])

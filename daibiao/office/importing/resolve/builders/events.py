@@ -8,7 +8,7 @@ from daibiao.core.people.models import Person
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_ranges import YearOnly
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.execute.choices import parse_value
 from daibiao.office.importing.layouts.parsers.event_rows import EVENT_TYPE, RESIDENTS
 from daibiao.office.importing.layouts.parsers.written_texts import (
@@ -34,7 +34,7 @@ from daibiao.office.importing.resolve.builders.roll_calls import (
 )
 from daibiao.office.parsing.defaults import propose_values
 from daibiao.office.parsing.formatting import format_suggestion
-from daibiao.office.parsing.lines import PROPOSED, Problem, Severity
+from daibiao.office.parsing.lines import PROPOSED, LineProblem, ProblemSeverity
 from daibiao.office.parsing.lookups.events import (
     EventLookup,
     are_similar_titles,
@@ -71,7 +71,7 @@ MAX_ALIKE = 500  # beyond it only the day itself is searched, which keeps the co
 SUMMED_REMARK = "人数为几场合计，记在第一场"
 
 
-def build_event_rows(resolved: ResolvedLine) -> list[Draft]:
+def build_event_rows(resolved: ResolvedLine) -> list[RowDraft]:
     """Return drafts of the event and the register's own row, for each day and person."""
     table = BY_SLUG[resolved.register].model
     drafts = []
@@ -111,15 +111,17 @@ def _has_only_rota(resolved: ResolvedLine) -> bool:
     return bool(came) and not is_stated and came == resolved.get("on_duty")
 
 
-def _put_on_rota(draft: Draft) -> None:
+def _put_on_rota(draft: RowDraft) -> None:
     """Nobody has come to a reception that is only planned: its deputies are those on duty."""
     if draft.many.get("received_by") and not draft.many.get("on_duty"):
         draft.many["on_duty"] = draft.many.pop("received_by")
         message = "尚未举行的接待日，所列代表记为轮值代表，不记到岗"
-        draft.problems += (Problem(Severity.REPAIRED, "only_on_duty", message, "received_by"),)
+        draft.problems += (
+            LineProblem(ProblemSeverity.REPAIRED, "only_on_duty", message, "received_by"),
+        )
 
 
-def _draft_attendees(resolved: ResolvedLine, event: Event) -> Iterator[Draft]:
+def _draft_attendees(resolved: ResolvedLine, event: Event) -> Iterator[RowDraft]:
     """Yield the attendance of each named deputy. A name that is not certain stays in the remark."""
     if ATTENDEES not in resolved.facts or event.standing != Standing.CONFIRMED:
         return
@@ -134,7 +136,7 @@ def _draft_attendees(resolved: ResolvedLine, event: Event) -> Iterator[Draft]:
             yield resolved.draft(row, fills=True)
 
 
-def build_activities(resolved: ResolvedLine) -> list[Draft]:
+def build_activities(resolved: ResolvedLine) -> list[RowDraft]:
     """Return drafts for the general activity register, which may repeat other registers."""
     drafts = []
     for occurrence in split_by_day(resolved):
@@ -162,7 +164,7 @@ def _own_register(resolved: ResolvedLine) -> Register | None:
     return _OWN_REGISTERS[kind] if is_its_own and is_free else None
 
 
-def _build_in_both(resolved: ResolvedLine, register: Register) -> list[Draft]:
+def _build_in_both(resolved: ResolvedLine, register: Register) -> list[RowDraft]:
     """Return drafts of an event, its activity and its row in `register`, as a form saves them."""
     shared = {name: value for name, value in resolved.values.items() if name.startswith("event__")}
     numbers = register.general_register.numbers if register.general_register else ()
@@ -179,7 +181,7 @@ def _build_in_both(resolved: ResolvedLine, register: Register) -> list[Draft]:
         label = format_suggestion(register.code, "category", category)
         words = f"{resolved.text('event__title')} → {label}"
         own.problems += (
-            Problem(Severity.REPAIRED, PROPOSED, f"按主题推定类别：{words}", text=words),
+            LineProblem(ProblemSeverity.REPAIRED, PROPOSED, f"按主题推定类别：{words}", text=words),
         )
     resolved.context.event_lookup.already_recorded.add((id(draft.target), "activity"))
     activity = Activity(event=own.row.event, **field_values(resolved, Activity))  # type: ignore[attr-defined]
@@ -221,7 +223,7 @@ def title_of(resolved: ResolvedLine) -> str:
     return entitled(resolved.get) if entitled else resolved.text("event__title")
 
 
-def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
+def event_of(resolved: ResolvedLine) -> tuple[Event, RowDraft]:
     """Return the event and its draft for a register with its own event kind."""
     kind, deputy = EventKind(BY_SLUG[resolved.register].event_kind), resolved.get("deputy")
     row = build_event(resolved, kind, title_of(resolved))
@@ -241,7 +243,7 @@ def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
     return event, draft
 
 
-def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
+def activity_event(resolved: ResolvedLine) -> tuple[Event, RowDraft, bool]:
     """Return an activity's event, its draft, and whether another register already has it."""
     kind = resolved.text("kind")
     row = build_event(resolved, EventKind.ACTIVITY, resolved.text("event__title"))
@@ -265,7 +267,7 @@ def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
     return event, draft, other is not None
 
 
-def attendance_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
+def attendance_event(resolved: ResolvedLine) -> tuple[Event, RowDraft]:
     """Return the event that an attendance line refers to, and its draft."""
     title = resolved.text("event__title")
     row = build_event(resolved, EventKind.OTHER, title)
@@ -451,7 +453,7 @@ def _find_training_or_inspection(event_lookup: EventLookup, row: Event, kind: st
 
 def _draft_event(
     resolved: ResolvedLine, row: Event, existing: Event | None, *, fills: bool = False
-) -> tuple[Event, Draft]:
+) -> tuple[Event, RowDraft]:
     if existing is not None and resolved.context.uid(existing) in resolved.taken:
         existing, fills = None, False
     draft = resolved.draft(row, existing, fills=fills)

@@ -5,7 +5,7 @@ from django.db.models import Model
 from daibiao.core.people.models import Mandate, MandateChange
 from daibiao.lib.date_ranges import is_month_only
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 
 
 def is_stored(row: Model) -> bool:
@@ -13,7 +13,7 @@ def is_stored(row: Model) -> bool:
     return row.pk is not None
 
 
-def build_district_seats(context: ImportContext) -> list[Draft]:
+def build_district_seats(context: ImportContext) -> list[RowDraft]:
     """Return drafts that copy each elected deputy's district onto their open mandate."""
     drafts = []
     sitting = Mandate.objects.counted().filter(
@@ -23,11 +23,11 @@ def build_district_seats(context: ImportContext) -> list[Draft]:
         elected = {person.pk for person in persons}
         for seat in (seat for seat in sitting if seat.person_id in elected):
             row = Mandate(person_id=seat.person_id, district_id=district.target.pk)
-            drafts.append(Draft(row, (seat.pk,), district.source, seat))
+            drafts.append(RowDraft(row, (seat.pk,), district.source, seat))
     return drafts
 
 
-def build_mandate_endings(context: ImportContext) -> list[Draft]:
+def build_mandate_endings(context: ImportContext) -> list[RowDraft]:
     """Return a mandate change for each ending that only a roster remark records."""
     sources = {person.pk: source for person, source in context.ended if is_stored(person)}
     if not sources:
@@ -36,7 +36,7 @@ def build_mandate_endings(context: ImportContext) -> list[Draft]:
     known = set(recorded)
     ended = Mandate.objects.filter(person__in=list(sources), ended_on__isnull=False)
     return [
-        Draft(
+        RowDraft(
             _build_change(context, mandate),
             (mandate.person_id, mandate.level, mandate.known_end),
             sources[mandate.person_id],

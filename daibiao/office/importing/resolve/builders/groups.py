@@ -8,7 +8,7 @@ from daibiao.core.people.models import Group, GroupRole, Person
 from daibiao.core.people.models.groups import GroupPart
 from daibiao.core.places.models import Home, HomeState
 from daibiao.core.registers.standing import Standing
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.resolve.builders.common import ResolvedLine, field_values
 from daibiao.office.parsing.lookups.groups import find_group
 from daibiao.office.parsing.values import first_of
@@ -18,7 +18,7 @@ BUILT_HOME_FACT = "built_home"  # key of a line's facts: a user has said that it
 COLUMNS = (("leader", GroupPart.LEADER), ("vice", GroupPart.VICE), ("members", GroupPart.MEMBER))
 
 
-def build_groups(resolved: ResolvedLine) -> list[Draft]:
+def build_groups(resolved: ResolvedLine) -> list[RowDraft]:
     group, draft = _draft_group(resolved)
     roles = [resolved.draft(GroupRole(group=group, **role)) for role in _roles(resolved)]
     if BUILT_HOME_FACT in resolved.facts and (home := resolved.get("home")):
@@ -27,7 +27,7 @@ def build_groups(resolved: ResolvedLine) -> list[Draft]:
     return [draft, *roles]
 
 
-def _draft_group(resolved: ResolvedLine) -> tuple[Group, Draft]:
+def _draft_group(resolved: ResolvedLine) -> tuple[Group, RowDraft]:
     one_member = resolved.get("member") is not None
     values = field_values(resolved, Group)
     values["area"] = "、".join(str(village) for village in resolved.get("villages", ()))

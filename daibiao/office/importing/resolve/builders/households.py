@@ -11,7 +11,7 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib import amounts
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.names import households_in
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.resolve.builders.common import (
     ResolvedLine,
     attach_related,
@@ -62,7 +62,7 @@ def _expand_count(name: str) -> list[str]:
     return [name] if number == 1 else [f"{name}之{i}" for i in range(1, number + 1)]
 
 
-def build_visits(resolved: ResolvedLine) -> list[Draft]:
+def build_visits(resolved: ResolvedLine) -> list[RowDraft]:
     head = resolved.get("head")
     heads = [
         single for name in heads_of(head) for single in _expand_count(name)
@@ -81,14 +81,14 @@ def _build_visit(resolved: ResolvedLine, head: str) -> Visit:
     return row
 
 
-def build_households(resolved: ResolvedLine) -> list[Draft]:
+def build_households(resolved: ResolvedLine) -> list[RowDraft]:
     """Return drafts for each household named."""
     heads = heads_of(resolved.get("head")) or [""]
     each = (replace(resolved, values=resolved.values | {"head": h}) for h in heads)
     return [draft for household in each for draft in _draft_household_rows(household)]
 
 
-def _draft_household_rows(resolved: ResolvedLine) -> list[Draft]:
+def _draft_household_rows(resolved: ResolvedLine) -> list[RowDraft]:
     household, draft = _draft_household(resolved)
     drafts = [draft]
     named = (resolved.get("deputy"), *(resolved.get("other_deputies") or ()))
@@ -108,7 +108,7 @@ def _draft_household_rows(resolved: ResolvedLine) -> list[Draft]:
     return drafts
 
 
-def _draft_household(resolved: ResolvedLine) -> tuple[Household, Draft]:
+def _draft_household(resolved: ResolvedLine) -> tuple[Household, RowDraft]:
     village = resolved.get("village")
     head = (heads_of(resolved.get("head")) or [""])[0]
     key = (head, village.pk if village else None)
@@ -158,7 +158,7 @@ def is_new(row: Household) -> bool:
     return row._state.adding
 
 
-def build_assistance_plans(resolved: ResolvedLine) -> list[Draft]:
+def build_assistance_plans(resolved: ResolvedLine) -> list[RowDraft]:
     head = (heads_of(resolved.get("head")) or [""])[0]
     return [
         attach_related(

@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.context import ImportContext, load_sources
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.layouts.parsers.matrix import FROM_MATRIX
 from daibiao.office.importing.models import ImportedRow
 from daibiao.office.importing.resolve.builders.common import ResolvedLine
@@ -48,7 +48,7 @@ class RollCall:
     came: Counter[str] = field(default_factory=Counter)
 
 
-def get_roll_call(resolved: ResolvedLine, event: Event, draft: Draft) -> RollCall | None:
+def get_roll_call(resolved: ResolvedLine, event: Event, draft: RowDraft) -> RollCall | None:
     """Return the event's roll call, or None if it needs no session or activity row."""
     kinds = (event.kind, getattr(draft.row, "kind", ""))
     kind = next((kind for kind in kinds if kind in MODEL_BY_KIND), "")
@@ -63,7 +63,7 @@ def count_presence(call: RollCall | None, presence: Any) -> None:
         call.came[COUNT_FIELD_BY_PRESENCE.get(presence, "leave")] += 1
 
 
-def draft_roll_call_events(context: ImportContext) -> list[Draft]:
+def draft_roll_call_events(context: ImportContext) -> list[RowDraft]:
     """Return drafts of the sessions and activities that no other register supplied."""
     calls = [call for call in context.roll_calls.values() if _owns_event(call, context)]
     context.roll_calls.clear()

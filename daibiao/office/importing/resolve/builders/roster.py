@@ -9,7 +9,7 @@ from daibiao.core.people.models.groups import GroupPart
 from daibiao.core.people.models.mandates import Sex
 from daibiao.core.places.models import District
 from daibiao.lib.date_ranges import Month
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.resolve.builders.common import (
     ResolvedLine,
     build_linked_row,
@@ -17,7 +17,7 @@ from daibiao.office.importing.resolve.builders.common import (
 )
 from daibiao.office.importing.resolve.builders.seats import draft_seat
 from daibiao.office.parsing.choice_matching import parse_congress_levels as levels_in
-from daibiao.office.parsing.lines import Name, Page
+from daibiao.office.parsing.lines import ImportPage, Name
 from daibiao.office.parsing.lookups.groups import find_group
 from daibiao.office.parsing.origins import FROM_TITLE
 from daibiao.office.parsing.values import first_of
@@ -47,7 +47,7 @@ class NamedDistrict(NamedTuple):
     seats: int
 
 
-def build_mandates(resolved: ResolvedLine) -> list[Draft]:
+def build_mandates(resolved: ResolvedLine) -> list[RowDraft]:
     person, draft = _draft_person(resolved)
     levels = resolved.get("level") or ()
     levels = (levels,) if isinstance(levels, str) else levels
@@ -64,7 +64,7 @@ def build_mandates(resolved: ResolvedLine) -> list[Draft]:
     return [draft, *mandates, *_draft_group(resolved, person), *_draft_district(resolved, person)]
 
 
-def _draft_group(resolved: ResolvedLine, person: Person) -> Iterator[Draft]:
+def _draft_group(resolved: ResolvedLine, person: Person) -> Iterator[RowDraft]:
     if name := resolved.facts.get(GROUP_FACT):
         groups = resolved.context.groups
         group = find_group(name, groups.values())
@@ -75,7 +75,7 @@ def _draft_group(resolved: ResolvedLine, person: Person) -> Iterator[Draft]:
         yield resolved.draft(GroupRole(group=group, person=person, part=part))
 
 
-def _draft_district(resolved: ResolvedLine, person: Person) -> Iterator[Draft]:
+def _draft_district(resolved: ResolvedLine, person: Person) -> Iterator[RowDraft]:
     named, context = resolved.facts.get(DISTRICT_FACT), resolved.context
     if named is None:
         return
@@ -95,13 +95,13 @@ def level_in_remark(remark: str) -> tuple[str, ...]:
     return tuple(level for named in _BARE_LEVEL.findall(remark) for level in levels_in(named))
 
 
-def levels_listed(pages: Iterable[Page]) -> frozenset[str]:
+def levels_listed(pages: Iterable[ImportPage]) -> frozenset[str]:
     """The levels that have lists of their own in this import: 县代表 over a table."""
     first = (next(page.lines, None) for page in pages if "level" not in page.headings)
     return frozenset(level for line in first if line for level in line.values.get("level") or ())
 
 
-def _draft_person(resolved: ResolvedLine) -> tuple[Person, Draft]:
+def _draft_person(resolved: ResolvedLine) -> tuple[Person, RowDraft]:
     values = field_values(resolved, Person, "person__")
     name = resolved.get("person__name")
     values["name"] = name.text if isinstance(name, Name) else str(name)
@@ -154,7 +154,7 @@ def _build_mandate(resolved: ResolvedLine, person: Person, level: str) -> Mandat
     )
 
 
-def build_mandate_changes(resolved: ResolvedLine) -> list[Draft]:
+def build_mandate_changes(resolved: ResolvedLine) -> list[RowDraft]:
     """Return drafts of the change and, if the roster omits the deputy, of the ended mandate."""
     change: Any = build_linked_row(resolved, MandateChange)
     deputy = resolved.get("deputy")

@@ -7,13 +7,13 @@ from daibiao.core.people.double_seats import are_of_two_terms
 from daibiao.core.people.models.mandates import EndReason, Mandate
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_ranges import is_coarser
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.baseline import Baseline
 from daibiao.office.importing.resolve.builders.common import ResolvedLine
-from daibiao.office.parsing.lines import Problem, Severity
+from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
-def draft_seat(resolved: ResolvedLine, row: Mandate) -> list[Draft]:
+def draft_seat(resolved: ResolvedLine, row: Mandate) -> list[RowDraft]:
     """Return the seat's draft; for a new term, also that of the seat which it ends."""
     context = resolved.context
     if row.standing != Standing.CONFIRMED:
@@ -77,7 +77,7 @@ def _find_corrected(resolved: ResolvedLine, row: Mandate, held: list[Mandate]) -
     return None
 
 
-def _draft_known(resolved: ResolvedLine, row: Mandate, known: Mandate) -> Draft:
+def _draft_known(resolved: ResolvedLine, row: Mandate, known: Mandate) -> RowDraft:
     context, draft = resolved.context, resolved.draft(row, known)
     merged = copy(known)
     merged.ended_on = row.ended_on or known.ended_on
@@ -89,5 +89,5 @@ def _draft_known(resolved: ResolvedLine, row: Mandate, known: Mandate) -> Draft:
     has_left = known.ended_on and known.ended_on < context.period.first
     if has_left and not (row.started_on or row.ended_on):
         message = f"{row.person}的代表资格已经终止；再次当选的，请补填任职时间"
-        draft.problems += (Problem(Severity.REPAIRED, "seat_ended", message),)
+        draft.problems += (LineProblem(ProblemSeverity.REPAIRED, "seat_ended", message),)
     return draft

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from daibiao.core.registers.columns import Kind
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
-from daibiao.office.importing.layouts.parsers.table import Table
+from daibiao.office.importing.drafts.draft import RowDraft
+from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.resolve.builders.common import ResolvedLine
-from daibiao.office.parsing.lines import Page
+from daibiao.office.parsing.lines import ImportPage
 from daibiao.office.parsing.lookups.spelling import plain
 from daibiao.records.catalogue import BY_SLUG
 
@@ -17,9 +17,9 @@ MIN_SHARED_NAMES = 3
 MIN_SHARED_NAME_SHARE = 0.6
 
 
-def detect_stages(context: ImportContext, pages: Iterable[tuple[str, str, Page]]) -> None:
+def detect_stages(context: ImportContext, pages: Iterable[tuple[str, str, ImportPage]]) -> None:
     """Record in the context the registers whose matters recur in later sheets of a file."""
-    sheets: dict[tuple[str, str], list[Page]] = defaultdict(list)
+    sheets: dict[tuple[str, str], list[ImportPage]] = defaultdict(list)
     for file, slug, page in pages:
         if BY_SLUG[slug].title in page.headings and _has_unique_titles(slug):
             sheets[file, slug].append(page)
@@ -37,11 +37,11 @@ def _has_unique_titles(slug: str) -> bool:
     return not (register.event_kind or in_a_home)
 
 
-def _share_most_titles(pages: list[Page], slug: str) -> bool:
+def _share_most_titles(pages: list[ImportPage], slug: str) -> bool:
     seen: set[str] = set()
     for page in pages:
         table = page.source
-        if not isinstance(table, Table):
+        if not isinstance(table, TableParser):
             continue
         column = table.match.columns[BY_SLUG[slug].title]
         names = {plain(str(raw)) for _, raw in table.body.cells(column) if raw not in ("", None)}
@@ -51,15 +51,17 @@ def _share_most_titles(pages: list[Page], slug: str) -> bool:
     return False
 
 
-def _share_any_title(pages: list[Page], slug: str) -> bool:
+def _share_any_title(pages: list[ImportPage], slug: str) -> bool:
     seen: set[str] = set()
     if len(pages) > 1:
         for page in pages:
             table = page.source
             column = (
-                table.match.columns.get(BY_SLUG[slug].title) if isinstance(table, Table) else None
+                table.match.columns.get(BY_SLUG[slug].title)
+                if isinstance(table, TableParser)
+                else None
             )
-            if not isinstance(table, Table) or column is None:
+            if not isinstance(table, TableParser) or column is None:
                 continue
             titles = {raw for raw in {*table.body.column(column)} if isinstance(raw, str) and raw}
             if not seen.isdisjoint(titles):
@@ -68,7 +70,7 @@ def _share_any_title(pages: list[Page], slug: str) -> bool:
     return False
 
 
-def merge_later_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
+def merge_later_stage(resolved: ResolvedLine, draft: RowDraft) -> RowDraft:
     """Return the draft, as an update if an earlier sheet had a matter with the same key."""
     matters = resolved.context.stages.get(resolved.register)
     if matters is None or draft.known is not None:
@@ -80,7 +82,7 @@ def merge_later_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
     return resolved.draft(draft.row, earlier.target)
 
 
-def find_earlier_stage(resolved: ResolvedLine) -> tuple[ResolvedLine, Draft | None]:
+def find_earlier_stage(resolved: ResolvedLine) -> tuple[ResolvedLine, RowDraft | None]:
     """Return the line and, if it is undated, the earlier draft with its title or None.
 
     When there is such a draft, the line loses its assumed date.
@@ -94,7 +96,7 @@ def find_earlier_stage(resolved: ResolvedLine) -> tuple[ResolvedLine, Draft | No
     return replace(resolved, values={n: v for n, v in resolved.values.items() if n != day}), earlier
 
 
-def remember_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
+def remember_stage(resolved: ResolvedLine, draft: RowDraft) -> RowDraft:
     """Record the draft for later sheets to add to, and return it."""
     matters = resolved.context.stages.get(resolved.register)
     if matters is not None:

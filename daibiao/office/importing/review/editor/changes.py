@@ -21,14 +21,14 @@ from daibiao.office.importing.plan.model import (
     REMARK,
     UNWANTED,
     ColumnPlan,
-    Edit,
     Layout,
     Operator,
     Override,
+    PlanEdit,
     PlanError,
     RegisterChoices,
+    ReshapingStep,
     SheetPlan,
-    Step,
     Unit,
 )
 from daibiao.office.importing.plan.reuse import cell_hashes
@@ -58,7 +58,7 @@ def parse_row_list(text: str) -> list[int]:
 
 
 @dataclass(frozen=True)
-class Frame:
+class TableFrame:
     """Where a table lies and which way it runs; the fields are those of `TablePlan`."""
 
     layout: Layout
@@ -161,8 +161,8 @@ class PlanEditor:
                 self.set_blocks("beside")
 
     def choose_alternative(self, register: str, layout: Layout) -> None:
-        same = {field.name: getattr(self.table, field.name) for field in fields(Frame)}
-        self.set_frame(replace(Frame(**same), layout=layout))
+        same = {field.name: getattr(self.table, field.name) for field in fields(TableFrame)}
+        self.set_frame(replace(TableFrame(**same), layout=layout))
         self.set_register(register)
 
     def set_blocks(self, blocks: Blocks) -> None:
@@ -171,7 +171,7 @@ class PlanEditor:
             table.blocks = blocks
             table.columns = [c for c in table.columns if c.origin == "user" and not c.block]
 
-    def set_frame(self, frame: Frame) -> None:
+    def set_frame(self, frame: TableFrame) -> None:
         """Move the table. Tables that nobody edited give way where it now covers them."""
         table = self.table
         if all(getattr(table, name) == value for name, value in vars(frame).items()):
@@ -217,7 +217,7 @@ class PlanEditor:
         return _COMBINING_OPERATORS.get(field.kind) if field else None
 
     def _combine(self, names: list[str], use: str, operator: Operator) -> None:
-        self.add_step(Step(operator, names))
+        self.add_step(ReshapingStep(operator, names))
         combined = [ColumnPlan(names[0], use)]
         if operator == "unpivot":
             combined = [ColumnPlan(VALUE_COLUMN, use), ColumnPlan(LABEL_COLUMN, REMARK)]
@@ -279,7 +279,7 @@ class PlanEditor:
         if choice in headed:
             self.set_constant(headed[choice], name, ())
 
-    def add_step(self, step: Step) -> None:
+    def add_step(self, step: ReshapingStep) -> None:
         self.table.steps.append(step)
         self.table.presets = None
         if step.op in ("unpivot", "pivot"):
@@ -307,7 +307,7 @@ class PlanEditor:
         plan.disabled = [name for name in (*plan.rewrites, *plan.disabled) if name not in enabled]
         table.related = "related" in enabled
 
-    def edit(self, edit: Edit) -> None:
+    def edit(self, edit: PlanEdit) -> None:
         """Replace a cell (its original text restores it), or mark a row (again to unmark it)."""
         rows = self._reading.original.rows
         if not (0 < edit.row <= len(rows) and 0 < edit.column <= max(map(len, rows))):

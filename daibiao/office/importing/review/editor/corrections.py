@@ -20,7 +20,7 @@ from daibiao.office.importing.review.questions.reading_sheet import (
     FIELD,
     REGISTER,
     WORD,
-    Correction,
+    ReadingCorrection,
 )
 from daibiao.office.importing.write.evaluation import ImportRequest
 from daibiao.office.importing.write.import_run import build_workbook_context, with_file_name
@@ -35,7 +35,9 @@ _OLD_LABELS = {"记入备注，不影响数字": REMARK}  # in the workbooks of 
 _UNITS: dict[str, Unit] = {"元": "元", "万元": "万元"}
 
 
-def with_corrections(request: ImportRequest, corrections: Sequence[Correction]) -> ImportRequest:
+def with_corrections(
+    request: ImportRequest, corrections: Sequence[ReadingCorrection]
+) -> ImportRequest:
     """Return the request with plans that hold the corrections. Raises PlanError."""
     if not corrections:
         return request
@@ -51,14 +53,14 @@ def with_corrections(request: ImportRequest, corrections: Sequence[Correction]) 
     return replace(request, files=files, plans=plans)
 
 
-def _step_of(line: Correction) -> tuple[str, str, str, int]:
+def _step_of(line: ReadingCorrection) -> tuple[str, str, str, int]:
     if line.kind not in _ORDER:
         raise PlanError(f"“读法”表里的类别不能是“{line.kind}”，请只填写“改为”和“第几行”。")
     return line.file, line.sheet, line.table, _ORDER.index(line.kind)
 
 
 def _correct(
-    request: ImportRequest, plans: list[SheetPlan], path: Path, step: list[Correction]
+    request: ImportRequest, plans: list[SheetPlan], path: Path, step: list[ReadingCorrection]
 ) -> SheetPlan:
     """Apply corrections of one kind to one table."""
     file, sheet, table = step[0].file, step[0].sheet, step[0].table
@@ -86,7 +88,7 @@ def _correct(
         raise PlanError(f"《{file}》{sheet}的读法：{error}") from error
 
 
-def _apply(editor: PlanEditor, line: Correction, uses: dict[str, str]) -> None:
+def _apply(editor: PlanEditor, line: ReadingCorrection, uses: dict[str, str]) -> None:
     """Make one correction. Uses are collected, since columns combine only if set together."""
     if line.kind == REGISTER:
         _set_register(editor, line.answer)
@@ -122,7 +124,7 @@ def _set_register(editor: PlanEditor, answer: str) -> None:
     editor.set_register(codes[answer])
 
 
-def _meaning(editor: PlanEditor, line: Correction) -> str:
+def _meaning(editor: PlanEditor, line: ReadingCorrection) -> str:
     """Return the text that a plan has for the answer about a word."""
     if line.answer == EMPTY_MEANING:
         return ""

@@ -12,14 +12,14 @@ from daibiao.office.importing.execute.differences import (
     count_differences,
 )
 from daibiao.office.importing.execute.rewrites import PreparedSheet
-from daibiao.office.importing.execute.table_shape import Shaped
+from daibiao.office.importing.execute.table_shape import ShapedTable
 from daibiao.office.importing.execute.tables import execute
 from daibiao.office.importing.pipeline import PARSER_ERRORS
 from daibiao.office.importing.plan.model import PlanError, TablePlan
 
 
 class Effects:
-    def __init__(self, source: PreparedSheet, plan: TablePlan, shaped: Shaped | None) -> None:
+    def __init__(self, source: PreparedSheet, plan: TablePlan, shaped: ShapedTable | None) -> None:
         self.source, self.plan, self.shaped = source, plan, shaped
 
     def of_rule(self, name: str) -> int | None:
@@ -44,5 +44,5 @@ class Effects:
     def _lines(self) -> Lines:
         return self._read(self.plan, self.shaped)
 
-    def _read(self, plan: TablePlan, shaped: Shaped | None = None) -> Lines:
+    def _read(self, plan: TablePlan, shaped: ShapedTable | None = None) -> Lines:
         return collect_lines(execute(self.source, plan, shaped))

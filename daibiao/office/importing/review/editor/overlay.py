@@ -25,7 +25,7 @@ from daibiao.office.importing.execute.summary import (
     sets_state,
 )
 from daibiao.office.importing.execute.table_shape import (
-    Shaped,
+    ShapedTable,
     changed_columns,
     cut_table,
     reshape,
@@ -34,7 +34,7 @@ from daibiao.office.importing.execute.table_shape import (
 )
 from daibiao.office.importing.execute.tables import read_shaped
 from daibiao.office.importing.layouts.columns.rules import RULE_LABELS
-from daibiao.office.importing.layouts.parsers.table_body import Body
+from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.pipeline import PARSER_ERRORS, SheetReading
 from daibiao.office.importing.plan.model import (
     CROSS,
@@ -48,7 +48,7 @@ from daibiao.office.importing.plan.model import (
 from daibiao.office.importing.review.editor.effects import Effects
 from daibiao.office.importing.review.questions.preview_store import format_cell_value
 from daibiao.office.parsing.formatting import format_suggestion, labels_of
-from daibiao.office.parsing.lines import Line, RowKind
+from daibiao.office.parsing.lines import ImportLine, RowKind
 from daibiao.office.parsing.schemas import SEQ, register_schema
 from daibiao.office.parsing.spelling import plain
 from daibiao.office.parsing.yes_or_no import SECRET
@@ -80,7 +80,7 @@ _NAMES = (Kind.PERSON, Kind.VILLAGE, Kind.HOME, Kind.UNIT)
 
 
 @dataclass
-class Word:
+class ColumnWord:
     """`meaning` is how the word is read now, `chosen` a user's choice or None."""
 
     text: str
@@ -100,7 +100,7 @@ class Word:
 
 
 @dataclass
-class Switch:
+class PlanSwitch:
     """A reshaping or rule that can be switched off; `cells` that it changes, if that is known."""
 
     name: str
@@ -124,14 +124,14 @@ class ColumnView:
     index: int
     samples: list[str]
     options: list[tuple[str, str]] = field(default_factory=list)
-    words: list[Word] = field(default_factory=list)
+    words: list[ColumnWord] = field(default_factory=list)
     more_words: int = 0
     has_unsaved_words: bool = False
     sets_state: bool = False
     is_money: bool = False
     other_use: str = ""
     idle_use: str = ""  # what becomes of a column without a field that no rule reads
-    reshapings: list[Switch] = field(default_factory=list)
+    reshapings: list[PlanSwitch] = field(default_factory=list)
 
     @property
     def title(self) -> str:
@@ -211,7 +211,7 @@ def _options_of(code: str, name: str) -> list[tuple[str, str]]:
     return [(text, text) for text in texts]
 
 
-class Overlay:
+class PlanOverlay:
     """`summaries` are the stored `TableSummary` of each register that the table feeds."""
 
     def __init__(
@@ -222,8 +222,8 @@ class Overlay:
         self.sideways = self.plan.layout == "sideways"
         self.register = BY_CODE.get(self.plan.register or "")
         self._rule_values: dict[str, Any] = {}
-        self.shaped: Shaped | None = None
-        self._pages, self._lines = reading.pages[table], list[Line]()
+        self.shaped: ShapedTable | None = None
+        self._pages, self._lines = reading.pages[table], list[ImportLine]()
         if self.plan.status == "read" and self.plan.has_columns:
             with suppress(PlanError, *PARSER_ERRORS):  # the table's page already says what is wrong
                 self.shaped = shape(reading.source, self.plan)
@@ -266,13 +266,13 @@ class Overlay:
         return list(name_columns([*place.header.headings, *unheaded_columns(place)]))
 
     @cached_property
-    def switches(self) -> list[Switch]:
+    def switches(self) -> list[PlanSwitch]:
         """The built-in reshapings and the row rules that concern the table."""
         sheet, table = self.reading.plan, self.plan
         effects = Effects(self.reading.source, table, self.shaped)
         off, on = {*sheet.disabled, *table.disabled}, {*sheet.rewrites, *(table.presets or ())}
         switches = [
-            Switch(name, label, name not in off)
+            PlanSwitch(name, label, name not in off)
             for name, label in (REWRITE_LABELS | PRESET_LABELS).items()
             if name in on | off
         ]
@@ -285,7 +285,9 @@ class Overlay:
             for name in (name for name in names if name.partition(":")[0] == rule):
                 is_on = name not in table.disabled
                 cells = effects.of_rule(name) if is_on else None
-                switches.append(Switch(name, label.format(self._rule_subject(name)), is_on, cells))
+                switches.append(
+                    PlanSwitch(name, label.format(self._rule_subject(name)), is_on, cells)
+                )
         return switches
 
     def _rule_subject(self, rule: str) -> str:
@@ -312,7 +314,7 @@ class Overlay:
         if self.shaped is None:
             return {}
         place, views = self.shaped.place, {}
-        rows = dict(Body(place.sheet, place.header, place.end).data())
+        rows = dict(TableBody(place.sheet, place.header, place.end).data())
         for name, heading in self.shaped.columns(self.plan.blocks).items():
             if column := self.plan.column(name):
                 texts = (cell_text(row, heading.column) for row in rows.values())
@@ -324,7 +326,7 @@ class Overlay:
         _shorten_word_lists(views.values())
         for name, changed in self._reshaped_columns.items():
             for at in [at for at in changed if at in views][:MAX_MARKED_COLUMNS]:
-                views[at].reshapings.append(Switch(name, PRESET_LABELS[name], is_on=True))
+                views[at].reshapings.append(PlanSwitch(name, PRESET_LABELS[name], is_on=True))
         return views
 
     @cached_property
@@ -342,7 +344,7 @@ class Overlay:
         return found
 
     @property
-    def reshapings(self) -> list[Switch]:
+    def reshapings(self) -> list[PlanSwitch]:
         """The applied rewrites and presets that stand beside no single column."""
         beside = {one.name for view in self.columns.values() for one in view.reshapings}
         names = (REWRITE_LABELS | PRESET_LABELS).keys() - beside
@@ -374,7 +376,9 @@ class Overlay:
                 name = BY_CODE[code].import_hints.matrix_field if is_crossed else column["use"]
                 view.options, view.sets_state = _options_of(code, name), True
                 view.words = [
-                    Word(w["text"], w["rows"], w["effect"], plan.words.get(w["text"]), w["is_new"])
+                    ColumnWord(
+                        w["text"], w["rows"], w["effect"], plan.words.get(w["text"]), w["is_new"]
+                    )
                     for w in column["words"]
                 ]
 
@@ -437,7 +441,7 @@ class Overlay:
                 meanings[cell_text(rows.get(line.row - 1, ()), view.index)][meaning] = None
         counts = Counter(cell_text(row, view.index) for row in rows.values())
         view.words = [
-            Word(text, count, "／".join(meanings[text]), view.plan.words.get(text))
+            ColumnWord(text, count, "／".join(meanings[text]), view.plan.words.get(text))
             for text, count in counts.most_common()
             if view.options
             or text in view.plan.words
@@ -543,7 +547,7 @@ class Overlay:
         return "" if kind is None else ROW_LABELS.get(kind, "不单独登记")
 
     @cached_property
-    def _matrix_words(self) -> list[Word]:
+    def _matrix_words(self) -> list[ColumnWord]:
         return [w for view in self.columns.values() if view.plan.use == CROSS for w in view.words]
 
     def _cell(

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.office.importing.resolve.question_keys import asks_for_deputies, written_in
-from daibiao.office.importing.resolve.verdicts import RowProblem, Verdict
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowProblem
+from daibiao.office.parsing.lines import ProblemSeverity
 from daibiao.office.parsing.yes_or_no import SECRET
 from daibiao.records.catalogue import BY_CODE
 
@@ -87,7 +87,7 @@ class GroupedQuestion:
     @property
     def is_open(self) -> bool:
         """Whether at least one row still needs an answer."""
-        return self.first.problem.kind is not Severity.REPAIRED and self.answered < self.rows
+        return self.first.problem.kind is not ProblemSeverity.REPAIRED and self.answered < self.rows
 
     @property
     def suggestion(self) -> str | None:
@@ -131,7 +131,7 @@ class GroupedQuestions:
         return iter(sorted(self._by_mark.values(), key=lambda question: -question.rows))
 
 
-def group_questions(verdict: Verdict) -> GroupedQuestions:
+def group_questions(verdict: ImportVerdict) -> GroupedQuestions:
     questions = GroupedQuestions()
     for file in (*verdict.files, *verdict.along):
         for sheet in file.sheets:

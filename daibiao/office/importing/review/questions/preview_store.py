@@ -13,20 +13,25 @@ from django.db.models import ForeignKey, Model, Q
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.models import Did, ImportJob, JobQuestion, JobRow, JobSheet
 from daibiao.office.importing.models.jobs import FILE_ROUND
 from daibiao.office.importing.plan.guesses import GuessKind
 from daibiao.office.importing.resolve.decisions import NO_VALUE
 from daibiao.office.importing.resolve.effect import PRECISION_MARKS
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.office.importing.resolve.page_state import PageState
 from daibiao.office.importing.resolve.question_keys import question_of, written_in
-from daibiao.office.importing.resolve.verdicts import RowProblem, RowState, SheetVerdict, Verdict
+from daibiao.office.importing.resolve.verdicts import (
+    ImportVerdict,
+    RowProblem,
+    RowState,
+    SheetVerdict,
+)
 from daibiao.office.importing.review.questions.grouping import GroupedQuestion, GroupedQuestions
-from daibiao.office.importing.write.job_files import Reporter
+from daibiao.office.importing.write.job_files import ProgressReporter
 from daibiao.office.parsing.formatting import format_suggestion, labels_of
-from daibiao.office.parsing.lines import Line, Problem, Severity
+from daibiao.office.parsing.lines import ImportLine, LineProblem, ProblemSeverity
 from daibiao.office.parsing.years import to_calendar_date
 from daibiao.records.catalogue import BY_CODE
 
@@ -44,13 +49,13 @@ LAST_MONTH = 12
 MAX_SHOWN_CHARS = 60
 
 
-class Recorder:
+class PreviewRecorder:
     """An import listener that stores the sheets, rows and questions of the job's next round.
 
     With `only_file` it stores those of one file, as the FILE_ROUND.
     """
 
-    def __init__(self, job: ImportJob, reporter: Reporter, only_file: str = "") -> None:
+    def __init__(self, job: ImportJob, reporter: ProgressReporter, only_file: str = "") -> None:
         self.job, self.reporter, self.only_file = job, reporter, only_file
         self.round = FILE_ROUND if only_file else job.round + 1
         self._sheets: dict[int, JobSheet] = {}
@@ -62,7 +67,7 @@ class Recorder:
         self._questions = GroupedQuestions()
 
     def __call__(
-        self, piece: PageState, lines: Sequence[Examined], states: Sequence[RowState]
+        self, piece: PageState, lines: Sequence[ExaminedLine], states: Sequence[RowState]
     ) -> None:
         self.reporter.done += len(lines)
         self.reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
@@ -80,7 +85,7 @@ class Recorder:
     def _is_stored(self, file: str) -> bool:
         return not self.only_file or file == self.only_file
 
-    def _collect_questions(self, piece: PageState, lines: Sequence[Examined]) -> None:
+    def _collect_questions(self, piece: PageState, lines: Sequence[ExaminedLine]) -> None:
         headings = piece.page.headings
         for examined in lines:
             for problem, answered in examined.problems:
@@ -89,10 +94,13 @@ class Recorder:
                     examined.line.row, heading, problem, answered, examined.line.register
                 )
                 self._questions.add(piece.file, piece.page.sheet, asked)
-                if problem.kind is not Severity.REPAIRED and asked.question not in self._first_rows:
+                if (
+                    problem.kind is not ProblemSeverity.REPAIRED
+                    and asked.question not in self._first_rows
+                ):
                     self._first_rows[asked.question] = describe_line(examined.line, headings)
 
-    def finish(self, verdict: Verdict) -> None:
+    def finish(self, verdict: ImportVerdict) -> None:
         """Store the open questions and each sheet's counts, including sheets without lines."""
         files = [file for file in verdict.files if self._is_stored(file.path)]
         for file in files:
@@ -175,7 +183,7 @@ class Recorder:
             )
         return self._sheets[id(verdict)]
 
-    def _build_row(self, sheet: JobSheet, examined: Examined, state: RowState) -> JobRow:
+    def _build_row(self, sheet: JobSheet, examined: ExaminedLine, state: RowState) -> JobRow:
         line = examined.line
         before, more = describe_changes(examined.drafts, {name for name, *_ in sheet.columns})
         cells = [
@@ -201,7 +209,7 @@ class Recorder:
         return row
 
 
-def describe_line(line: Line, headings: dict[str, str]) -> str:
+def describe_line(line: ImportLine, headings: dict[str, str]) -> str:
     """Return a line's values under the sheet's headings, without phone and identity numbers."""
     columns = (
         c for c in BY_CODE[line.register].columns if c.kind not in (Kind.PHONE, Kind.ID_NUMBER)
@@ -233,7 +241,7 @@ def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
     ]
 
 
-def serialize_problem(register: str, problem: Problem, *, answered: bool) -> dict[str, Any]:
+def serialize_problem(register: str, problem: LineProblem, *, answered: bool) -> dict[str, Any]:
     labels = {} if problem.key else labels_of(register, problem.field)
     suggested = problem.suggestion is not None and problem.code not in NO_VALUE
     words = format_suggestion(register, problem.field, problem.suggestion) if suggested else ""
@@ -254,7 +262,7 @@ def serialize_problem(register: str, problem: Problem, *, answered: bool) -> dic
         "evidence": problem.evidence or "",
         "choices": [choice for choice in choices if choice != words],
         "written": as_written,
-        "of_word": bool(problem.written) and problem.kind is Severity.DOUBTFUL,
+        "of_word": bool(problem.written) and problem.kind is ProblemSeverity.DOUBTFUL,
         "no_value": problem.code in NO_VALUE or bool(problem.key),
         "only_choices": bool(problem.key),
         "must": problem.code == "missing_value" and not _may_stay_empty(register, problem.field),
@@ -297,12 +305,12 @@ def near_days(written: str) -> list[str]:
 def open_problems(row: JobRow) -> Iterator[dict[str, Any]]:
     """Yield the questions and errors that were unanswered at the time of the preview."""
     for problem in row.problems:
-        if problem["kind"] != Severity.REPAIRED and not problem["answered"]:
+        if problem["kind"] != ProblemSeverity.REPAIRED and not problem["answered"]:
             yield problem
 
 
 def describe_changes(
-    drafts: Sequence[Draft], shown: set[str]
+    drafts: Sequence[RowDraft], shown: set[str]
 ) -> tuple[dict[str, str], list[tuple[str, str, str]]]:
     """Return the old values of the shown columns, and (label, old, new) for other changes."""
     before: dict[str, str] = {}

@@ -13,7 +13,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.office.importing.resolve.decisions import AS_SUGGESTED, Place, all_rows_place
-from daibiao.office.importing.resolve.verdicts import RowProblem, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, RowProblem
 from daibiao.office.importing.review.questions.grouping import (
     PER_ROW_LABEL,
     GroupedQuestion,
@@ -23,7 +23,7 @@ from daibiao.office.importing.review.questions.reading_sheet import (
     build_reading_sheet,
     read_corrections,
 )
-from daibiao.office.parsing.lines import Severity
+from daibiao.office.parsing.lines import ProblemSeverity
 
 FILE = "文件"
 SHEET = "工作表"
@@ -41,7 +41,11 @@ PER_ROW_HEADINGS = (FILE, SHEET, ROW, COLUMN, CELL, KIND, MESSAGE, SUGGESTION, E
 HEADING = (*PER_ROW_HEADINGS, ROW_COUNT, MARK)
 WIDTHS = {FILE: 24, SHEET: 16, MESSAGE: 48, SUGGESTION: 18, EVIDENCE: 30, ANSWER: 18, MARK: 20}
 TOP_LINES = 10
-SEVERITY_LABELS = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错", Severity.REPAIRED: "提示"}
+SEVERITY_LABELS = {
+    ProblemSeverity.DOUBTFUL: "存疑",
+    ProblemSeverity.WRONG: "有错",
+    ProblemSeverity.REPAIRED: "提示",
+}
 REQUIRED_HEADINGS = (FILE, SHEET, ROW, CELL, ANSWER)
 Row = Sequence[str]
 Line = dict[str, str]  # a row by its headings
@@ -51,7 +55,7 @@ class NotOurQuestions(Refused):
     """The file is not a sheet of questions that this program wrote."""
 
 
-def write_questions(verdict: Verdict, path: Path, answered: Path | None = None) -> None:
+def write_questions(verdict: ImportVerdict, path: Path, answered: Path | None = None) -> None:
     """Write the workbook, with the answers and corrections of the workbook that was `answered`."""
     earlier = _read_answered_lines(answered) if answered else {}
     corrections = read_corrections(answered) if answered else []

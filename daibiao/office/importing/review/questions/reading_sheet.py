@@ -8,7 +8,7 @@ from typing import NamedTuple
 from daibiao.lib.sheets import read
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.office.importing.execute.summary import TableSummary
-from daibiao.office.importing.resolve.verdicts import SheetVerdict, Verdict
+from daibiao.office.importing.resolve.verdicts import ImportVerdict, SheetVerdict
 from daibiao.office.parsing.cells import as_text
 from daibiao.records.catalogue import BY_CODE
 
@@ -37,7 +37,7 @@ _TITLE = (
 TOP_LINES = 10
 
 
-class Correction(NamedTuple):
+class ReadingCorrection(NamedTuple):
     """A filled line of the sheet; `table` counts from 1."""
 
     file: str
@@ -51,7 +51,9 @@ class Correction(NamedTuple):
     rows: str
 
 
-def build_reading_sheet(verdict: Verdict, corrections: Sequence[Correction] = ()) -> SheetTable:
+def build_reading_sheet(
+    verdict: ImportVerdict, corrections: Sequence[ReadingCorrection] = ()
+) -> SheetTable:
     """Return the sheet. The `corrections` made so far come first, so later ones override them."""
     lines = (
         (file.path, sheet.sheet, str(sheet.table + 1), *line, "", "")
@@ -87,7 +89,7 @@ def _summary_lines(summary: TableSummary) -> Iterator[Sequence[str]]:
             yield FIELD, field.label, "", field.as_text()
 
 
-def read_corrections(path: Path) -> list[Correction]:
+def read_corrections(path: Path) -> list[ReadingCorrection]:
     """Return the lines of the workbook's sheet of readings that have an answer."""
     corrections = []
     for sheet in read(path):
@@ -96,6 +98,6 @@ def read_corrections(path: Path) -> list[Correction]:
             at for at, row in enumerate(rows[:TOP_LINES]) if tuple(row[: len(HEADINGS)]) == HEADINGS
         )
         if (top := next(tops, None)) is not None:
-            lines = (Correction(*row[: len(HEADINGS)]) for row in rows[top + 1 :])
+            lines = (ReadingCorrection(*row[: len(HEADINGS)]) for row in rows[top + 1 :])
             corrections += [line for line in lines if line.answer]
     return corrections

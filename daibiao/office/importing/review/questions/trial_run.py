@@ -19,7 +19,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.models import ImportBatch, ImportJob, JobSheet
 from daibiao.office.importing.write.evaluation import EvaluatedImport
-from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.importing.write.rows.writer import BatchWriter
 
 # The trial holds the write lock, so larger imports go without figures.
 MAX_ROWS = 10_000
@@ -37,27 +37,27 @@ def previewed_values(job: ImportJob, number: int) -> dict[str, str]:
 
 
 def record_figures(
-    job: ImportJob, number: int, judged: EvaluatedImport, earlier: dict[str, str] | None = None
+    job: ImportJob, number: int, evaluated: EvaluatedImport, earlier: dict[str, str] | None = None
 ) -> None:
     """Store its register's figures of the year on each sheet of round `number`.
 
     `before` is the stored value, `value` the one after the import, and `was` that of the `earlier`
-    preview, by default the round before. This uses up `judged`.
+    preview, by default the round before. This uses up `evaluated`.
     """
-    if _is_too_large(judged):
+    if _is_too_large(evaluated):
         return
     sheets = list(job.sheets.filter(round=number).exclude(register=""))
     earlier = previewed_values(job, number - 1) if earlier is None else earlier
-    context, codes = judged.context, {sheet.register for sheet in sheets}
+    context, codes = evaluated.context, {sheet.register for sheet in sheets}
     try:
         with transaction.atomic():
             before = _count(context.township, context.period, codes)
-            with watching_earlier_years(judged):
-                _write(judged, key=-job.pk)
+            with watching_earlier_years(evaluated):
+                _write(evaluated, key=-job.pk)
             after = _count(context.township, context.period, codes)
             transaction.set_rollback(True)
     except ValidationError, Refused, DatabaseError:
-        return  # somebody wrote meanwhile; the real write judges again
+        return  # somebody wrote meanwhile; the real write evaluates again
     for sheet in sheets:
         sheet.figures = [
             {"code": figure.code, "name": figure.name, "unit": figure.unit}
@@ -68,15 +68,15 @@ def record_figures(
         ]
     JobSheet.objects.bulk_update(sheets, ["figures"])
     for sheet in sheets:
-        if sheet.summary and (moved := judged.verdict.earlier_years.get(sheet.register)):
+        if sheet.summary and (moved := evaluated.verdict.earlier_years.get(sheet.register)):
             sheet.summary["warnings"] += moved
             sheet.save(update_fields=["summary"])
 
 
 @contextmanager
-def watching_earlier_years(judged: EvaluatedImport) -> Iterator[None]:
+def watching_earlier_years(evaluated: EvaluatedImport) -> Iterator[None]:
     """Name in the verdict the earlier years whose figures the enclosed write moves."""
-    township, year, verdict = judged.context.township, judged.context.year, judged.verdict
+    township, year, verdict = evaluated.context.township, evaluated.context.year, evaluated.verdict
     # Last year may have been typed in, without a report year or an import to show for it.
     years = {year - 1} if verdict.counts["changed"] else set()
     for model in (ReportYear, ImportBatch):
@@ -123,35 +123,35 @@ def _count(
     return counted
 
 
-def count_year_after(judged: EvaluatedImport) -> YearFigures:
-    """Count the figures that the imported registers would have. This uses up `judged`."""
-    if _is_too_large(judged):
+def count_year_after(evaluated: EvaluatedImport) -> YearFigures:
+    """Count the figures that the imported registers would have. This uses up `evaluated`."""
+    if _is_too_large(evaluated):
         return {}
-    context = judged.context
+    context = evaluated.context
     try:
         with transaction.atomic():
-            with watching_earlier_years(judged):
-                _write(judged, key=_KEY_WITHOUT_JOB)
-            counted = count_year(context.township, context.period, judged.verdict.codes)
+            with watching_earlier_years(evaluated):
+                _write(evaluated, key=_KEY_WITHOUT_JOB)
+            counted = count_year(context.township, context.period, evaluated.verdict.codes)
             transaction.set_rollback(True)
     except ValidationError, Refused, DatabaseError:
         return {}
     return counted
 
 
-def _is_too_large(judged: EvaluatedImport) -> bool:
-    changes = judged.verdict.counts["changed"] + len(judged.prepared.withdrawn)
-    return judged.prepared.rows > MAX_ROWS or changes > MAX_CHANGES
+def _is_too_large(evaluated: EvaluatedImport) -> bool:
+    changes = evaluated.verdict.counts["changed"] + len(evaluated.prepared.withdrawn)
+    return evaluated.prepared.rows > MAX_ROWS or changes > MAX_CHANGES
 
 
-def _write(judged: EvaluatedImport, *, key: int) -> None:
+def _write(evaluated: EvaluatedImport, *, key: int) -> None:
     # With a key of its own the trial uses up no batch number on PostgreSQL.
-    context = judged.context
+    context = evaluated.context
     batch = ImportBatch.objects.create(pk=key, township=context.township, year=context.year)
-    writer = Writer(judged.context, batch, Author.operator())
-    while judged.prepared.write_next(writer):
+    writer = BatchWriter(evaluated.context, batch, Author.operator())
+    while evaluated.prepared.write_next(writer):
         pass
-    judged.prepared.settle(writer, judged.context)
+    evaluated.prepared.settle(writer, evaluated.context)
 
 
 def _figures_by_source(code: str) -> dict[Source, list[Figure]]:

@@ -23,7 +23,7 @@ from daibiao.office.importing.merge.similarity import (
     key_columns,
 )
 from daibiao.office.importing.models import Did, ImportedRow
-from daibiao.office.importing.review.recovery.timeline import Moment, Timeline, decode
+from daibiao.office.importing.review.recovery.timeline import Moment, RowTimeline, decode
 from daibiao.office.importing.write.rows.comparison import township_path
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.events.models import Event
@@ -85,7 +85,7 @@ def find_overwrites(township: int | None = None) -> Iterator[Overwrite]:
     notes = changes().filter(restored=None)
     if township is not None:
         notes = notes.filter(batch__township=township)
-    detector = Detector()
+    detector = OverwriteDetector()
     for note in notes:
         overwrite = detector.overwrite_of(note)
         if overwrite is not None and is_missing(overwrite):
@@ -96,7 +96,7 @@ def is_missing(overwrite: Overwrite) -> bool:
     """Return False if the old record has been entered again, or its household was erased."""
     table, old, township = type(overwrite.row), overwrite.old, overwrite.note.batch.township_id
     household = old.get("household_id")
-    if household and Timeline(Household(pk=household), township).is_erased:
+    if household and RowTimeline(Household(pk=household), township).is_erased:
         return False
     same = {name: old[name] for name in key_columns(table)} | {township_path(table): township}
     return all(
@@ -104,7 +104,7 @@ def is_missing(overwrite: Overwrite) -> bool:
     )
 
 
-class Detector:
+class OverwriteDetector:
     """Separates overwrites from corrections; caches what it learns about each sheet."""
 
     def __init__(self) -> None:
@@ -149,7 +149,7 @@ def _identity_change(note: ImportedRow) -> Overwrite | None:
     if row is None or (table is Event and _completes_event(note)):
         return None
     register = BY_EVENT_KIND.get(row.kind) if isinstance(row, Event) else register_of(table)
-    timeline = Timeline(row, note.batch.township_id)
+    timeline = RowTimeline(row, note.batch.township_id)
     entry = timeline.entry_of(note)
     if register is None or entry is None or timeline.is_erased:
         return None

@@ -22,12 +22,12 @@ from daibiao.office.importing.merge.fields import ALWAYS_COMPARED, NOT_COMPARED,
 from daibiao.office.importing.merge.similarity import key_columns
 from daibiao.office.importing.models import Did, ImportedRow
 from daibiao.office.importing.review.recovery.detection import (
-    Detector,
     Overwrite,
+    OverwriteDetector,
     changes,
     is_missing,
 )
-from daibiao.office.importing.review.recovery.timeline import START, Timeline, decode
+from daibiao.office.importing.review.recovery.timeline import START, RowTimeline, decode
 
 # Tables that refer to a record by `row` and this column instead of by a foreign key. Given by
 # label because some belong to higher layers.
@@ -58,19 +58,19 @@ NEVER_RESET = frozenset(
 
 
 @dataclass
-class Outcome:
+class RestoreOutcome:
     """How many records were restored, and a message for each that could not be."""
 
     restored: int = 0
     failures: list[str] = field(default_factory=list)
 
 
-def restore(*, numbers: Iterable[int], by: Author) -> Outcome:
+def restore(*, numbers: Iterable[int], by: Author) -> RestoreOutcome:
     """Restore these overwrites, each in its own transaction; settled ones are skipped.
 
     Raises NotAllowed.
     """
-    outcome, detector = Outcome(), Detector()
+    outcome, detector = RestoreOutcome(), OverwriteDetector()
     for number in sorted(numbers):
         try:
             with transaction.atomic():
@@ -86,11 +86,13 @@ def restore(*, numbers: Iterable[int], by: Author) -> Outcome:
 @transaction.atomic
 def dismiss(*, numbers: Iterable[int], by: Author) -> int:
     """Mark these overwrites as deliberate and return how many were open. Raises NotAllowed."""
-    detector = Detector()
+    detector = OverwriteDetector()
     return sum(_review(number, detector, by, restored=False) is not None for number in numbers)
 
 
-def _review(number: int, detector: Detector, by: Author, *, restored: bool) -> Overwrite | None:
+def _review(
+    number: int, detector: OverwriteDetector, by: Author, *, restored: bool
+) -> Overwrite | None:
     """Record the decision on an overwrite and return it; None if it is not open."""
     note = changes().select_for_update(of=["self"]).filter(pk=number, restored=None).first()
     if note is None:
@@ -113,7 +115,7 @@ def _review(number: int, detector: Detector, by: Author, *, restored: bool) -> O
 class _Splitter:
     """Divides a row and its related rows at the moment of one overwrite."""
 
-    def __init__(self, overwrite: Overwrite, detector: Detector, by: Author) -> None:
+    def __init__(self, overwrite: Overwrite, detector: OverwriteDetector, by: Author) -> None:
         self.overwrite, self.by = overwrite, by.asked_already()
         self.batch = overwrite.note.batch
         self.township = self.batch.township_id
@@ -142,7 +144,7 @@ class _Splitter:
 
     def _divide(self, child: Model, column: str, restored: Model) -> None:
         """Move a related row to the restored record, copy it if both have it, or leave it."""
-        timeline = Timeline(child, self.township)
+        timeline = RowTimeline(child, self.township)
         linked = timeline.last_write(column)
         if linked is None or timeline.moment(linked) > self.overwrite.moment:
             return
@@ -165,7 +167,7 @@ class _Splitter:
 
     def _reset_manual_edits(self, row: Model) -> None:
         """Take off the replacement what people had entered for the old record, like its reply."""
-        table, timeline = type(row), Timeline(row, self.township)
+        table, timeline = type(row), RowTimeline(row, self.township)
         notes = changes().filter(table=row._meta.label, row=row.pk)
         imported = {entry.pk for entry in map(timeline.entry_of, notes) if entry}
         for name in values_of(row).keys() - NEVER_RESET - {*key_columns(table)}:

@@ -24,7 +24,7 @@ def decode(table: type[Model], logged: Mapping[str, Any], offset: int = 0) -> di
     return values
 
 
-class Timeline:
+class RowTimeline:
     """The audit entries of one row, oldest first."""
 
     def __init__(self, row: Model, township: int) -> None:

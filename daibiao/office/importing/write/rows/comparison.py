@@ -19,7 +19,7 @@ from daibiao.core.registers.rule_validation import (
     validate_list_counts,
 )
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import (
     HIDDEN,
     LOOKED_UP,
@@ -45,7 +45,7 @@ from daibiao.office.importing.merge.similarity import (
     distinguishing_columns,
     have_other_leads,
 )
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.merge.titles import NAMED_ONCE_A_YEAR, title_core
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.write.rows.related_rows import diff_related
@@ -66,18 +66,18 @@ def township_path(table: type[Model]) -> str:
     return OTHER_PATHS.get(table.__name__) or PATHS.get(table, "township")
 
 
-class Store:
+class RowMatcher:
     """Matches drafts with a township's stored rows and with this import's earlier drafts."""
 
-    def __init__(self, context: ImportContext, merge: Merge | None = None) -> None:
-        self._merge = merge or Merge(Baseline(context.township.pk))
+    def __init__(self, context: ImportContext, merge: MergeState | None = None) -> None:
+        self._merge = merge or MergeState(Baseline(context.township.pk))
         self._merger = FieldMerger(context, self._merge)
         self._replies = FurtherReplies(context, self._merge)
         self._numbers = SuggestionNumbers(context, self._merge)
         self._papers: dict[tuple[type[Model], int], list[Values]] = defaultdict(list)
         self._context = context
         self._stored: dict[type[Model], dict[int, int]] = {}
-        self._seen: dict[type[Model], dict[int, Source]] = defaultdict(dict)
+        self._seen: dict[type[Model], dict[int, LineAddress]] = defaultdict(dict)
         self._matched: dict[type[Model], set[int]] = defaultdict(set)
         self._namesakes: dict[tuple[type[Model], int], list[int]] = defaultdict(list)
         self._agreeing = AgreeingRecords(context)
@@ -86,9 +86,9 @@ class Store:
         # Two sheets that change one record must change one object, or the last save wins.
         self._changed: dict[tuple[type[Model], int], Model] = {}
 
-    def settle(self, drafts: Iterable[Draft]) -> None:
+    def settle(self, drafts: Iterable[RowDraft]) -> None:
         """Mark each draft as added, changed or the same, and validate it; nothing is written."""
-        groups: dict[type[Model], list[Draft]] = defaultdict(list)
+        groups: dict[type[Model], list[RowDraft]] = defaultdict(list)
         for draft in drafts:
             groups[type(draft.row)].append(draft)
         for table, group in groups.items():
@@ -105,7 +105,7 @@ class Store:
                 self._settle_each(table, group, all_valid=all_valid)
             self._agreeing.add(table, [draft for draft in group if draft.did is Did.ADDED])
 
-    def _settle_each(self, table: type[Model], group: list[Draft], *, all_valid: bool) -> None:
+    def _settle_each(self, table: type[Model], group: list[RowDraft], *, all_valid: bool) -> None:
         """With `all_valid`, the new rows have already passed validation together."""
         matched = [d for d in group if d.known is not None and d.known.pk and d.twin is None]
         unsealer = Unsealer()
@@ -129,10 +129,10 @@ class Store:
             if difference.name in (*difference.draft.many, *difference.draft.parts):
                 difference.draft.did = Did.CHANGED
 
-    def _look_up(self, table: type[Model], group: list[Draft]) -> None:
+    def _look_up(self, table: type[Model], group: list[RowDraft]) -> None:
         stored, seen = self._stored_keys(table), self._seen[table]
-        waiting: dict[int, list[Draft]] = defaultdict(list)
-        new: list[Draft] = []
+        waiting: dict[int, list[RowDraft]] = defaultdict(list)
+        new: list[RowDraft] = []
         for draft in (draft for draft in group if draft.known is None):
             hashed = hash(draft.key)
             if (
@@ -156,7 +156,7 @@ class Store:
                     waiting[pk].append(draft)
         self._load_known(table, waiting)
 
-    def _look_up_partial(self, table: type[Model], group: list[Draft]) -> None:
+    def _look_up_partial(self, table: type[Model], group: list[RowDraft]) -> None:
         """Give the drafts that equal no record the one that they describe in part."""
         uid, taken = self._context.uid, self._taken[table, *group[0].source[:2]]
         taken.update(uid(draft.known) for draft in group if draft.known is not None)
@@ -176,7 +176,7 @@ class Store:
             if draft.known is not None:
                 draft.known = self._changed.get((table, draft.known.pk), draft.known)
 
-    def _choose_record(self, draft: Draft, agreeing: list[Model], near: list[Model]) -> Any:
+    def _choose_record(self, draft: RowDraft, agreeing: list[Model], near: list[Model]) -> Any:
         """Return the one agreeing record, else the first that a user has not ruled out, or None."""
         exact = [record for record in agreeing if key_of(record, self._context) == draft.key]
         if len(exact or agreeing) == 1:
@@ -194,7 +194,7 @@ class Store:
                 return record
         return None
 
-    def _is_another_paper(self, draft: Draft, hashed: int) -> bool:
+    def _is_another_paper(self, draft: RowDraft, hashed: int) -> bool:
         """Return whether the sheet's earlier rows with this identity all have another lead."""
         table, values = type(draft.row), vars(draft.row)
         if "lead_id" not in values:
@@ -209,7 +209,7 @@ class Store:
         earlier.append(own)
         return differs
 
-    def _load_known(self, table: type[Model], waiting: dict[int, list[Draft]]) -> None:
+    def _load_known(self, table: type[Model], waiting: dict[int, list[RowDraft]]) -> None:
         """Set `known` on drafts, given by the primary key of the record they matched."""
         unseal = Unsealer().unseal
         for row in map(unseal, table._default_manager.filter(pk__in=list(waiting))):
@@ -228,13 +228,13 @@ class Store:
             else:
                 self._assign_nearest(drafts, records)
 
-    def _assign_nearest(self, drafts: list[Draft], records: list[Model]) -> None:
+    def _assign_nearest(self, drafts: list[RowDraft], records: list[Model]) -> None:
         """Give each draft its own record among those sharing an identity; the most alike first."""
         table = type(records[0])
         taken = {record.pk for record in records} & self._merge.seen[table]
         names = [field.attname for field in table._meta.concrete_fields]
 
-        def distance(pair: tuple[Draft, Model]) -> int:
+        def distance(pair: tuple[RowDraft, Model]) -> int:
             new, old = vars(pair[0].row), vars(pair[1])
             return sum(new[name] != old[name] for name in names)
 
@@ -243,14 +243,14 @@ class Store:
                 draft.known = record
                 taken.add(record.pk)
 
-    def count_stored(self, draft: Draft) -> int:
+    def count_stored(self, draft: RowDraft) -> int:
         """Return how many records have the draft's identity."""
         table, hashed = type(draft.row), hash(draft.key)
         if table in LOOKED_UP or hashed not in self._stored_keys(table):
             return 0
         return 1 + len(self._namesakes.get((table, hashed), ()))
 
-    def _assign_records(self, drafts: list[Draft], records: list[Model]) -> None:
+    def _assign_records(self, drafts: list[RowDraft], records: list[Model]) -> None:
         """Give each draft its own record among those sharing an identity; equal owners first."""
         table = type(records[0])
         owner, edits = distinguishing_columns(table)[0], self._merge.baseline.edits(table)
@@ -301,7 +301,7 @@ class Store:
             for row in Unsealer().dicts(table._default_manager.filter(pk__in=keys), *names):
                 yield row["id"], *((row | edits[row["id"]])[name] for name in names)
 
-    def _compare(self, draft: Draft) -> None:
+    def _compare(self, draft: RowDraft) -> None:
         if draft.twin is not None:
             return
         if draft.known is None:
@@ -319,7 +319,7 @@ class Store:
                 self._changed[type(draft.row), draft.known.pk] = draft.known
 
     @staticmethod
-    def _validate(draft: Draft) -> None:
+    def _validate(draft: RowDraft) -> None:
         try:
             validate_rows([draft.target])
             enforce_hard_rules(draft.target, draft.before)
@@ -331,7 +331,7 @@ class Store:
             draft.wrong_field = next(iter(getattr(error, "error_dict", {})), "")
 
 
-def _note_other_title(draft: Draft, record: Model) -> None:
+def _note_other_title(draft: RowDraft, record: Model) -> None:
     """Tell of a row that is joined unasked to a record whose title has other words."""
     register = register_of(type(record))
     if register and register.slug in NAMED_ONCE_A_YEAR:
@@ -346,7 +346,7 @@ def _unsealed_values(rows: QuerySet[Model], names: Sequence[str]) -> Iterator[tu
         yield tuple(row.values())
 
 
-def _validate_in_bulk(new: Sequence[Draft]) -> bool:
+def _validate_in_bulk(new: Sequence[RowDraft]) -> bool:
     """Return whether all new rows of a table are valid; if not, each must be checked."""
     rows = [draft.row for draft in new]
     try:
@@ -367,7 +367,7 @@ def _is_derived(table: type[Model]) -> bool:
     return register is not None and register.derive is not None
 
 
-def _is_another_district(draft: Draft) -> bool:
+def _is_another_district(draft: RowDraft) -> bool:
     """Return whether the draft reuses the number of a stored district for other villages.
 
     Numbers are unique, so such a row can neither be added nor be taken for a correction.

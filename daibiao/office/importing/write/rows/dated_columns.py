@@ -13,15 +13,15 @@ from daibiao.core.registers.former_values import former_values_of, owner_of, val
 from daibiao.lib.date_ranges import known_day
 from daibiao.lib.date_text import format_day
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.layouts.tables.title_dates import day_of_state
 from daibiao.office.importing.merge.baseline import in_chunks
 from daibiao.office.importing.merge.questions import describe_field
-from daibiao.office.importing.merge.state import Merge
+from daibiao.office.importing.merge.state import MergeState
 from daibiao.office.importing.models import Did
-from daibiao.office.importing.plan.guesses import Guess, GuessKind, SettledBy, guess_key
-from daibiao.office.importing.resolve.decisions import Decisions
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
+from daibiao.office.importing.resolve.decisions import RowDecisions
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.office.importing.resolve.page_state import PageState
 from daibiao.office.importing.write.rows.new_records import find_undated, start_on
 from daibiao.records.catalogue import BY_SLUG
@@ -33,10 +33,10 @@ MONTHS = range(1, 13)
 
 def date_changes(
     piece: PageState,
-    lines: Sequence[Examined],
+    lines: Sequence[ExaminedLine],
     context: ImportContext,
-    merge: Merge,
-    decisions: Decisions,
+    merge: MergeState,
+    decisions: RowDecisions,
 ) -> None:
     """Give a day to the settled drafts that replace a dated value or add a standing record.
 
@@ -88,8 +88,8 @@ def date_changes(
         _move_to_group(line, draft, role, day)
 
 
-def _guess_day(piece: PageState, row: int, question: str, days: dict[str, date]) -> Guess:
-    return Guess(
+def _guess_day(piece: PageState, row: int, question: str, days: dict[str, date]) -> TableGuess:
+    return TableGuess(
         GuessKind.CHANGE_DAY,
         guess_key(GuessKind.CHANGE_DAY, piece.file, piece.page.sheet, piece.verdict.table),
         question,
@@ -101,7 +101,7 @@ def _guess_day(piece: PageState, row: int, question: str, days: dict[str, date])
     )
 
 
-def _date_drafts(changes: list[tuple[Draft, str]], added: list[Draft], day: date) -> None:
+def _date_drafts(changes: list[tuple[RowDraft, str]], added: list[RowDraft], day: date) -> None:
     for draft, name in changes:
         own_day = known_day(vars(draft.row).get("completed_on"))
         draft.dated += ((name, own_day or day, getattr(draft.target, name)),)
@@ -109,7 +109,7 @@ def _date_drafts(changes: list[tuple[Draft, str]], added: list[Draft], day: date
         start_on(draft, day)
 
 
-def _question(headings: list[str], added: list[Draft]) -> str:
+def _question(headings: list[str], added: list[RowDraft]) -> str:
     changed = [f"“{'”“'.join(dict.fromkeys(headings))}”与已登记的不同"] if headings else []
     undated = ["新增的记录没有写起始日期"] if added else []
     return f"{'，'.join([*changed, *undated])}，从哪一天起按这张表算？"
@@ -144,19 +144,19 @@ def _days_to_choose(context: ImportContext, stated: date | None) -> dict[str, da
     return {f"情况有变化，从{format_day(day)}起": day for day in days}
 
 
-def _is_of_year(record: Model, year: int, merge: Merge) -> bool:
+def _is_of_year(record: Model, year: int, merge: MergeState) -> bool:
     notes = merge.baseline.notes(type(record))
     return notes.filter(row=record.pk, did=Did.ADDED, batch__year=year).exists()
 
 
-def _later_years(record: Model, year: int, merge: Merge) -> set[date]:
+def _later_years(record: Model, year: int, merge: MergeState) -> set[date]:
     """Return the first days of the later years whose imports have stated the record."""
     notes = merge.baseline.notes(type(record)).filter(row=record.pk, batch__year__gt=year)
     return {date(later, 1, 1) for later in notes.values_list("batch__year", flat=True)}
 
 
 def _change_in_past(
-    draft: Draft, name: str, context: ImportContext, merge: Merge, stated: date | None
+    draft: RowDraft, name: str, context: ImportContext, merge: MergeState, stated: date | None
 ) -> bool:
     """If the column is known for a later time, confine the change to the table's; say if so."""
     record = draft.target
@@ -182,7 +182,9 @@ def _change_in_past(
     return True
 
 
-def _find_handover(line: Examined, listed: set[int]) -> tuple[Examined, Draft, Pairing] | None:
+def _find_handover(
+    line: ExaminedLine, listed: set[int]
+) -> tuple[ExaminedLine, RowDraft, Pairing] | None:
     """Return the draft that gives a stored household another deputy, and the link until now.
 
     The `listed` links stand on some line of the upload, and so go on.
@@ -199,7 +201,7 @@ def _find_handover(line: Examined, listed: set[int]) -> tuple[Examined, Draft, P
     return None
 
 
-def _hand_over(line: Examined, draft: Draft, old: Pairing, day: date | None) -> None:
+def _hand_over(line: ExaminedLine, draft: RowDraft, old: Pairing, day: date | None) -> None:
     """End the old link on the day and begin the new one; without a day, correct the old one."""
     new = cast(Pairing, draft.row)
     if day is None:
@@ -209,12 +211,12 @@ def _hand_over(line: Examined, draft: Draft, old: Pairing, day: date | None) -> 
         return
     new.since = old.until = max(day, new.since or day, old.since or day)
     draft.known, draft.did, draft.before = None, Did.ADDED, {}
-    ended = Draft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before={"until": None})
+    ended = RowDraft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before={"until": None})
     ended.other_changes = (("联系代表", str(old.deputy), str(new.deputy)),)
     line.drafts.append(ended)
 
 
-def _find_moves(lines: Sequence[Examined]) -> list[tuple[Examined, Draft, GroupRole]]:
+def _find_moves(lines: Sequence[ExaminedLine]) -> list[tuple[ExaminedLine, RowDraft, GroupRole]]:
     """Return the drafts that put a stored deputy into a group, each with a role until now."""
     joining = {
         draft.row.person_id: (line, draft)
@@ -226,7 +228,7 @@ def _find_moves(lines: Sequence[Examined]) -> list[tuple[Examined, Draft, GroupR
     return [(*joining[role.person_id], role) for role in running]
 
 
-def _move_to_group(line: Examined, draft: Draft, old: GroupRole, day: date | None) -> None:
+def _move_to_group(line: ExaminedLine, draft: RowDraft, old: GroupRole, day: date | None) -> None:
     """End the old role on the day and begin the new one; without a day, the old one never held."""
     new = cast(GroupRole, draft.row)
     before = {"since": old.since, "until": None, "left": False}
@@ -235,14 +237,14 @@ def _move_to_group(line: Examined, draft: Draft, old: GroupRole, day: date | Non
         new.since = old.until
     else:
         old.left, new.since = True, old.since
-    ended = Draft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before=before)
+    ended = RowDraft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before=before)
     ended.other_changes = (("所在小组", str(old.group), str(new.group)),)
     line.drafts.append(ended)
 
 
 def _find_dropped(
-    lines: Sequence[Examined], year: int, merge: Merge
-) -> list[tuple[Examined, Draft, Pairing]]:
+    lines: Sequence[ExaminedLine], year: int, merge: MergeState
+) -> list[tuple[ExaminedLine, RowDraft, Pairing]]:
     """Return the running links that a table once gave, and that their household's line omits.
 
     A line without any deputy says nothing of them, and a link that was entered by hand or that a
@@ -265,18 +267,22 @@ def _find_dropped(
     ]
 
 
-def _end_link(line: Examined, draft: Draft, old: Pairing, day: date | None, first: date) -> None:
+def _end_link(
+    line: ExaminedLine, draft: RowDraft, old: Pairing, day: date | None, first: date
+) -> None:
     """End the link on the day. Without one it never held: it ends as it begins, else on `first`."""
     before = {"since": old.since, "until": None}
     if day is None:
         old.since = day = old.since or first
     old.until = max(day, old.since or day)
-    ended = Draft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before=before)
+    ended = RowDraft(old, (old.pk,), draft.source, old, did=Did.CHANGED, before=before)
     ended.other_changes = (("联系代表", str(old.deputy), "不再联系"),)
     line.drafts.append(ended)
 
 
-def _link_in_past(line: Examined, draft: Draft, present: Pairing, year: int, merge: Merge) -> bool:
+def _link_in_past(
+    line: ExaminedLine, draft: RowDraft, present: Pairing, year: int, merge: MergeState
+) -> bool:
     """If a later year has stated the present link, let the line's precede it; say if so."""
     days = _later_years(present, year, merge)
     if not days:
@@ -286,12 +292,12 @@ def _link_in_past(line: Examined, draft: Draft, present: Pairing, year: int, mer
     earlier.until = present.since = max(starts)
     draft.known, draft.did, draft.before = None, Did.ADDED, {}
     line.drafts.append(
-        Draft(present, (present.pk,), draft.source, present, did=Did.CHANGED, before=before)
+        RowDraft(present, (present.pk,), draft.source, present, did=Did.CHANGED, before=before)
     )
     return True
 
 
-def _keep_day_of_handover(lines: Sequence[Examined]) -> None:
+def _keep_day_of_handover(lines: Sequence[ExaminedLine]) -> None:
     """A table's 联系时间 is the household's: it does not date a link back over the one before."""
     for draft in (draft for line in lines for draft in line.drafts):
         link, since = draft.target, draft.before.get("since")

@@ -7,10 +7,10 @@ from django.db.models import Model
 
 from daibiao.core.people.models import Mandate
 from daibiao.core.places.models import Township
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.merge.baseline import Baseline
 from daibiao.office.importing.models import Did, ImportedRow, ImportSource
-from daibiao.office.importing.resolve.line import Examined
+from daibiao.office.importing.resolve.line import ExaminedLine
 from daibiao.records.households.models import Household, Pairing
 
 # Without this day a record counts in every year.
@@ -36,7 +36,9 @@ def has_earlier_records(slug: str, township: Township, digest: str) -> bool:
     return stored.exists()
 
 
-def find_undated(lines: Sequence[Examined], baseline: Baseline, last: date) -> Iterator[Draft]:
+def find_undated(
+    lines: Sequence[ExaminedLine], baseline: Baseline, last: date
+) -> Iterator[RowDraft]:
     """Yield the drafts that need the table's day as their start.
 
     They add a record without one, a new reading has taken it back, or they list in a period that
@@ -63,7 +65,7 @@ def _start_of(row: Model) -> date | None:
     return start
 
 
-def start_on(draft: Draft, day: date) -> None:
+def start_on(draft: RowDraft, day: date) -> None:
     name = _STARTS[type(draft.row)]
     if draft.did is Did.ADDED:
         draft.table_day = name

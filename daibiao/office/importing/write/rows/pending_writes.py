@@ -10,30 +10,30 @@ from dataclasses import dataclass, field
 from django.db.models import Model
 
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.resolve.builders.final_drafts import FINAL_BUILDERS
-from daibiao.office.importing.write.rows.comparison import Store
-from daibiao.office.importing.write.rows.writer import Writer
+from daibiao.office.importing.write.rows.comparison import RowMatcher
+from daibiao.office.importing.write.rows.writer import BatchWriter
 
 
 @dataclass(slots=True)
 class PendingWrites:
     """Compared drafts, in the groups in which they were evaluated."""
 
-    groups: deque[list[Draft]] = field(default_factory=deque)
-    withdrawn: list[tuple[Model, Source]] = field(default_factory=list)
+    groups: deque[list[RowDraft]] = field(default_factory=deque)
+    withdrawn: list[tuple[Model, LineAddress]] = field(default_factory=list)
 
     @property
     def rows(self) -> int:
         """How many are still to be written."""
         return sum(map(len, self.groups))
 
-    def add(self, drafts: Sequence[Draft]) -> None:
+    def add(self, drafts: Sequence[RowDraft]) -> None:
         if drafts:
             self.groups.append(list(drafts))
 
-    def write_next(self, writer: Writer) -> bool:
+    def write_next(self, writer: BatchWriter) -> bool:
         """Write the next group, or return False if none is left. Call within a transaction."""
         while self.withdrawn:  # first: their numbers and names become free
             writer.withdraw(*self.withdrawn.pop())
@@ -42,11 +42,11 @@ class PendingWrites:
         writer.write(self.groups.popleft())
         return True
 
-    def settle(self, writer: Writer, context: ImportContext) -> None:
+    def settle(self, writer: BatchWriter, context: ImportContext) -> None:
         """Write the drafts that combine registers, after all groups. Call within a transaction."""
         for build in FINAL_BUILDERS:
             drafts = build(context)
-            Store(context).settle(drafts)  # a new one: it sees the rows just written
+            RowMatcher(context).settle(drafts)  # a new one: it sees the rows just written
             writer.write(drafts)
 
     def changes(self, table: type[Model], rows: Collection[int]) -> bool:
@@ -70,5 +70,5 @@ class PendingWrites:
         drafts = (draft for draft in self._drafts() if draft.did is Did.ADDED)
         return {hash(draft.key) for draft in drafts if type(draft.row) is table}
 
-    def _drafts(self) -> Iterator[Draft]:
+    def _drafts(self) -> Iterator[RowDraft]:
         return (draft for group in self.groups for draft in group)

@@ -11,7 +11,7 @@ from django.db.models import ManyToManyField, Model
 from daibiao.core.registers.actions import values_of
 from daibiao.core.registers.child_rows import details_of, inherit_details, pair_parts
 from daibiao.core.registers.number_reading import Unsealer
-from daibiao.office.importing.drafts.draft import Draft
+from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.resolve.builders.common import new_row
 from daibiao.records.matters.models import Letter
@@ -21,7 +21,7 @@ from daibiao.records.matters.models import Letter
 class RelatedChange:
     """The rows to add to and remove from one relation of a draft."""
 
-    draft: Draft
+    draft: RowDraft
     name: str
     new: list[Model] = field(default_factory=list)
     gone: list[Model] = field(default_factory=list)
@@ -30,7 +30,7 @@ class RelatedChange:
         return bool(self.new or self.gone)
 
 
-def diff_related(table: type[Model], drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
+def diff_related(table: type[Model], drafts: Sequence[RowDraft]) -> Iterator[RelatedChange]:
     """Yield the change for each relation that each draft specifies."""
     unique = [draft for draft in drafts if draft.twin is None]
     for name in sorted({name for draft in unique for name in draft.many}):
@@ -43,13 +43,15 @@ def diff_related(table: type[Model], drafts: Sequence[Draft]) -> Iterator[Relate
         )
 
 
-def _specifies(draft: Draft, lists: dict[str, Sequence[Model]], name: str) -> bool:
+def _specifies(draft: RowDraft, lists: dict[str, Sequence[Model]], name: str) -> bool:
     """Whether the draft sets the list; an empty one counts only if cleared on purpose."""
     stored = draft.known is not None and draft.known.pk is not None
     return name in lists and bool(lists[name] or (stored and name in draft.clears))
 
 
-def _diff_links(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
+def _diff_links(
+    table: type[Model], name: str, drafts: Sequence[RowDraft]
+) -> Iterator[RelatedChange]:
     relation = table._meta.get_field(name)
     if not isinstance(relation, ManyToManyField) or not drafts:
         return
@@ -77,7 +79,9 @@ def _diff_links(table: type[Model], name: str, drafts: Sequence[Draft]) -> Itera
         yield difference
 
 
-def _diff_parts(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
+def _diff_parts(
+    table: type[Model], name: str, drafts: Sequence[RowDraft]
+) -> Iterator[RelatedChange]:
     relation: Any = table._meta.get_field(name)
     owner: str = relation.field.name
     stored = _by_owner(relation.related_model, owner, drafts)
@@ -102,7 +106,7 @@ def _with_latest_words(letters: Sequence[Any], reply: Any) -> list[Model]:
     return list(copies)
 
 
-def _by_owner(table: type[Model], owner: str, drafts: Sequence[Draft]) -> dict[Any, list[Model]]:
+def _by_owner(table: type[Model], owner: str, drafts: Sequence[RowDraft]) -> dict[Any, list[Model]]:
     old = [d.target.pk for d in drafts if d.did is not Did.ADDED and d.target.pk is not None]
     by_owner: dict[Any, list[Model]] = defaultdict(list)
     if old:

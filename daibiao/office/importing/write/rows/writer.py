@@ -20,7 +20,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.core.registers.registry import register_of
 from daibiao.core.registers.standing import Standing
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.drafts.draft import Draft, Source
+from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
 from daibiao.office.importing.drafts.identity_keys import LOOKED_UP
 from daibiao.office.importing.merge.similarity import key_columns
 from daibiao.office.importing.models import Did, ImportBatch, ImportedRow
@@ -33,7 +33,7 @@ ADDED = str(Did.ADDED)
 NOTE_COLUMNS = ("batch_id", "table", "row", "did", "before", "file", "sheet", "line")
 
 
-class Writer:
+class BatchWriter:
     """Writes for one batch, within the caller's transaction."""
 
     def __init__(self, context: ImportContext, batch: ImportBatch, by: Author) -> None:
@@ -43,12 +43,12 @@ class Writer:
         self._township_id = context.township.pk
         self._pending_notes: list[tuple[Any, ...]] = []
 
-    def write(self, drafts: Sequence[Draft]) -> None:
+    def write(self, drafts: Sequence[RowDraft]) -> None:
         """Write the placeholders, then the tables that others refer to, then the rest."""
         if not drafts:
             return
         self._write_placeholders(drafts[0].source)
-        tables: dict[type[Model], list[Draft]] = {table: [] for table in LOOKED_UP}
+        tables: dict[type[Model], list[RowDraft]] = {table: [] for table in LOOKED_UP}
         for draft in drafts:
             tables.setdefault(type(draft.row), []).append(draft)
             for dependent in draft.dependents:
@@ -73,7 +73,7 @@ class Writer:
             if is_completed or draft.stated or draft.source in self._context.paired_lines:
                 self._note_deliberate(draft)
 
-    def _correct_steps(self, draft: Draft) -> None:
+    def _correct_steps(self, draft: RowDraft) -> None:
         """Have the records of a suggestion's steps follow the columns that the table changed."""
         paper = draft.target
         if not (draft.did is Did.CHANGED and isinstance(paper, Suggestion)):
@@ -85,7 +85,7 @@ class Writer:
             save(row=record, township=self._township_id, by=self._by)
             self._note(record, draft.source, Did.CHANGED, before)
 
-    def _write_story(self, draft: Draft) -> None:
+    def _write_story(self, draft: RowDraft) -> None:
         """Have the reports build the row for the story, and write it as part of this batch."""
         record: Any = draft.target
         register = register_of(type(draft.target))
@@ -118,12 +118,12 @@ class Writer:
             and len(history_of([(label, row.pk)])) <= notes.count()
         )
 
-    def _note_deliberate(self, draft: Draft) -> None:
+    def _note_deliberate(self, draft: RowDraft) -> None:
         """Keep a correction that the merge settled out of the search for overwritten records."""
         notes = self._batch.rows.filter(table=draft.row._meta.label, row=draft.target.pk)
         notes.filter(did=Did.CHANGED).update(restored=False)
 
-    def _note_stated(self, draft: Draft) -> None:
+    def _note_stated(self, draft: RowDraft) -> None:
         values: dict[str, Any] = {}
         for name in draft.stated:
             value = getattr(draft.row, name)
@@ -131,7 +131,7 @@ class Writer:
         notes = self._batch.rows.filter(table=draft.row._meta.label, row=draft.target.pk)
         notes.update(stated=as_json(values))
 
-    def withdraw(self, record: Model, source: Source) -> None:
+    def withdraw(self, record: Model, source: LineAddress) -> None:
         """Void a record, or remove a row that has no standing. Undoing the batch restores it."""
         row: Any = type(record)._default_manager.filter(pk=record.pk).first()
         if hasattr(row, "standing"):
@@ -152,12 +152,12 @@ class Writer:
         ImportedRow.objects.bulk_create([ImportedRow(**one) for one in notes], BATCH_SIZE)
         self._pending_notes = []
 
-    def _write_placeholders(self, source: Source) -> None:
+    def _write_placeholders(self, source: LineAddress) -> None:
         context = self._context
         for rows in (context.new_units(), context.new_by_name(), context.new_homes()):
             self._add(rows, [source] * len(rows))
 
-    def _write_rows(self, group: list[Draft]) -> None:
+    def _write_rows(self, group: list[RowDraft]) -> None:
         # Changes come first: a seat must have ended before the next one is added.
         for draft in group:
             if draft.did is Did.CHANGED and draft.before:
@@ -172,7 +172,7 @@ class Writer:
             if not is_written and draft.known is not None and draft.known.pk:
                 self._note(draft.known, draft.source, Did.SAME)
 
-    def _keep_confidential_remark(self, draft: Draft) -> None:
+    def _keep_confidential_remark(self, draft: RowDraft) -> None:
         """Whoever may not read a confidential opinion's remark only adds to it."""
         row, stored = draft.target, draft.before.get("remark")
         if not (stored and isinstance(row, Opinion) and row.secret):
@@ -181,7 +181,7 @@ class Writer:
             added = row.remark.removeprefix(stored).lstrip("；\n")
             row.remark = stored if added in stored else f"{stored}\n{added}"
 
-    def _keep_former_values(self, draft: Draft) -> None:
+    def _keep_former_values(self, draft: RowDraft) -> None:
         """Make the draft's dated changes, and note them so that undoing takes them back."""
         if not draft.dated:
             return
@@ -203,13 +203,15 @@ class Writer:
         for former in after - before:
             self._note(former, draft.source, Did.ADDED)
 
-    def _add(self, rows: Sequence[Model], sources: Sequence[Source]) -> None:
+    def _add(self, rows: Sequence[Model], sources: Sequence[LineAddress]) -> None:
         if not rows:
             return
         save_new(rows=rows, township=self._township_id, by=self._by)
         self._note_new(type(rows[0]), [row.pk for row in rows], sources)
 
-    def _note_new(self, table: type[Model], keys: Sequence[int], sources: Sequence[Source]) -> None:
+    def _note_new(
+        self, table: type[Model], keys: Sequence[int], sources: Sequence[LineAddress]
+    ) -> None:
         batch, label = self._batch.pk, table._meta.label
         self._pending_notes += [
             (batch, label, key, ADDED, {}, *source)
@@ -217,14 +219,14 @@ class Writer:
         ]
 
     def _note(
-        self, row: Model, source: Source, did: Did, before: dict[str, Any] | None = None
+        self, row: Model, source: LineAddress, did: Did, before: dict[str, Any] | None = None
     ) -> None:
         what = (self._batch.pk, row._meta.label, row.pk, did, as_json(before) if before else {})
         self._pending_notes.append((*what, *source))
 
-    def _write_related(self, table: type[Model], group: list[Draft]) -> None:
+    def _write_related(self, table: type[Model], group: list[RowDraft]) -> None:
         new: list[Model] = []
-        sources: list[Source] = []
+        sources: list[LineAddress] = []
         for difference in diff_related(table, group):
             if difference.gone:
                 self._remove(difference.gone, difference.draft.source)
@@ -235,7 +237,7 @@ class Writer:
             pairs = [(r, s) for r, s in zip(new, sources, strict=True) if type(r) is kind]
             self._add([row for row, _ in pairs], [source for _, source in pairs])
 
-    def _remove(self, gone: Sequence[Model], source: Source) -> None:
+    def _remove(self, gone: Sequence[Model], source: LineAddress) -> None:
         for row in gone:
             self._note(row, source, Did.CHANGED, values_of(row))
         delete(rows=gone, township=self._township_id, by=self._by)
