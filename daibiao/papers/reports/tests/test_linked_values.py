@@ -45,6 +45,8 @@ TOTALS = {
         ("收到30件", "", "", NOT_COMPARED, ""),
         ("收到30件", "gone", "", None, ""),
         ("到会30人", "received", "", None, ""),
+        ("走访7次", "visits", "", AGREES, ""),
+        ("收到30次", "received", "", None, ""),
         ("支出1.2万元", "spent", "", AGREES, ""),
         ("还有10件", "received solved", "v0-v1", AGREES, ""),
         ("少了10件", "received solved", "v1-v0", AGREES, ""),

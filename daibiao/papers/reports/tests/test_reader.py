@@ -184,3 +184,8 @@ def test_a_remembered_wording_settles_unless_the_rows_are_narrowed(
 def test_the_mark_of_an_offer_is_a_blank_again() -> None:
     binding = last_of("全年召开主席团会议【12？】次。")
     assert (binding.slot.is_placeholder, binding.figure) == (True, "presidium.meetings")
+
+
+def test_a_rejected_figure_is_offered_without_a_highlight() -> None:
+    rejected = last_of("顶着烈日召开主席团会议XX次。").rejected("和表里别的数对不上")
+    assert (shown(rejected), rejected.best) == ("-", "presidium.meetings")

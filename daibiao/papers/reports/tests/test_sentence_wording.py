@@ -108,3 +108,11 @@ def test_an_open_matter_that_is_called_done(
 )
 def test_a_negation_that_was_turned_round(text: str, cited: str, words: list[str]) -> None:
     assert quoted(text, wording.negation_problems(text, cited)) == words
+
+
+@pytest.mark.parametrize(
+    ("text", "needs_record"),
+    [("工作受到县里表彰。", True), ("代表提出了质询。", True), ("代表视察了灌渠。", False)],
+)
+def test_praise_and_legal_powers_need_a_record(text: str, *, needs_record: bool) -> None:
+    assert wording.claims_honour_or_power(text) == needs_record
