@@ -20,7 +20,7 @@ MAX_PATTERNS = 1650
 NOT_FOR_A_DRAFT = (
     *(f"daibiao.office.importing.{stage}" for stage in ("layouts", "detect", "resolve", "write")),
     *("daibiao.office.parsing.cells", "daibiao.lib.sheets", "daibiao.text.documents.reader_docx"),
-    *("pypdf", "python_calamine", "typst", "xlrd", "xlsxwriter"),
+    *("chardet", "puremagic", "pypdf", "python_calamine", "typst", "xlrd", "xlsxwriter"),
 )
 DRAFT = """
 import json, re, sys

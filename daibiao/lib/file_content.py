@@ -1,8 +1,5 @@
 """Tell a file's type from its bytes, and decode them as text."""
 
-import chardet
-import puremagic
-
 # What Windows, WPS and other offices' systems write. Among all encodings, short files are misread.
 ENCODINGS = ("utf-8", "utf-8-sig", "gb18030", "utf-16", "utf-16-le", "utf-16-be")
 # Office files are containers, whose signatures say nothing of what is inside.
@@ -21,12 +18,16 @@ ARCHIVES = (
 
 def detect_media_type(data: bytes) -> str:
     """Return the likeliest media type, such as image/png, or "" if no signature is known."""
+    import puremagic  # noqa: PLC0415 - most starts read no file
+
     matches = puremagic.magic_string(data) if data else []
     return matches[0].mime_type if matches else ""
 
 
 def decode_text(data: bytes, errors: str = "strict") -> str:
     """Return the text without a byte order mark. Raises UnicodeDecodeError, as `errors` says."""
+    import chardet  # noqa: PLC0415 - as above
+
     found = chardet.detect(
         data, max_bytes=len(data) or 1, include_encodings=ENCODINGS, no_match_encoding="gb18030"
     )

@@ -180,7 +180,7 @@ def pack(
 
 
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:
-    """Raises Stopped, Interrupted."""
+    """Raises JobStopped, JobInterrupted."""
     workdir = folder(township, by)
     reporter = ProgressReporter(str(workdir))
     reporter.total = _estimate_file_count(township, years, with_files=with_files)

@@ -112,16 +112,20 @@ def confirm_tables(hand: Hand) -> None:
 
 
 def answer(hand: Hand, write: Locator) -> None:
-    """Take what has evidence, leave what is wrong; the doubtful rows wait on the desk."""
+    """Take what has evidence, and count the rows that a filter hid; other doubtful rows wait."""
     page = hand.page
     backed = page.get_by_role("button", name="有依据的建议全部采纳")
     write_rest = page.get_by_role("button", name=re.compile("其余写入"))
     may_go_on = page.locator("#dock button:enabled", has_text=re.compile("写入"))
-    for _ in range(MOST_ROUNDS + 2):
+    count_hidden = page.locator(".imp-one", has_text="被隐藏了").locator(".imp-best").first
+    for _ in range(MOST_ROUNDS + 3):
         expect(may_go_on.first).to_be_visible(timeout=PATIENCE)
-        if not backed.count():
+        if backed.count():
+            hand.press(backed, "suggestions")
+        elif count_hidden.count():
+            hand.press(count_hidden, "hidden")
+        else:
             break
-        hand.press(backed, "suggestions")
         page.wait_for_load_state()
     hand.press(write_rest if write_rest.is_visible() else write, "write")
 

@@ -172,7 +172,7 @@ class ShutdownFlag:
 
 
 class ProgressReporter:
-    """Notes how far a job has come, and raises Stopped or Interrupted where it must not go on."""
+    """Notes a job's progress. Raises JobStopped or JobInterrupted where it must not go on."""
 
     def __init__(self, name: str) -> None:
         self._folder = folder(name)
@@ -185,7 +185,7 @@ class ProgressReporter:
         self.report_status("读完，开始逐行核对")
 
     def report_status(self, message: str) -> None:
-        """Raises Stopped, Interrupted."""
+        """Raises JobStopped, JobInterrupted."""
         if ShutdownFlag.now:
             raise JobInterrupted
         if (self._folder / STOP).exists():
