@@ -19,7 +19,7 @@ ROWS = 13_000  # so many that their writing can be seen, and cut short
 OPEN_OFFICE = """
 import django; django.setup()
 from pathlib import Path
-from daibiao.office.importing.jobs.lifecycle import Upload, start
+from daibiao.office.importing.jobs.lifecycle import ImportUpload, start
 from daibiao.core.people.models import Identity, Role, User
 from daibiao.core.people.queries import author_of
 from tests.support import desk
@@ -37,7 +37,7 @@ rows = [("2025.3.%d" % (n % 28 + 1), "王春生", "孙%d" % n, "东坡村", "第
 import tempfile
 path = desk.opinions(Path(tempfile.mkdtemp()) / "意见.xlsx", *rows)
 start(township=town, year=2025, ticket="t", by=author_of(user),
-      uploads=[Upload("意见.xlsx", path.stat().st_size, lambda: [path.read_bytes()])])
+      uploads=[ImportUpload("意见.xlsx", path.stat().st_size, lambda: [path.read_bytes()])])
 """
 ASK = """SELECT state, (SELECT COUNT(*) FROM matters_opinion), tries, folder
     FROM exchange_importjob"""
