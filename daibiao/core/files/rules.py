@@ -68,6 +68,8 @@ UNSUPPORTED_FORMATS = {
     ("image/tiff",): "是 TIFF 扫描件，请在扫描仪上改存 PDF 或 JPG",
     ("image/x-ms-bmp", GIF): "是 BMP 或 GIF 图片，请另存为 JPG 或 PNG",
 }
+PROGRAM_SIGNATURES = (b"MZ", b"\x7fELF")  # puremagic gives these no media type of their own
+PROGRAM_MESSAGE = "是程序，不是照片或文件，不能加进台账"
 OLD_OFFICE_MESSAGE = "是旧版文件，请另存为 docx、xlsx 或 PDF"
 UNKNOWN_FORMAT_MESSAGE = "不是照片、扫描件或文件，请选 JPG、PNG、WebP、PDF、docx 或 xlsx"
 
@@ -78,6 +80,8 @@ def kind_of(content: bytes) -> FileKind:
         return _detect_office_kind(content)
     if content.startswith(OLE_SIGNATURE):
         raise FileRejected(OLD_OFFICE_MESSAGE)
+    if content.startswith(PROGRAM_SIGNATURES):
+        raise FileRejected(PROGRAM_MESSAGE)
     media_type = detect_media_type(content)
     if media_type in KINDS_OF_MEDIA:
         return KINDS_OF_MEDIA[media_type]

@@ -15,9 +15,9 @@ BAD_BYTES = (
     "文件里有认不出的字，可能已损坏、不完整，或者不是表格。"
     "请重新导出，或用 Excel 或 WPS 打开检查，另存为 .xlsx 后再导入。"
 )
-BAD_ROW = (
-    '第 {row} 行有一个引号（"）没有配对，或者有一格太长，也可能是文件不完整。'
-    "请用 Excel 或 WPS 打开检查这一行，另存为 .xlsx 后再导入。"
+OPEN_QUOTE = (
+    '第 {row} 行有一个引号（"）没有配对，其后的内容分不出行，也可能是文件不完整。'
+    "请重新导出，或用记事本打开，去掉这个引号后再导入。"
 )
 LINE_TOO_LONG = (
     "文件里有一行长得没有尽头（可能缺了换行或引号），不像表格。请用 Excel 打开检查，另存后再导入。"
@@ -36,13 +36,16 @@ def read(data: bytes, name: str, *, allow_damage: bool = False) -> Workbook:
     if markup.is_markup(text):
         return markup.read(text, name)
     _check_line_lengths(text)
-    rows = _parse_rows(text, strict=not allow_damage)
+    try:
+        rows, damage = _parse_rows(text)
+    except csv.Error as error:
+        raise UnreadableFile(LINE_TOO_LONG) from error
     if '="' in text:  # systems write ="0012" so that Excel keeps it as text
         rows = [[_AS_TEXT.sub(r"\1", cell) for cell in row] for row in rows]
     sheet = Sheet(name, trim_rows(rows))
     if not text.endswith(("\n", "\r")) and _ends_short(sheet.rows):
         sheet.cut_row = len(sheet.rows) - 1
-    return Workbook([sheet], "csv", named=False)
+    return Workbook([sheet], "csv", named=False, damage=damage)
 
 
 def read_copied_cells(text: str) -> list[list[str]]:
@@ -73,15 +76,39 @@ def _ends_short(rows: list[list[Any]]) -> bool:
     return len(rows) > COMPARED_ROWS and len(widths) == 1 and len(rows[-1]) < min(widths)
 
 
-def _parse_rows(text: str, *, strict: bool) -> list[list[str]]:
-    """Unless `strict`, a stray quote is dropped or swallows the lines after it."""
-    rows: list[list[str]] = []
-    lines = io.StringIO(text, newline="")
+def _parse_rows(text: str) -> tuple[list[list[str]], str]:
+    """Return the rows, and a message if a stray quote swallows lines. Raises csv.Error."""
+    lines = list(io.StringIO(f"{text}\n\n", newline=""))  # one to swallow for the last row too
+    reader = csv.reader(lines, delimiter=detect_delimiter(text))
+    rows, damage, start = [], "", 0
+    for row in reader:
+        if reader.line_num == start + 1 and any('"' in cell for cell in row):
+            rows.append(_with_inner_quotes(lines[start], reader.dialect) or row)
+        else:
+            rows.append(row)
+        # Careless quoting within one line loses no row, so only longer rows must be well formed.
+        if reader.line_num > start + 1 and not damage:
+            try:
+                next(csv.reader(lines[start : reader.line_num], reader.dialect, strict=True))
+            except csv.Error:
+                damage = OPEN_QUOTE.format(row=len(rows))
+        start = reader.line_num
+    return rows, damage
+
+
+def _with_inner_quotes(line: str, dialect: Any) -> list[str]:
+    """Return the cells of a line whose quoted cells hold undoubled quotes; [] for any other line.
+
+    `csv` ends such a cell at its first inner quote, and drops that quote.
+    """
     try:
-        rows.extend(csv.reader(lines, delimiter=detect_delimiter(text), strict=strict))
-    except csv.Error as error:
-        raise UnreadableFile(BAD_ROW.format(row=len(rows) + 1)) from error
-    return rows
+        next(csv.reader([line], dialect, strict=True))
+    except csv.Error:
+        edge = re.escape(dialect.delimiter)
+        doubled = re.sub(rf'(?<=[^{edge}])"(?=[^{edge}\r\n])', '""', line)
+        with suppress(csv.Error):
+            return next(csv.reader([doubled], dialect, strict=True))
+    return []
 
 
 def _check_line_lengths(text: str) -> None:

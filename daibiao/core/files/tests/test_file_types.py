@@ -55,7 +55,7 @@ def test_phone_audio_formats_are_accepted(content: bytes, ending: str) -> None:
 @pytest.mark.parametrize(
     ("content", "advice"),
     [
-        (b"MZ\x90\0", "不是照片"),
+        (b"MZ\x90\0", "是程序"),
         (b"\0\0\0\x18ftypheic", "HEIC"),
         (b"\0\0\0\x18ftypisom", "录像"),
         (A_FILM, "不是照片"),

@@ -96,9 +96,9 @@ def test_a_bad_byte_is_refused(encoding: str) -> None:
     [
         (TABLE.encode("gb18030").replace(b"2", b"2\xff"), ["2\ufffd", "杜松", ""]),
         (f"{TABLE}3,王一,住院".encode()[:-1], ["3", "王一", "住\ufffd"]),
-        (f'{TABLE}3,"王"一,住院'.encode(), ["3", "王一", "住院"]),
+        (f'{TABLE}3,王一,"住院'.encode(), ["3", "王一", "住院\n\n"]),
     ],
-    ids=["bad byte", "cut", "stray quote"],
+    ids=["bad byte", "cut", "open quote"],
 )
 def test_a_stored_table_is_read_despite_its_damage(data: bytes, last_row: list[str]) -> None:
     assert is_damaged(data)
@@ -122,9 +122,9 @@ def test_an_open_quote_is_refused_with_its_row(rest: str) -> None:
         read_bytes(f'序号,姓名,备注\n1,李椿,"无{rest}'.encode())
 
 
-def test_quotes_that_a_file_did_not_double_are_refused_and_not_dropped() -> None:
-    with pytest.raises(UnreadableFile, match="第 2 行有一个引号"):
-        read_bytes('日期,反映内容\n2025-04-09,"村口"便民桥"栏杆松动"\n'.encode())
+def test_quotes_that_a_file_did_not_double_are_kept() -> None:
+    (sheet,) = read_bytes('日期,反映内容\n2025-04-09,"村口"便民桥"栏杆松动"\n'.encode())
+    assert sheet.rows[1][1] == '村口"便民桥"栏杆松动'
 
 
 def test_quotes_that_swallow_no_row_are_read() -> None:
@@ -209,7 +209,7 @@ def test_oversized_text_table_is_refused_before_parsing() -> None:
     with pytest.raises(UnreadableFile, match="有 16000 栏，最多 500 栏"):
         read_bytes(wide.encode())
     for endless in ("姓名," * 2_000_000, "话" * 2_000_000, '"' + "话\n" * 200_000):
-        with pytest.raises(UnreadableFile, match=r"不像表格|有一格太长"):
+        with pytest.raises(UnreadableFile, match="不像表格"):
             read_bytes(endless.encode())
 
 
