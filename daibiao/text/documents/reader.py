@@ -11,7 +11,6 @@ from daibiao.lib.file_content import (
     PDF,
     PNG,
     RTF,
-    ZIP_SIGNATURES,
     detect_media_type,
 )
 from daibiao.text.documents.blanks import mark_empty_cells
@@ -91,7 +90,7 @@ def read_bytes(path: Path) -> bytes:
 
 
 def _parse_by_signature(data: bytes, *, with_blanks: bool) -> ParsedDocument:
-    if data.startswith(ZIP_SIGNATURES):
+    if data.startswith(b"PK"):  # a ZIP archive, however little is left of it
         if with_blanks and is_workbook(data):
             return read_workbook(data)
         return _docx(data, with_blanks=with_blanks)
