@@ -14,6 +14,7 @@ from pathlib import Path
 from daibiao.lib.office_wording import VARIABLE_PHRASE
 
 PACKAGE = Path(__file__).parent.parent / "daibiao"
+RESCUE_PAGES = "rescue_pages"  # their own engine has only Django's filters
 MAX_LINE_LENGTH = 160
 BLOCK_ELEMENTS = (
     "article|aside|body|caption|dd|details|div|dl|dt|fieldset|figcaption|figure|footer|form|h[1-6]"
@@ -49,7 +50,7 @@ def find_unworded_phrases(source: str) -> Iterator[tuple[int, str]]:
                     yield number, f'write {{{{ "{phrase}"|worded }}}}'
 
 
-def find_problems(source: str) -> Iterator[tuple[int, str]]:
+def find_problems(source: str, *, has_day_filter: bool = True) -> Iterator[tuple[int, str]]:
     """Yield a line number and a message for each breach of the layout or the wording."""
     if not re.match(r"\{# \S.* #\}", source):
         yield 1, "start with a {# comment #} that says what this page or part is"
@@ -58,7 +59,7 @@ def find_problems(source: str) -> Iterator[tuple[int, str]]:
     for number, line in enumerate(source.split("\n"), start=1):
         if len(line) > MAX_LINE_LENGTH:
             yield number, f"line has {len(line)} characters; the limit is {MAX_LINE_LENGTH}"
-        if "|date" in line:
+        if has_day_filter and "|date" in line:
             yield number, "write |day instead of |date"
         code = COMMENT.sub("", line).strip(" ")
         if not code:
@@ -78,7 +79,9 @@ def main(arguments: list[str]) -> int:
     problems = [
         f"{path}:{number}: {message}\n"
         for path in paths
-        for number, message in find_problems(path.read_text(encoding="utf-8"))
+        for number, message in find_problems(
+            path.read_text(encoding="utf-8"), has_day_filter=RESCUE_PAGES not in path.parts
+        )
     ]
     sys.stdout.writelines(problems)
     return 1 if problems else 0
