@@ -3,6 +3,7 @@
 import pytest
 
 from daibiao.lib.sheets.detection import read_bytes
+from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.reader_text import plain_text
 
 TEXTS = (
@@ -20,3 +21,10 @@ def test_both_readers_give_the_text(text: str, encoding: str) -> None:
     data = text.encode(encoding)
     assert plain_text(data) == text
     assert read_bytes(data).sheets[0].rows == read_bytes(text.encode()).sheets[0].rows
+
+
+def test_a_document_in_another_encoding_is_refused_and_not_garbled() -> None:
+    text = "代表們視察了灌渠，隨後召開座談會，大家提出了意見和建議。"
+    assert plain_text(text.encode()) == text
+    with pytest.raises(UnreadableDocument, match="认不出文字的编码"):
+        plain_text(text.encode("big5"))

@@ -25,13 +25,18 @@ LINE_TOO_LONG = (
 COMPARED_ROWS = 2
 MAX_LINE_LENGTH = 1_000_000
 _AS_TEXT = re.compile(r'^="([^"]*)"$')
+_OTHER_XML_ENCODING = re.compile(
+    rb"<\?xml[^>]{1,40}encoding=.(big5|iso-8859-\d+|windows-125\d)", re.IGNORECASE
+)
 
 
 def read(data: bytes, name: str, *, allow_damage: bool = False) -> Workbook:
     """Read a marked-up table, or lines with a delimiter. Raises UnreadableFile."""
+    errors, declared = "replace" if allow_damage else "strict", _OTHER_XML_ENCODING.match(data)
     try:
-        text = _reject_binary(decode_text(data, "replace" if allow_damage else "strict"))
-    except UnicodeDecodeError as error:
+        text = data.decode(declared[1].decode(), errors) if declared else decode_text(data, errors)
+        text = _reject_binary(text)
+    except (LookupError, UnicodeDecodeError) as error:
         raise NotAWorkbook(BAD_BYTES) from error
     if markup.is_markup(text):
         return markup.read(text, name)

@@ -15,9 +15,18 @@ def plain_text(data: bytes) -> str:
     except UnicodeDecodeError as error:
         raise UnreadableDocument(_UNKNOWN) from error
     sample = text[:_SAMPLE_SIZE]
+    if _is_of_another_script(sample) and data.startswith(sample.encode("gb18030")):
+        raise UnreadableDocument(_UNKNOWN)
     if sum(map(_is_control, sample)) > 0.01 * len(sample):
         raise UnreadableDocument(_BINARY)
     return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
+def _is_of_another_script(text: str) -> bool:
+    """GB18030 takes almost any bytes; those of another encoding give mostly unusual characters."""
+    wide = [character for character in text if not character.isascii()]
+    unusual = sum(not character.encode("gb2312", errors="ignore") for character in wide)
+    return unusual > len(wide) / 3
 
 
 def _is_control(character: str) -> bool:

@@ -77,7 +77,7 @@ def test_markup_in_any_encoding(markup: str, encoding: str) -> None:
     assert read_bytes(markup.encode(encoding)).sheets[0].rows[1] == ["李椿"]
 
 
-@pytest.mark.parametrize("encoding", ["GBK", "UTF-16"])
+@pytest.mark.parametrize("encoding", ["GBK", "Big5", "UTF-16"])
 def test_xml_in_a_declared_encoding(encoding: str) -> None:
     markup = EXCEL_XML.replace("?>", f' encoding="{encoding}"?>')
     assert read_bytes(markup.encode(encoding, "xmlcharrefreplace")).sheets[0].rows[1] == ["李椿"]
