@@ -300,7 +300,7 @@ def _revised(
 
 
 def _as_exported(report: Report) -> list[str]:
-    """Earlier releases kept no exports; today's text is the best guess at theirs."""
+    """Return the lines that an export would have now, for a report with none on record."""
     draft = draft_of_report(report)
     paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
     return lines_of(parse_document(docx.write(paper)).text)

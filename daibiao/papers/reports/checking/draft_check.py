@@ -108,16 +108,10 @@ def _cited_keys(sentence: DraftSentence, note: MarginNote | None) -> list[str]:
     return [*dict.fromkeys([*noted, *(chip.code for chip in sentence.chips if chip.cites_record)])]
 
 
-def _earlier_reading_key(sentence: CheckedSentence) -> str:
-    """Earlier releases stored a remark for these words beside the facts that they cite."""
-    cited = (fact for fact in sentence.facts if fact.key not in sentence.found)
-    return " ".join([sentence.identity, *(fact.digest or fact.key for fact in cited)])
-
-
 def _with_reading(
     sentence: CheckedSentence, key: str, readings: Mapping[str, str]
 ) -> CheckedSentence:
-    remark = readings.get(key, readings.get(_earlier_reading_key(sentence)))
+    remark = readings.get(key)
     problems = sentence.problems
     if remark:
         problems += (

@@ -15,7 +15,6 @@ class NoteKind(StrEnum):
     COMMENT = "comment"
     OWN = "own"  # a sentence that a person or a model wrote
     ORIGINAL = "original"  # a sentence that left the text; what replaces it takes over its facts
-    REWORDED = "reworded"  # a clause as it stood; only earlier releases stored these
 
 
 @dataclass(frozen=True)
@@ -23,16 +22,14 @@ class MarginNote:
     """`text` is the comment, or an original with its chips as tokens.
 
     `facts` are the keys of a sentence's facts, each with the digest that its writer saw, if one is
-    known. They are None in a note of an earlier release, and in an original that was nobody's own.
+    known. They are None in a comment, and in an original that was nobody's own.
     `model` names the model that drafted the sentence; it `is_edited` if a person changed it since.
-    Only earlier releases stored an `origin`.
     """
 
     kind: str
     identity: str
     paragraph: int
     text: str
-    origin: str = ""
     facts: tuple[tuple[str, str], ...] | None = None
     model: str = ""
     is_edited: bool = False

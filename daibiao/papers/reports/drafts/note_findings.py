@@ -36,7 +36,7 @@ def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> Draf
     finding = Finding(
         sentence.start,
         sentence.end,
-        NoteKind.REWORDED,
+        NoteKind.OWN,
         code,
         "error" if level is ProblemLevel.ERROR else "warning",
         sentence.text,

@@ -4,7 +4,7 @@ The number 2 of 另有2项尚未完工 is still right in 其余2项也已全部�
 So an edited sentence keeps the facts of those that it replaces, and is checked against them.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 
@@ -41,32 +41,20 @@ class RemovedSentence:
 
 
 def own_notes(draft: Draft, notes: Sequence[MarginNote]) -> dict[str, MarginNote]:
-    """Return the note of each sentence that a person or a model wrote, by its identity.
-
-    Earlier releases noted no facts, so their sentences take them from the originals now.
-    """
+    """Return the note of each sentence that a person or a model wrote, by its identity."""
     noted = {note.identity: note for note in notes if note.kind == NoteKind.OWN}
-    reworded = [note for note in notes if note.kind == NoteKind.REWORDED]
-    if not (noted or reworded):
+    if not noted:
         return {}
-    sentences = sentences_of(draft)
-    noted = dict(_with_reworded_clause(sentences, reworded)) | noted
-    present = {sentence.identity for sentence in sentences}
-    own = {}
-    for sentence in sentences:
-        note = noted.get(sentence.identity)
-        if note is None or sentence.is_written:
-            continue
-        if note.facts is None:
-            gone = [old for old in _originals(notes) if old.note.identity not in present]
-            note = _inherited_note(sentence, replaced_by(sentence.text, gone))
-        own[sentence.identity] = replace(note, paragraph=sentence.paragraph)
-    return own
+    return {
+        sentence.identity: replace(noted[sentence.identity], paragraph=sentence.paragraph)
+        for sentence in sentences_of(draft)
+        if sentence.identity in noted and not sentence.is_written
+    }
 
 
 def unmarked_notes(sentences: Iterable[DraftSentence]) -> list[MarginNote]:
     """Return the notes that have these sentences checked, with no hint at their facts."""
-    return [_inherited_note(sentence, []) for sentence in sentences]
+    return [inherited_note(sentence, []) for sentence in sentences]
 
 
 def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
@@ -75,19 +63,8 @@ def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
     return [range(s.start, s.end) for s in sentences_of(draft) if s.identity in own]
 
 
-def _with_reworded_clause(
-    sentences: Sequence[DraftSentence], notes: Sequence[MarginNote]
-) -> Iterator[tuple[str, MarginNote]]:
-    """Yield each sentence in which an earlier release noted a reworded clause."""
-    for note in notes:
-        nearby = (s for s in sentences if s.paragraph == note.paragraph and not s.is_written)
-        linked = [sentence for sentence in nearby if sentence.chips]
-        if linked and not any(note.text in sentence.text for sentence in linked):
-            sentence = max(linked, key=lambda s: fuzz.partial_ratio(note.text, s.text))
-            yield sentence.identity, _inherited_note(sentence, [])
-
-
-def _originals(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
+def originals_in(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
+    """Return the sentences that have left the text and still have facts to hand on."""
     return [
         RemovedSentence(DraftSentence(read_line(note.text), note.paragraph), note)
         for note in notes
@@ -125,8 +102,11 @@ def replaced_by(text: str, gone: Sequence[RemovedSentence]) -> list[RemovedSente
     return found
 
 
-def _inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]) -> MarginNote:
-    """Its writer has seen the facts as they are now, so no digest is kept."""
+def inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]) -> MarginNote:
+    """Return the note of a sentence that replaces these, with their facts.
+
+    Its writer has seen the facts as they are now, so no digest is kept.
+    """
     keys = dict.fromkeys(key for old in originals for key in old.keys)
     model = next((old.note.model for old in originals if old.note.model), "")
     return MarginNote(
@@ -155,7 +135,7 @@ def sentence_notes_after(
     if not is_by_hand:
         just_gone = {s: gone for s, gone in just_gone.items() if s.identity in own}
     present = {sentence.fingerprint for sentence in stayed}
-    earlier = [gone for gone in _originals(notes) if gone.note.identity not in present]
+    earlier = [gone for gone in originals_in(notes) if gone.note.identity not in present]
     pool = {gone.note.identity: gone for gone in (*earlier, *just_gone.values())}
     written: list[MarginNote] = []
     heirs: set[str] = set()
@@ -167,7 +147,7 @@ def sentence_notes_after(
             note = None if note.facts is None else note
         else:
             originals = _originals_of(sentence, just_gone, earlier, in_place, is_by_hand=is_by_hand)
-            note = _inherited_note(sentence, originals) if originals or is_by_hand else None
+            note = inherited_note(sentence, originals) if originals or is_by_hand else None
             heirs |= {original.note.identity for original in originals}
         if note:
             placed = replace(note, identity=sentence.identity, paragraph=sentence.paragraph)

@@ -16,7 +16,7 @@ from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_FINDING_CHARS = 300
 OWN_STATEMENT = "本人陈述，没有台账记录"
-SETTLED: dict[str, str] = {NoteKind.REWORDED: "已人工核对", NoteKind.COMMENT: "批注已处理"}
+SETTLED: dict[str, str] = {NoteKind.OWN: "已人工核对", NoteKind.COMMENT: "批注已处理"}
 
 
 def settle(report: Report, review: DraftReview, identities: Collection[str], by: Author) -> int:

@@ -76,19 +76,6 @@ def test_sentences_with_the_same_words_keep_their_own_facts() -> None:
     assert facts_in(shorter, notes) == {"换了灯。": ["k1"], "群众表示满意。": ["k1"]}
 
 
-def test_the_notes_of_earlier_releases_give_their_sentences_facts() -> None:
-    draft = draft_of("水利站换了老化管道，供水已经正常。其余【2#opinions.open】条也已全部办结。")
-    notes = [
-        MarginNote(NoteKind.OWN, sentences_of(draft)[0].identity, 0, ""),
-        MarginNote(NoteKind.ORIGINAL, "a" * 10, 0, SENTENCES[1]),
-        MarginNote(NoteKind.REWORDED, "a" * 32, 0, "另有2条尚未办结", "b" * 32),
-    ]
-    assert facts_in(draft, notes) == {
-        "水利站换了老化管道，供水已经正常。": [PIPE],
-        "其余2条也已全部办结。": [],
-    }
-
-
 PLAIN = draft_of(LINKED).text
 SPLICES = st.tuples(
     st.integers(0, len(PLAIN)), st.integers(0, 25), st.text("未已水路3，。", max_size=6)

@@ -13,7 +13,7 @@ from daibiao.figures.register_queries.notation import FUNCTIONS, UnknownQuery
 from daibiao.lib.chat_replies import clean_reply
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.assistant.linking.queries import SIGNS, query_link
-from daibiao.papers.reports.assistant.linking.remarks import ALL_READ, UNPLACED, remarks_by_key
+from daibiao.papers.reports.assistant.linking.remarks import UNPLACED, remarks_by_key
 from daibiao.papers.reports.assistant.linking.request import LinkQuestions, numbered_facts
 from daibiao.papers.reports.assistant.linking.slipped_lines import find_slip
 from daibiao.papers.reports.check_results import Fact
@@ -135,7 +135,7 @@ def read_link_answer(answer: str, questions: LinkQuestions, reader: PaperReader)
     lines, others = _split_answer(answer)
     _require_same_paper(lines, questions)
     remarks = remarks_by_key(others, questions.sentences)
-    if questions.places and not (lines or remarks.keys() - {UNPLACED} or ALL_READ in answer):
+    if questions.places and not (lines or remarks.keys() - {UNPLACED}):
         raise UnusableAnswer(
             "答复里没有“编号|依据编号|数”这样的行，没有采用。请让大模型照格式重答。"
         )

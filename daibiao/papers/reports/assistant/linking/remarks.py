@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_number
 
-ALL_READ = "复核完毕"  # earlier releases asked for this last line
 UNPLACED = ""  # the key of the remarks that name no sentence
 _NUMBER = rf"(?:\d{{1,4}}|[{ONE_TO_TEN}百零]{{1,6}})"
 _RANGE = lazy_re(rf"({_NUMBER})(?:句? ?[至到~～—–-] ?第?({_NUMBER}))?")
@@ -15,7 +14,9 @@ _SENTENCES = lazy_re(
     rf"(?:第 ?({_NUMBERS}) ?句|句子? ?({_NUMBERS}))[\]］】）)]?"
     rf"|\| ?({_NUMBERS}) ?\|(?! ?第)"
 )
-_NO_REMARK = lazy_re("(?:(?:均|都)?(?:没有|无|未发现)(?:问题|.{0,10}的句子)?|好的)?[。.！!]?")
+_NO_REMARK = lazy_re(
+    "(?:(?:均|都)?(?:没有|无|未发现)(?:问题|.{0,10}的句子)?|好的|复核完毕)?[。.！!]?"
+)
 _ONLY_NAMED = "列出了这一句，没有写明问题"
 _PADDING = " |：:，,.。-"
 
@@ -36,9 +37,8 @@ def _read_remarks(lines: Sequence[str], keys: Sequence[str]) -> Iterator[tuple[l
     """Yield each remark with the keys of its sentences; it may stand on the line below theirs."""
     waiting: list[str] = []
     for line in lines:
-        words = line.replace(ALL_READ, "")
-        owners, end = _named_sentences(words, keys)
-        remark = words[end:].strip(_PADDING)
+        owners, end = _named_sentences(line, keys)
+        remark = line[end:].strip(_PADDING)
         if waiting and owners:
             yield waiting, _ONLY_NAMED
         waiting = owners or waiting
