@@ -180,8 +180,8 @@ def an_earlier_join_is_mended() -> None:
     assert votes
     assert editions
     assert list(check_stored_keys()) == [
-        f"有{len(votes)}份计票单还用着并入以前的编号。请运行 daibiao doctor --mend。",
-        f"有{editions}份定稿的报告还用着并入以前的编号。请运行 daibiao doctor --mend。",
+        f"有{len(votes)}份计票单指着不存在的记录。请和备份比对。",
+        f"有{editions}份定稿的报告指着不存在的记录。请和备份比对。",
     ]
 
     assert mend_joined_towns() == len(votes) + editions

@@ -17,9 +17,9 @@ from daibiao.ops import citus
 from daibiao.ops.backup.create import create_backup
 from daibiao.ops.backup.ownership import prepare_folder
 from daibiao.ops.error_messages import describe_error
+from daibiao.ops.repairs import repair_after_migrating
 from daibiao.ops.schema_setup import atomic_schema_change, compact_database, make_tables_of, migrate
 from daibiao.ops.schema_version import SchemaVersion, require_compatible
-from daibiao.ops.stray_keys import mend_joined_towns
 
 BACKUP_NAME = "before-upgrade-{day:%Y-%m-%d}.backup"
 FAILED = (
@@ -48,7 +48,7 @@ def upgrade(progress: Progress = lambda _: None) -> int:
         with _migratable_tables(loader, progress):
             tables = migrate(loader.graph.leaf_nodes())
             emit_post_migrate_signal(0, interactive=False, db=connection.alias, apps=tables)
-            mend_joined_towns()
+            repair_after_migrating()
             # Data migrations leave the search index stale.
             indexed = search.build()
     except Exception as error:

@@ -14,6 +14,7 @@ UPGRADE_CODE = (
     "daibiao/ops/backup/*.py",
     "daibiao/ops/id_key.py",
     "daibiao/ops/migration_state.py",
+    "daibiao/ops/repairs.py",
     "daibiao/ops/schema_*.py",
     "daibiao/ops/stored_keys.py",
     "daibiao/ops/upgrade.py",

@@ -24,7 +24,6 @@ from daibiao.office.importing.write.evaluation import (
     evaluate_import,
     preview_import,
 )
-from daibiao.office.importing.write.interrupted_batches import revert_interrupted
 from daibiao.office.importing.write.rows.conflicts import ConcurrentWrite, check_no_conflict
 from daibiao.office.importing.write.undo import undo
 from daibiao.office.importing.write.zip_archives import expand_archives
@@ -56,7 +55,6 @@ def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None
     Raises UnreadableFile, NotAllowed.
     """
     by.must_write(wish.township.pk)
-    revert_interrupted(by, wish.township)
     with TemporaryDirectory(prefix="daibiao-") as folder:
         return _confirm(wish, expand_archives(wish.files, Path(folder)), by, also)
 

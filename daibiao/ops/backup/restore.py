@@ -44,6 +44,7 @@ from daibiao.ops.identity import (
     keep_folder_identity,
     require_own_folder,
 )
+from daibiao.ops.repairs import repair_after_migrating
 from daibiao.ops.schema_setup import (
     atomic_schema_change,
     compact_database,
@@ -53,7 +54,6 @@ from daibiao.ops.schema_setup import (
     migrate,
 )
 from daibiao.ops.schema_version import require_compatible
-from daibiao.ops.stray_keys import mend_joined_towns
 
 Progress = Callable[[str], None]
 
@@ -138,7 +138,7 @@ def load_tables(
         if first_broken() is not None or not head_matches():
             raise NotABackup("备份里的操作记录接不上，可能被改动过，没有恢复任何内容。")
         migrate(_leaf_migrations())
-        mend_joined_towns()
+        repair_after_migrating()
         if keep_identity:
             keep_folder_identity()
         search.build()  # the index is derived, so backups omit it

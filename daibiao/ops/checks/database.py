@@ -32,14 +32,9 @@ def check_integrity() -> Iterator[str]:
 
 def check_stored_keys() -> Iterator[str]:
     """Check the keys inside JSON, which no constraint of the database covers."""
-    strays = Counter(
-        (found.row._meta.verbose_name, found.mended is not None) for found in find_stray_keys()
-    )
-    for (table, can_be_mended), rows in strays.items():
-        if can_be_mended:
-            yield f"有{rows}份{table}还用着并入以前的编号。请运行 daibiao doctor --mend。"
-        else:
-            yield f"有{rows}份{table}指着不存在的记录。请和备份比对。"
+    strays = Counter(found.row._meta.verbose_name for found in find_stray_keys())
+    for table, rows in strays.items():
+        yield f"有{rows}份{table}指着不存在的记录。请和备份比对。"
 
 
 def check_event_kinds() -> Iterator[str]:

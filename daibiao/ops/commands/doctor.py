@@ -16,15 +16,12 @@ from daibiao.office.importing.review.recovery.restore import dismiss, restore
 from daibiao.ops.checks import CHECKS, Check
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.stray_keys import mend_joined_towns
 
 EXIT_PROBLEMS = 1
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument(
-        "--mend", action="store_true", help="先重建检索索引、改正并入时没有改的编号，再检查"
-    )
+    parser.add_argument("--mend", action="store_true", help="先重建检索索引，再检查")
     parser.add_argument(
         "--restore-overwritten",
         nargs="*",
@@ -50,8 +47,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     if args.mend:
         progress(f"检索索引已按{search.build()}行台账重建。")
-        if mended := mend_joined_towns():
-            progress(f"已改正{mended}条记录里并入以前的编号。")
     _review_overwrites(args.restore_overwritten, args.dismiss_overwritten)
     if args.join_seats:
         progress(f"已合并{join_double_seats(township=None, by=Author.operator())}条代表资格。")

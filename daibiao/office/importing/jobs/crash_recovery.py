@@ -6,12 +6,10 @@ from django.tasks import TaskResultStatus
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from daibiao.core.registers.author import Author
 from daibiao.office.importing import tasks
 from daibiao.office.importing.jobs.lifecycle import enqueue
 from daibiao.office.importing.models.jobs import OPEN, RUNNING, ImportJob, JobState
 from daibiao.office.importing.write import retained_workbooks
-from daibiao.office.importing.write.interrupted_batches import revert_interrupted
 from daibiao.office.importing.write.job_files import wants_to_stop
 
 RETENTION_DAYS = 14
@@ -55,7 +53,6 @@ def sweep() -> int:
     for job in old:
         ImportJob.objects.filter(pk=job.pk).update(state=JobState.CANCELLED, words=TOO_OLD)
         tasks.clear(job)
-    revert_interrupted(Author.operator())
     retained_workbooks.sweep()
     done = DBTaskResult.objects.filter(finished_at__lt=cutoff)
     done.delete()

@@ -36,7 +36,7 @@ class ImportBatch(SealingModel):
     `answers` keeps what was decided about its doubtful lines, so that the same line is not asked
     about again; `told` the files and how many rows of which register. `last_entry` is the newest
     entry of the audit log when the import ended. `going_since` marks a batch that an earlier
-    release began to write in pieces and did not finish.
+    release began to write in pieces and did not finish; the upgrade clears it.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)

@@ -203,8 +203,7 @@ class JobSheet(SealingModel):
     @property
     def shown_figures(self) -> list[dict[str, str]]:
         """The notable figures of its register's year, before and after the import."""
-        # A preview of an earlier release counted only the table's rows.
-        return _notable([one for one in self.figures if "before" in one])
+        return _notable(self.figures)
 
     @property
     def main_figures(self) -> list[dict[str, str]]:

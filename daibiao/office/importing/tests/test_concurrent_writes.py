@@ -14,9 +14,10 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.office.importing.actions import confirm
 from daibiao.office.importing.models import ImportBatch
-from daibiao.office.importing.write import import_run, interrupted_batches
+from daibiao.office.importing.write import import_run
 from daibiao.office.importing.write.job_files import JobInterrupted, JobStopped
 from daibiao.ops.checks.imports import check_interrupted_imports
+from daibiao.ops.repairs import repair_after_migrating
 from daibiao.records.matters.models import Opinion
 from tests.support import desk
 
@@ -106,9 +107,8 @@ def test_interrupted_import_is_never_partly_visible(
 
 @pytest.mark.parametrize("edited", [False, True])
 def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, edited: bool
+    tmp_path: Path, *, edited: bool
 ) -> None:
-    monkeypatch.setattr(interrupted_batches, "ROWS_PER_TRANSACTION", 3)
     town, file = desk.office(), many(tmp_path)
     desk.imported(town, file)
     ImportBatch.objects.update(going_since=timezone.now(), told={})
@@ -116,7 +116,8 @@ def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
         row = Opinion.objects.earliest("pk")
         row.remark = "已电话联系"
         save(row=row, township=town.pk, by=desk.BY)
-    interrupted_batches.revert_interrupted(desk.BY)
+    repair_after_migrating()
+    assert not ImportBatch.objects.filter(going_since__isnull=False)
     assert Opinion.objects.count() == 8 * edited
     assert ["已写入 8 行" in message for message in check_interrupted_imports()] == [True] * edited
     desk.imported(town, file)

@@ -1,59 +1,38 @@
 """Clear up half-written batches left by releases that wrote large imports in pieces."""
 
-import time
-from functools import partial
+from contextlib import suppress
 
 from django.core.exceptions import ValidationError
-from django.db.models import Q, QuerySet
+from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
-from daibiao.core.audit.queries import changed_since
-from daibiao.core.places.models import Township
-from daibiao.core.registers.actions import StillUsed
 from daibiao.core.registers.author import Author
+from daibiao.lib.refusal import Refused
 from daibiao.office.importing.models import ImportBatch, ImportedRow
-from daibiao.office.importing.write.commit import run_with_lock_retry
-from daibiao.office.importing.write.undo import LaterEdits, check_untouched, revert_rows
-
-ROWS_PER_TRANSACTION = 300
-PAUSE_SECONDS = 0.15  # those waiting for SQLite's lock retry ten times a second
+from daibiao.office.importing.write.undo import check_untouched, revert_rows
 
 
 def incomplete_batches() -> QuerySet[ImportBatch]:
     """Return the batches that were cut off and still have rows in the registers."""
-    never_finished = Q(last_entry__gt=0) & ~Q(told__has_key="files")
-    cut = ImportBatch.objects.filter(Q(going_since__isnull=False) | never_finished)
-    return cut.filter(undone_at=None)
+    return ImportBatch.objects.filter(last_entry__gt=0, undone_at=None).exclude(
+        told__has_key="files"
+    )
 
 
-def revert_interrupted(by: Author, township: Township | None = None) -> None:
-    """Remove the rows of unfinished batches in short transactions.
+def revert_interrupted() -> None:
+    """Remove the rows of unfinished batches. An upgrade does this once, while nobody else writes.
 
     A batch that somebody has worked on since is kept, and listed by `incomplete_batches`.
     """
-    unfinished = ImportBatch.objects.filter(going_since__isnull=False, undone_at=None)
-    if township:
-        unfinished = unfinished.filter(township=township)
-    for batch in unfinished:
-        stored = ImportBatch.objects.filter(pk=batch.pk)
-        try:
+    unfinished = ImportBatch.objects.filter(going_since__isnull=False)
+    for batch in unfinished.filter(undone_at=None):
+        with suppress(Refused, ValidationError), transaction.atomic():
             check_untouched(batch)
-            while run_with_lock_retry(partial(_revert_some, batch, by)):
-                time.sleep(PAUSE_SECONDS)
-        except LaterEdits, StillUsed, ValidationError:
-            stored.update(going_since=None)
-        else:
-            stored.update(going_since=None, undone_at=timezone.now())
-
-
-def _revert_some(batch: ImportBatch, by: Author) -> bool:
-    ImportBatch.objects.select_for_update().get(pk=batch.pk)
-    notes = list(batch.rows.order_by("-pk")[:ROWS_PER_TRANSACTION])
-    if changed_since(batch.last_entry, {(note.table, note.row) for note in notes}):
-        raise LaterEdits
-    revert_rows(notes, batch.township_id, by)
-    batch.rows.filter(pk__in=[note.pk for note in notes]).delete()
-    return bool(notes)
+            revert_rows(batch.rows.order_by("-pk"), batch.township_id, Author.operator())
+            batch.rows.all().delete()
+            unfinished.filter(pk=batch.pk).update(undone_at=timezone.now())
+    unfinished.update(going_since=None)
 
 
 def describe_incomplete(batch: ImportBatch) -> str:

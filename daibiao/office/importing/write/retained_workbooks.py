@@ -71,8 +71,7 @@ def _from_model(workbook: KeptBook) -> RetainedWorkbook:
 
 
 def _batches(township: Township, year: int) -> Any:
-    finished = {"undone_at": None, "going_since": None}
-    batches = ImportBatch.objects.filter(township=township, year=year, **finished)
+    batches = ImportBatch.objects.filter(township=township, year=year, undone_at=None)
     return batches.order_by("-pk")
 
 

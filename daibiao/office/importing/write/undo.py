@@ -48,8 +48,8 @@ def undo(*, batch: int, by: Author) -> ImportBatch:
         raise LaterEdits(f"第{batch}批导入以前的内容不能再写回：{reasons}没有撤销。") from error
     except StillUsed as error:
         raise LaterEdits(f"第{batch}批导入的内容后来已被别的记录引用，不能整批撤销。") from error
-    import_batch.undone_at, import_batch.going_since = timezone.now(), None
-    import_batch.save(update_fields=["undone_at", "going_since"])
+    import_batch.undone_at = timezone.now()
+    import_batch.save(update_fields=["undone_at"])
     release_batch(import_batch)
     return import_batch
 

@@ -130,7 +130,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
 
 
 def _render_list(request: HttpRequest, desk: Desk, form: ImportUploadForm) -> HttpResponse:
-    batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
+    batches = ImportBatch.objects.filter(township=desk.town)
     page = requested_page(request, batches.count(), BATCHES_A_PAGE)
     overwrites = find_overwrites(desk.town.pk) if desk.may_write else ()
     overwritten = list(islice(overwrites, OVERWRITTEN_SHOWN + 1))

@@ -76,7 +76,7 @@ def _tables() -> dict[str, type[Model]]:
 def changes() -> QuerySet[ImportedRow]:
     """Return the changes to records made by finished imports that were not undone."""
     return ImportedRow.objects.filter(
-        did=Did.CHANGED, table__in=_tables(), batch__undone_at=None, batch__going_since=None
+        did=Did.CHANGED, table__in=_tables(), batch__undone_at=None
     ).select_related("batch__township")
 
 
