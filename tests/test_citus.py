@@ -9,12 +9,10 @@ import json
 import os
 import subprocess
 import sys
-import tarfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
-from importlib.metadata import version
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -23,10 +21,12 @@ import psycopg
 import pytest
 
 from daibiao.ops.tests.installation import Installation
-from tests.support import unfinished_work
-from tests.support.chat_server import running_chat_server
-from tests.support.corrected_figures import expected_figures
-from tests.support.shared_samples import SAMPLES
+from tests.support.old_releases import (
+    assert_figures_stay,
+    backup_of,
+    install_release,
+    upgrade_in_use,
+)
 
 URL = os.environ.get("TEST_CITUS_URL", "")
 pytestmark = [
@@ -78,41 +78,6 @@ def neighbour(tmp_path_factory: pytest.TempPathFactory) -> Iterator[County]:
         yield made
 
 
-def backup_of(release: str) -> str:
-    return str(SAMPLES / "releases" / release / "demo.backup")
-
-
-def recovery_code_of(release: str) -> str:
-    with tarfile.open(SAMPLES / "releases" / release / "data.tar.xz") as packed:
-        key = packed.extractfile("data/id_number_key")
-        assert key is not None
-        return key.read().decode().splitlines()[1]
-
-
-def install_libraries(folder: Path) -> str:
-    """Return a Python with the libraries of the release in that folder, and the tests' clock."""
-    python = str(folder / ".venv/bin/python")
-    clock = f"time-machine=={version('time-machine')}"
-    for arguments in (
-        ("venv", "--python", sys.executable, ".venv"),
-        ("pip", "install", "--python", python, "--no-deps", "-r", "requirements/base.txt"),
-        ("pip", "install", "--python", python, clock),
-    ):
-        subprocess.run([sys.executable, "-m", "uv", "-q", *arguments], cwd=folder, check=True)  # noqa: S603
-    return python
-
-
-def install_release(release: str, county: County, folder: Path) -> County:
-    """Have that release put its demo into the county's schema, and return its installation."""
-    archive = ["git", "archive", release, "daibiao", "requirements/base.txt"]
-    source = subprocess.check_output(archive, cwd=PROJECT)  # noqa: S603
-    subprocess.run(["tar", "x"], input=source, cwd=folder, check=True)  # noqa: S607
-    old = replace(county, program=folder, python=install_libraries(folder))
-    old.run("restore", backup_of(release))
-    assert_distributed(county)
-    return old
-
-
 def run_beside(neighbour: County, county: County, *argv: str) -> None:
     """Run the command while the neighbour keeps writing; a write that meets a lock fails."""
     with county.start(*argv) as command, psycopg.connect(URL, autocommit=True) as writer:
@@ -137,11 +102,7 @@ def assert_distributed(county: County) -> None:
 def assert_whole(county: County, release: str) -> None:
     """It is distributed, has the release's figures, takes a write, and passes the doctor."""
     assert_distributed(county)
-    then = json.loads((SAMPLES / "releases" / release / "figures-2026.json").read_bytes())
-    now = json.loads(county.run("figures", "--town", then["town"], "--year", "2026", "--json"))
-    values = {figure["code"]: figure["value"] for figure in now["figures"]}
-    expected = expected_figures(release, then)
-    assert {code: values.get(code) for code in expected} == expected
+    assert_figures_stay(county, release)
     county.run("town", "--from", str(PROJECT / "examples/liuxi/town.json"), "--code", "added")
     checks = json.loads(county.run("doctor", "--json"))
     assert checks["ok"], checks
@@ -152,6 +113,7 @@ def test_an_upgrade_is_interrupted_and_then_repeated(
     release: str, county: County, neighbour: County, tmp_path: Path
 ) -> None:
     old = install_release(release, county, tmp_path)
+    assert_distributed(county)
     with county.start("init") as upgrade:
         while not sql(DISTRIBUTING):
             assert upgrade.poll() is None
@@ -167,16 +129,8 @@ def test_an_upgrade_is_interrupted_and_then_repeated(
     assert_whole(county, release)
 
 
-@pytest.mark.parametrize("release", [unfinished_work.RELEASE])
-def test_queued_tasks_and_printed_codes_outlast_an_upgrade(
-    release: str, county: County, tmp_path: Path
-) -> None:
-    old = install_release(release, county, tmp_path)
-    old.run("key", "--enter", recovery_code_of(release))  # it seals the model service's key
-    with running_chat_server() as chat:
-        work = unfinished_work.leave_work(old, chat)
-        county.run("init")
-        unfinished_work.assert_work_goes_on(county, work, chat)
+def test_queued_tasks_and_printed_codes_outlast_an_upgrade(county: County, tmp_path: Path) -> None:
+    upgrade_in_use(county, tmp_path)
     assert_distributed(county)
 
 

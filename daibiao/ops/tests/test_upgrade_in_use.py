@@ -1,0 +1,35 @@
+"""The last release is upgraded with tasks queued and codes printed. `test_citus.py` has the same.
+
+Installing that release's libraries needs the package index, so these run only at night.
+"""
+
+import os
+from pathlib import Path
+from uuid import uuid4
+
+import psycopg
+import pytest
+
+from daibiao.ops.tests.installation import Installation
+from tests.support.old_releases import upgrade_in_use
+
+pytestmark = [pytest.mark.nightly, pytest.mark.slow, pytest.mark.today("2027-01-04")]
+
+
+@pytest.mark.only_on("sqlite")
+def test_on_one_pc(tmp_path: Path) -> None:
+    upgrade_in_use(Installation(tmp_path / "data"), tmp_path)
+
+
+@pytest.mark.only_on("postgresql")
+@pytest.mark.django_db  # a run on PostgreSQL leaves out the tests without it
+def test_in_a_county(tmp_path: Path) -> None:
+    url, schema = os.environ["DATABASE_URL"], f"test_{uuid4().hex}"
+    separator = "&" if "?" in url else "?"
+    try:
+        upgrade_in_use(
+            Installation(tmp_path / "data", f"{url}{separator}schema={schema}"), tmp_path
+        )
+    finally:
+        with psycopg.connect(url, autocommit=True) as server:
+            server.execute(f"DROP SCHEMA IF EXISTS {schema} CASCADE")
