@@ -84,12 +84,18 @@ def test_a_title_names_its_kind_of_paper(title: str, slug: str) -> None:
     assert kind_of_paper(title, Township(name="青山镇")) == slug
 
 
-@pytest.fixture
-def facts(db: None) -> ReportFacts:
+@pytest.fixture(scope="module")
+def shared_facts(module_transaction: None) -> ReportFacts:
     town = a_township(county=a_county())
     a_training(town, date(2025, 4, 10), title="果树修剪")
     a_deputy(town, "王建国")
     return ReportFacts(ReportScope(town, YEAR, signed_on=date(2026, 1, 5)))
+
+
+@pytest.fixture
+def facts(shared_facts: ReportFacts, db: None) -> ReportFacts:
+    """No test writes, so what one has loaded serves the next."""
+    return shared_facts
 
 
 def looked_up(words: str, facts: ReportFacts) -> tuple[Draft, list[BorrowedWords]]:

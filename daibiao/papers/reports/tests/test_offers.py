@@ -53,10 +53,17 @@ def recorded_town(module_transaction: None) -> Township:
     return town
 
 
-def blanks_of(town: Township, words: str, meant: dict[str, dict[str, ChoiceSource]]) -> OpenBlanks:
-    scope = ReportScope(town, YEAR)
-    composed, _ = renew_for(scope, 2025, TITLE + words)
-    return OpenBlanks.of(composed, draft_of(composed), ReportFacts(scope), {}, meant)
+@pytest.fixture(scope="module")
+def facts(recorded_town: Township) -> ReportFacts:
+    """For the tests that record nothing more: what one has loaded serves the next."""
+    return ReportFacts(ReportScope(recorded_town, YEAR))
+
+
+def blanks_of(
+    facts: ReportFacts, words: str, meant: dict[str, dict[str, ChoiceSource]]
+) -> OpenBlanks:
+    composed, _ = renew_for(facts.scope, 2025, TITLE + words)
+    return OpenBlanks.of(composed, draft_of(composed), facts, {}, meant)
 
 
 def stored(town: Township, words: str) -> Report:
@@ -92,8 +99,8 @@ def values_of(town: Township, words: str) -> list[CheckedValue]:
         ("二、明年的打算\n办好交通方面的建议XX件。", "二、明年的打算\n办好交通方面的建议XX件。"),
     ],
 )
-def test_the_likely_offers_of_a_paragraph(town: Township, words: str, written: str) -> None:
-    blanks = blanks_of(town, words, {})
+def test_the_likely_offers_of_a_paragraph(facts: ReportFacts, words: str, written: str) -> None:
+    blanks = blanks_of(facts, words, {})
     draft, spans = with_offers(blanks.draft, (row for row, _ in blanks.rows), as_plain_numbers=True)
     assert draft.text == TITLE + written
     assert all(
@@ -101,9 +108,9 @@ def test_the_likely_offers_of_a_paragraph(town: Township, words: str, written: s
     )
 
 
-def test_her_earlier_choice_comes_first_and_a_row_knows_its_place(town: Township) -> None:
+def test_her_earlier_choice_comes_first_and_a_row_knows_its_place(facts: ReportFacts) -> None:
     meant = {"坐在一起的有□名": {"deputies.persons": ChoiceSource.OWN}}
-    [(row, span)] = blanks_of(town, "坐在一起的有XX名。", meant).rows
+    [(row, span)] = blanks_of(facts, "坐在一起的有XX名。", meant).rows
     assert (row.offers[0].words, row.offers[0].is_likely) == ("5名", True)
     assert span == (len(TITLE) + 6, len(TITLE) + 9)
 

@@ -25,6 +25,12 @@ __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
 
 
+@pytest.fixture(scope="module")
+def facts(recorded_town: Township) -> ReportFacts:
+    """For the tests that record nothing more: what one has loaded serves the next."""
+    return ReportFacts(ReportScope(recorded_town, YEAR))
+
+
 @pytest.mark.parametrize(
     ("form", "filled"),
     [
@@ -43,13 +49,13 @@ pytestmark = pytest.mark.django_db
         ("项目|数量/收到代表建议|__", "4"),
     ],
 )
-def test_a_filled_rate_has_one_sign(town: Township, form: str, filled: str) -> None:
+def test_a_filled_rate_has_one_sign(
+    town: Township, facts: ReportFacts, form: str, filled: str
+) -> None:
     scope, text = ReportScope(town, YEAR), tabbed(f"统计表/{form}")
     paper = text_of(template(scope, text))
     assert paper == text.replace("__", filled)
-    values = [
-        value for one in verify_text(paper, ReportFacts(scope)).sentences for value in one.values
-    ]
+    values = [value for one in verify_text(paper, facts).sentences for value in one.values]
     assert ValueVerdict.DIFFERS not in {value.verdict for value in values}
 
 
