@@ -114,6 +114,7 @@ def django_db_modify_db_settings(
     if connections["default"].vendor == "sqlite":
         options = connections["default"].settings_dict["OPTIONS"]
         options["init_command"] = options["init_command"].replace("=FULL", "=OFF")  # no disk waits
+        options["cached_statements"] = 4000  # tests repeat far more than the usual 128
         tests["NAME"] = str(tmp_path_factory.mktemp("database") / "tests.sqlite3")
 
 
