@@ -4,6 +4,7 @@ import os
 from collections import Counter
 from collections.abc import Iterator
 from itertools import product
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -49,6 +50,31 @@ def test_a_slow_fixture_marks_its_test(
     item.fixturenames = [fixture]
     tiers.pytest_itemcollected(item)
     assert tiers.is_slow(item) is is_slow
+
+
+@pytest.mark.parametrize(
+    ("source", "is_slow"),
+    [
+        ("pytestmark = pytest.mark.slow", True),
+        ("pytestmark = [pytest.mark.django_db, pytest.mark.slow]", True),
+        ("pytestmark = [\n    pytest.mark.django_db,\n    pytest.mark.slow,\n]", True),
+        ("pytestmark = pytest.mark.django_db\n@pytest.mark.slow\ndef test_one(): ...", False),
+        ("pytestmark = pytest.mark.django_db  # not pytest.mark.slow", False),
+        ("class TestOne:\n    pytestmark = pytest.mark.slow", False),
+    ],
+)
+def test_only_the_quick_tier_ignores_a_slow_file_and_its_tests_are_slow(
+    request: pytest.FixtureRequest, tmp_path: Path, source: str, *, is_slow: bool
+) -> None:
+    item = make_item(request)
+    item.path = tmp_path / "test_example.py"
+    item.path.write_text(source)
+    tiers.pytest_itemcollected(item)
+    assert tiers.is_slow(item) is is_slow
+    for marked in ("not slow", "slow", ""):
+        config = SimpleNamespace(getoption={"markexpr": marked}.get)
+        is_ignored = is_slow and marked == "not slow"
+        assert tiers.pytest_ignore_collect(item.path, config) is (is_ignored or None)
 
 
 def test_a_sweep_takes_a_part_by_its_seed(request: pytest.FixtureRequest) -> None:

@@ -5,8 +5,10 @@ all cases of the sweeps; with `--only-added` it runs nothing else.
 """
 
 import os
+import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
+from functools import cache
 from pathlib import Path
 from random import Random
 from unittest.mock import patch
@@ -28,6 +30,8 @@ MARKERS = (
 NEEDS_OF_FIXTURES = {"browser": ("browser", "fonts"), "office_pdfs": ("libreoffice", "fonts")}
 # These start a browser or LibreOffice, or build a town. Whatever uses one is slow.
 SLOW_FIXTURES = frozenset({"browser", "office_pdfs", "sample_towns", "story"})
+# `pytestmark = …`, on one line or as an indented list, with the marker in it.
+SLOW_FILE = re.compile(r"^pytestmark = (?:[^#\n]|\n    )*pytest\.mark\.slow\b", re.MULTILINE)
 # Rough costs in seconds, good enough to start the long files first.
 SLOW_TEST_SECONDS = 1.5
 LONG_FILE_SECONDS = 15.0
@@ -61,8 +65,34 @@ def pytest_configure(config: pytest.Config) -> None:
         config.addinivalue_line("markers", marker)
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Do not import a file of which `-m 'not slow'` would leave out every test."""
+    if config.getoption("markexpr") == "not slow" and is_slow_file(collection_path):
+        return True
+    return None  # False would keep pytest from ignoring it for another reason
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(
+    collector: pytest.Collector,
+) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    """Let every second worker go through the folders backwards.
+
+    Each imports all files. In a fresh clone, two that go side by side both compile every one;
+    from opposite ends, each finds half of them compiled. pytest-randomly then gives the tests of
+    all workers one order, by the names of their modules.
+    """
+    report = yield
+    is_second = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw")) % 2
+    is_shuffled = collector.config.getoption("randomly_reorganize", default=False)
+    if is_second and is_shuffled and isinstance(collector, pytest.Directory):
+        report.result.reverse()
+    return report
+
+
 def pytest_itemcollected(item: pytest.Item) -> None:
-    if SLOW_FIXTURES & fixtures_of(item):
+    # What the quick tier ignores is slow, so no test can fall between the tiers.
+    if SLOW_FIXTURES & fixtures_of(item) or is_slow_file(item.path):
         item.add_marker("slow")
 
 
@@ -112,6 +142,11 @@ def is_selected(item: pytest.Item, vendor: str, *, nightly: bool) -> bool:
 
 def is_slow(item: pytest.Item) -> bool:
     return item.get_closest_marker("slow") is not None
+
+
+@cache
+def is_slow_file(path: Path) -> bool:
+    return path.match("test_*.py") and bool(SLOW_FILE.search(path.read_text(encoding="utf-8")))
 
 
 def function_of(item: pytest.Item) -> str:
