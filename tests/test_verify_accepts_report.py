@@ -129,6 +129,7 @@ def test_verify_accepts_what_report_writes(town: Township, subject: str, period:
     assert filled <= agreeing, written.text
 
 
+@pytest.mark.slow
 def test_the_towns_total_never_agrees_in_a_deputys_paper(town: Township) -> None:
     head, openings = SUBJECTS["deputy"]
     head, random = head.format(period="2026年"), Random(SEED)  # noqa: S311

@@ -151,6 +151,7 @@ def writers() -> dict[str, list[str]]:
     return by_file
 
 
+@pytest.mark.slow
 def test_only_actions_and_listed_writers_write_rows() -> None:
     others = {
         path: lines

@@ -14,6 +14,7 @@ from tests.support.builders import a_township
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.slow
 @pytest.mark.today("2026-09-17")
 @pytest.mark.parametrize(
     "period",

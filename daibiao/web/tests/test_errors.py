@@ -30,6 +30,7 @@ def test_oversized_request_shows_the_limit(clerk: Client) -> None:
     assert "25 万字" in page
 
 
+@pytest.mark.slow
 def test_too_many_form_fields_are_refused(clerk: Client) -> None:
     answer = clerk.post(reverse("paste"), {f"blank{number}": "" for number in range(21_001)})
     assert answer.status_code == 413

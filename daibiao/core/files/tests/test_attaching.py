@@ -76,6 +76,7 @@ def test_duplicate_photo_on_one_row_is_refused(row: Opinion) -> None:
     assert len(files_of(row)) == 1
 
 
+@pytest.mark.slow
 def test_empty_file_and_too_many_files_are_refused(row: Opinion) -> None:
     with pytest.raises(FileRejected, match="0 字节"):
         put(row, b"")

@@ -47,6 +47,7 @@ def test_upgrade_links_stored_events() -> None:
     assert list(Event.objects.values_list("activity__organiser", "group__name")) == CASES
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_imported_group_takes_its_activities_and_can_be_undone(tmp_path: Path) -> None:
     town = a_township()

@@ -40,6 +40,7 @@ def undo_last(clerk: Clerk, slug: str, key: int) -> None:
     take_back(entry=entry, act=act, by=OPERATOR)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "on_leave"),
     [

@@ -121,6 +121,7 @@ def test_a_new_row_is_voided_unless_it_came_of_another_records_step(clerk: Clerk
     assert "请到那一条的历史里撤销" in take_back(clerk, load_act(token), second)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "ending"), [(8, "代表7 出席"), (9, "代表7 出席等")])
 def test_a_roll_is_one_step_of_its_record(clerk: Clerk, count: int, ending: str) -> None:
     training = Training.objects.get()

@@ -82,6 +82,7 @@ def test_a_log_has_each_day_once_also_after_the_title() -> None:
     assert [day.day for day in days] == [1, 1, 3, 3, 5, 5, 7, 7]
 
 
+@pytest.mark.slow
 def test_a_village_that_heads_its_rows_is_filled_down_with_a_notice(clerk: Clerk) -> None:
     rows = ["东坡村,3.1,高田,水窖漏水", ",3.2,何苗,路灯不亮", ",3.3,林谷,渠道淤堵"]
     text = f"群众意见登记簿 所在村,日期,反映人,反映内容 {' '.join(rows)}"
@@ -109,6 +110,7 @@ def test_a_row_with_only_a_name_like_the_others_is_a_record(
     assert len({*texts(text, name)}) == count
 
 
+@pytest.mark.slow
 def test_a_group_with_only_its_name_is_written(clerk: Clerk) -> None:
     rows = [
         "小组名称,组长,副组长,活动场所",

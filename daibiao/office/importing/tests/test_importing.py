@@ -69,6 +69,7 @@ def test_an_old_workbook_does_not_expose_a_confidential_speaker(tmp_path: Path, 
     assert not Opinion.objects.filter(speaker="孙一").exists()
 
 
+@pytest.mark.slow
 def test_a_result_filled_in_later_changes_the_row(tmp_path: Path) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND))
@@ -78,6 +79,7 @@ def test_a_result_filled_in_later_changes_the_row(tmp_path: Path) -> None:
     assert Opinion.objects.get(speaker="孙一").result == "closed"
 
 
+@pytest.mark.slow
 def test_a_corrected_date_changes_the_row_and_adds_none(tmp_path: Path) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND))
@@ -94,6 +96,7 @@ def test_a_line_put_in_between_is_new_and_the_others_stay(tmp_path: Path) -> Non
     assert (again.counts["new"], again.counts["same"], again.counts["changed"]) == (1, 2, 0)
 
 
+@pytest.mark.slow
 def test_empty_cell_does_not_clear_a_stored_value(tmp_path: Path) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", SECOND))
@@ -128,6 +131,7 @@ def test_undo_reverts_added_and_changed_rows(tmp_path: Path) -> None:
     assert [(o.speaker, o.result) for o in Opinion.objects.all()] == [("孙一", "open")]
 
 
+@pytest.mark.slow
 def test_an_import_is_undone_only_once(tmp_path: Path) -> None:
     here = desk.office()
     batch = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST)).batch or 0
@@ -149,6 +153,7 @@ def test_undo_preserves_later_manual_edits(tmp_path: Path) -> None:
     assert Opinion.objects.get().result == "closed"
 
 
+@pytest.mark.slow
 def test_imports_are_undone_from_the_newest(tmp_path: Path) -> None:
     here = desk.office()
     first = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST)).batch or 0
@@ -269,6 +274,7 @@ def test_error_in_one_workbook_does_not_stop_the_others(
     assert [opinion.speaker for opinion in Opinion.objects.all()] == ["孙二"]
 
 
+@pytest.mark.slow
 def test_unreadable_number_is_left_empty_and_flagged(tmp_path: Path) -> None:
     book = tmp_path / "培训.csv"
     rows = ("培训时间,培训内容,参加人数", "2025.5.8,代表法,about 45", "2025.8.12,苹果修剪,60")

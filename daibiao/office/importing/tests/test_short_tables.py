@@ -15,6 +15,7 @@ from daibiao.records.supervision.models.livelihood_projects import REGISTER as L
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
 
 
+@pytest.mark.slow
 def test_more_varied_of_two_unknown_columns_is_the_kind() -> None:
     entries = [
         ("镇党委会", "党委专题研究"),

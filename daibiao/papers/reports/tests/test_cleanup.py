@@ -119,6 +119,7 @@ CLAUSES = st.tuples(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(CLAUSES, min_size=1, max_size=6))
 def test_every_word_outside_the_blanks_is_in_the_filled_paper(
     clauses: list[tuple[str, ...]],

@@ -112,6 +112,7 @@ def test_a_filled_query_is_a_chip_that_follows_the_records(town: Township) -> No
     assert "讲了3场" in text_of(report)
 
 
+@pytest.mark.slow
 def test_the_request_lists_the_registers_in_use(town: Township) -> None:
     registers = paper_of(town, "讲了2场。").linking.request().text.split("【可以数的台账】\n")[1]
     assert (
@@ -147,6 +148,7 @@ def test_an_answer_that_slipped_by_a_line_is_refused(town: Township, lines: tupl
         linked(town, words, *lines)
 
 
+@pytest.mark.slow
 def test_more_than_a_few_unfitting_lines_refuse_the_answer(town: Township) -> None:
     words, wrong = "来了1人，又来2人，再来3人，还来4人，共298人次。", f"{VISITORS}|7"
     assert linked(town, words, *[wrong] * 3, "无", f"{VISITORS}|298").answer.linked == 1
@@ -154,6 +156,7 @@ def test_more_than_a_few_unfitting_lines_refuse_the_answer(town: Township) -> No
         linked(town, words, *[wrong] * 4, f"{VISITORS}|298")
 
 
+@pytest.mark.slow
 def test_an_answer_beyond_the_limit_is_refused(town: Township) -> None:
     paper = paper_of(town, "讲了2场。")
     with pytest.raises(UnusableAnswer, match=f"超过{MAX_LINES}行"):
@@ -194,6 +197,7 @@ def test_no_record_leaves_a_finding_on_a_record_as_it_is(town: Township) -> None
     assert values_of(linked(town, words, "无"))[-1] == alone
 
 
+@pytest.mark.slow
 def test_no_record_counts_for_nothing_if_the_request_lacked_totals(town: Township) -> None:
     paper = paper_of(town, "全年接待群众289人次。")
     questions = paper.linking.questions().model_copy(update={"is_abridged": True})

@@ -162,6 +162,7 @@ def test_values_of_one_sentence_bear_on_each_other(
     assert all(one.is_question and "3月3日" in one.message for one in differing)
 
 
+@pytest.mark.slow
 def test_disputes_beside_deputies_may_be_theirs_or_the_towns(town: Township) -> None:
     deputy = Person.objects.filter(township=town).first()
     for number in range(3):

@@ -69,6 +69,7 @@ def test_the_sign_comes_and_goes_with_a_linked_rate(town: Township) -> None:
         assert text_of(report).endswith(f"柳湾村\t{filled}")
 
 
+@pytest.mark.slow
 def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
     report = template(ReportScope(town, YEAR), tabbed("统计表/项目|数量/甲项|__"))
     chosen = {table_of(report).rows[0].span: f"{OPERAND}sessions.attendance_rate"}

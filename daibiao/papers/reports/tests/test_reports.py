@@ -102,12 +102,14 @@ def test_a_code_that_is_no_figure_is_refused(report: Report) -> None:
     assert fresh(report).version == 1
 
 
+@pytest.mark.slow
 def test_a_number_that_was_typed_into_a_chip_is_not_believed(report: Report) -> None:
     draft = Draft((Paragraph("body", ("培训", Chip("training.sessions", "99"), "场")),))
     actions.save_text(report=report, version=1, draft=draft, by=OPERATOR)
     assert text(report) == "培训1场"
 
 
+@pytest.mark.slow
 def test_one_click_fix_can_be_applied_and_undone(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.mend(report=report, version=1, identity=remark.identity, by=OPERATOR)
@@ -120,6 +122,7 @@ def test_one_click_fix_can_be_applied_and_undone(report: Report) -> None:
         actions.take_back(report=fresh(report), version=3, by=OPERATOR)
 
 
+@pytest.mark.slow
 def test_fix_from_a_stale_page_changes_nothing(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.save_text(report=report, version=1, draft=draft_of_report(report), by=OPERATOR)
@@ -127,6 +130,7 @@ def test_fix_from_a_stale_page_changes_nothing(report: Report) -> None:
         actions.mend(report=fresh(report), version=1, identity=remark.identity, by=OPERATOR)
 
 
+@pytest.mark.slow
 def test_an_open_place_is_filled_with_a_figure_and_its_own_measure_word(report: Report) -> None:
     chip = actions.bind_place(
         report=report, place=place(report, "XX期"), code="training.sessions", by=OPERATOR
@@ -136,6 +140,7 @@ def test_an_open_place_is_filled_with_a_figure_and_its_own_measure_word(report: 
     assert not review_of(fresh(report)).open
 
 
+@pytest.mark.slow
 def test_a_chip_is_given_another_figure_or_none(report: Report) -> None:
     start = text(report).index("1场次")
     here = VersionedSpan(1, start, start + 1)
@@ -158,6 +163,7 @@ def test_a_rate_without_a_base_fills_nothing(report: Report) -> None:
         )
 
 
+@pytest.mark.slow
 def test_a_place_that_is_not_there_is_not_bound(report: Report) -> None:
     with pytest.raises(TargetGone):
         actions.bind_place(
@@ -167,6 +173,7 @@ def test_a_place_that_is_not_there_is_not_bound(report: Report) -> None:
         actions.unbind(report=report, place=VersionedSpan(1, -1, -1), by=OPERATOR)
 
 
+@pytest.mark.slow
 def test_numbers_are_counted_again_and_the_difference_is_kept(
     report: Report, town: Township
 ) -> None:

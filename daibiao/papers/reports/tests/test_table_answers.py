@@ -106,6 +106,7 @@ def test_no_such_record_empties_a_filled_blank(town: Township) -> None:
     assert (row.words, row.why, row.offers) == ("XX件", "台账里没有（人工选定）", ())
 
 
+@pytest.mark.slow
 def test_a_blank_is_left_as_it_is_and_opened_again(town: Township) -> None:
     report = paper(town, "新修水渠XX公里。")
     span = rows(report)[0].span
@@ -147,6 +148,7 @@ def test_an_answer_that_does_not_fit_its_row_changes_nothing(town: Township) -> 
     assert text_of(report) == f"{TITLE}新修水渠XX公里。有镇人大代表3名。"
 
 
+@pytest.mark.slow
 def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> None:
     report = paper(town, "开展“夜访百家”活动。开展党史学习教育。依法履职。")
     named, ended = borrowed_rows(report, table_of(report).review)

@@ -65,6 +65,7 @@ def test_a_period_is_named_in_a_few_words(last: date, name: str) -> None:
     assert describe_period(Period(date(2025, 1, 1), last)) == name
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     ("words", "expected"),
@@ -84,6 +85,7 @@ def test_places_stand_in_the_papers_order_with_spelling_last(
     assert [one.kind.blocks_signing for one in todos] == [k != "spelling" for k, _ in expected]
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_one_edit_mends_the_chosen_spellings_only(town: Township) -> None:
     report = template(ReportScope(town, YEAR), f"{TITLE}认真布署，再接再励，周密布署。")

@@ -45,6 +45,7 @@ def split(content: ChooserContent, heading: str) -> dict[str, tuple[str, ...]]:
     return {one.label: (*map(words_of, (one.count, one.share, one.last_year)),) for one in parts}
 
 
+@pytest.mark.slow
 def test_the_named_register_is_split_with_shares_and_last_year(facts: ReportFacts) -> None:
     content = opened(facts, RECEIVED)
     assert [tab.shown for tab in content.registers if tab.is_current] == ["suggestions"]
@@ -67,6 +68,7 @@ def test_the_named_register_is_split_with_shares_and_last_year(facts: ReportFact
     assert (marks["领域"], marks["常用的数"]) == ((True, True), (False, True))
 
 
+@pytest.mark.slow
 def test_a_part_is_split_again_and_a_share_fits_a_percentage(facts: ReportFacts) -> None:
     roads = "query.suggestions@topic=roads"
     content = opened(facts, "所占比例为XX%。", roads)

@@ -78,6 +78,7 @@ def test_a_process_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.Monke
     assert process.poll() is not None
 
 
+@pytest.mark.slow
 def test_a_process_that_cannot_start_is_explained(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

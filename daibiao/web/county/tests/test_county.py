@@ -90,6 +90,7 @@ def shown(officer: Client, address: str, **asked: str) -> str:
     return answer.content.decode()
 
 
+@pytest.mark.slow
 def test_a_number_leads_to_the_rows_it_was_counted_from(officer: Client, town: Township) -> None:
     """Also where the county counts to another day than the town does for its own report."""
     period = ReportYear(

@@ -94,6 +94,7 @@ OTHER = "“报表.csv”里双桥镇的数和2025年第二季度保存过的一
 OLD = "“报表.csv”里双桥镇的数以前保存过，接待选民已由46改为40，旧的数没有填入。"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("saved", "read", "typed", "notes"),
     [

@@ -16,6 +16,7 @@ from tests.support.builders import OPERATOR
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.slow
 def test_an_opinion_is_raised_with_its_words_and_followed_to_the_answer(
     clerk: Client, town: Township
 ) -> None:

@@ -128,6 +128,7 @@ def test_the_account_is_the_news_piece(clerk: Client) -> None:
     assert piece().count("森林防火") == 1
 
 
+@pytest.mark.slow
 def test_the_masks_of_a_news_piece_are_no_unfilled_blanks(clerk: Client) -> None:
     write_piece(clerk, record(clerk, f"{PLAIN}村民韩德才说放心了。"))
     assert "韩某某" in piece()

@@ -45,6 +45,7 @@ def test_every_chart_of_the_demo_equals_the_figures(last: date) -> None:
         assert_equals_figures(drawn, town, period)
 
 
+@pytest.mark.slow
 def test_an_opinion_closed_in_january_is_open_in_the_chart_of_its_year() -> None:
     town = a_township("liuxi", "柳溪镇")
     for closed in (date(2024, 12, 31), date(2025, 1, 1)):

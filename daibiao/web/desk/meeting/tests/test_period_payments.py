@@ -129,6 +129,7 @@ def test_a_list_that_changed_since_it_was_shown_is_not_paid(office: Office) -> N
     assert office.owed().keys() == {"王建国", "李二梅"}
 
 
+@pytest.mark.slow
 def test_a_list_that_changed_since_it_was_printed_says_so(office: Office) -> None:
     event, warning = office.held(date(2025, 4, 1), "王"), "上次打印的签领表（发放1人，共80.00元）"
     office.clerk.get(SHEET)
@@ -141,6 +142,7 @@ def test_a_list_that_changed_since_it_was_printed_says_so(office: Office) -> Non
     assert warning not in office.clerk.get(QUARTER).text
 
 
+@pytest.mark.slow
 def test_each_list_of_one_day_is_printed_again_as_it_was_paid(office: Office) -> None:
     event = office.held(date(2025, 4, 1), "王")
     office.pay()
@@ -257,6 +259,7 @@ def test_an_event_known_by_its_month_is_not_on_the_first(office: Office) -> None
     assert "5月、5月、5月1日" in sheet
 
 
+@pytest.mark.slow
 def test_stored_payments_that_were_too_low_or_doubled_are_named(office: Office) -> None:
     first = office.held(date(2025, 4, 1), "王", "李")
     second = office.held(date(2025, 4, 1), "王")
@@ -330,6 +333,7 @@ def test_the_number_of_statements_does_not_grow_with_the_events(office: Office) 
     assert statements_after(4) == statements_after(5) == statements_after(6)
 
 
+@pytest.mark.slow
 def test_an_assumed_length_is_named_and_settled_in_the_list(office: Office) -> None:
     unknown = office.held(date(2025, 4, 1), "王")
     begun = office.held(date(2025, 4, 2), "王", hours="上午9:00")
@@ -384,6 +388,7 @@ def test_an_old_payment_for_half_a_day_is_listed_and_waits_for_her_word(office: 
     assert office.owed() == {}
 
 
+@pytest.mark.slow
 def test_an_unpaid_event_of_a_paid_quarter_is_named_in_the_next(office: Office) -> None:
     office.held(date(2025, 4, 1), "王")
     office.pay()
@@ -434,6 +439,7 @@ def test_a_refund_survives_an_export_and_its_import(office: Office, tmp_path: Pa
     assert office.owed() == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "days"),
     [

@@ -184,6 +184,7 @@ def test_an_edit_made_meanwhile_is_shown_and_not_overwritten(
     assert "李秀英" in roll()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tick", "count"), [({}, None), ({"e0-is_whole_roll": "on"}, 2)])
 def test_names_beside_prose_give_a_count_only_if_they_are_all(
     clerk: Client, tick: dict[str, str], count: int | None
@@ -256,6 +257,7 @@ def test_a_text_and_a_file_are_shown_one_after_the_other(clerk: Client) -> None:
     assert (event.held_on, len(files_of(event))) == (date(2025, 11, 17), 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("purpose", "kind"),
     [("开展小组活动，商议春节前走访慰问安排", "小组活动"), ("开展春节前走访慰问", "走访慰问")],

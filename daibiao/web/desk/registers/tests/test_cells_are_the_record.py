@@ -74,6 +74,7 @@ def test_cells_typed_in_any_order_or_emptied_again(table: Table, slug: str) -> N
         assert not differences(never, emptied), group
 
 
+@pytest.mark.slow
 def test_a_typed_complaint_stays_in_its_cell_and_the_desk_reminds_of_it(table: Table) -> None:
     row = type_cells(table, "opinions", "", ROWS["opinions"] | HANDED_OVER)
     row = type_cells(table, "opinions", row, RESULT | {"satisfaction": "不满意"})
@@ -82,6 +83,7 @@ def test_a_typed_complaint_stays_in_its_cell_and_the_desk_reminds_of_it(table: T
     assert "opinion.dissatisfied" in {due.kind for due in dues_on(table.town, date(2025, 11, 20))}
 
 
+@pytest.mark.slow
 def test_the_day_of_feedback_goes_with_the_rating_that_asked_for_it(table: Table) -> None:
     row = type_cells(table, "opinions", "", ROWS["opinions"] | HANDED_OVER)
     cells = RESULT | {"satisfaction": "满意"}
@@ -91,6 +93,7 @@ def test_the_day_of_feedback_goes_with_the_rating_that_asked_for_it(table: Table
     assert Opinion.objects.get().told_on is None
 
 
+@pytest.mark.slow
 def test_an_emptied_day_of_the_rota_is_planned_again(table: Table) -> None:
     rota = [(date(2025, 11, 10), [Person.objects.get()])]
     arrange_rota(home=Home.objects.get(), days=rota, hours="", by=OPERATOR)

@@ -86,6 +86,7 @@ def test_copied_cells_keep_their_own_quotes(text: str, rows: list[list[str]]) ->
     assert read_copied_cells(text) == rows
 
 
+@pytest.mark.slow
 def test_an_empty_cell_is_empty_and_a_refused_row_waits(clerk: Paster) -> None:
     assert "2 行可以登记" in clerk.paste("opinions", *OPINIONS)
     assert not Opinion.objects.exists()
@@ -100,6 +101,7 @@ def test_an_empty_cell_is_empty_and_a_refused_row_waits(clerk: Paster) -> None:
     assert not opinions()
 
 
+@pytest.mark.slow
 def test_filling_down_is_offered_once_and_marked(clerk: Paster) -> None:
     assert "3 个空格沿用上一行" in clerk.paste("opinions", *OPINIONS)
     assert clerk.press("preview", fill="1").count("is-filled-down") == 3
@@ -107,6 +109,7 @@ def test_filling_down_is_offered_once_and_marked(clerk: Paster) -> None:
     assert [row[:2] for row in opinions()] == [(1, "王建国"), (9, "王建国"), (9, "王建国")]
 
 
+@pytest.mark.slow
 def test_a_second_send_doubles_nothing_and_a_second_paste_is_asked_about(clerk: Paster) -> None:
     preview = clerk.paste("opinions", *OPINIONS[:3])
     for _ in range(2):
@@ -132,6 +135,7 @@ def test_a_table_is_read_with_the_importers_headings_below_its_title(clerk: Past
     assert (visit.household.head, visit.matter, visit.remark) == ("梁玉花", "看秋收", "天气：晴")
 
 
+@pytest.mark.slow
 def test_any_column_is_taken_and_a_missing_day_is_given_once(clerk: Paster) -> None:
     lines = ("序号 提出代表 建议标题 建议内容", "1 王建国 修桥 桥面裂了", "2 王建国 修渠 渠漏水")
     assert "各行的收到时间" in clerk.paste("suggestions", *lines)
@@ -147,6 +151,7 @@ def test_without_headings_the_columns_are_those_beneath_and_can_be_changed(clerk
     assert [*Opinion.objects.values_list("content", "remark")] == [("路灯不亮", "")]
 
 
+@pytest.mark.slow
 def test_a_new_unit_is_confirmed_for_all_rows_and_added_once(clerk: Paster) -> None:
     head = "日期 反映内容 办理单位 交办时间"
     clerk.paste("opinions", head, "7.1 路灯不亮 镇电管所 7.2", "7.3 线路老化 镇电管所 7.4")
@@ -178,6 +183,7 @@ def test_a_column_pasted_onto_stored_rows_corrects_them(clerk: Paster) -> None:
     assert [row[2] for row in opinions()] == ["路灯不亮", "水渠堵了"]
 
 
+@pytest.mark.slow
 def test_undo_lasts_and_spares_a_row_that_another_has_changed(clerk: Paster) -> None:
     clerk.paste("opinions", *OPINIONS[:3])
     key, seen = re.findall(r'data-row="(\d+)" data-seen="(.*?)">', clerk.press("write"))[0]

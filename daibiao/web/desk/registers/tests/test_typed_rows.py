@@ -142,6 +142,7 @@ def undo(table: Table, slug: str, row: str, status: int = 200) -> str:
     return table.change(slug, row, status, undo="1", act=re.findall(r'data-act="(\w+)"', row)[0])
 
 
+@pytest.mark.slow
 def test_undo_spares_what_another_has_done_since(table: Table) -> None:
     row = table.send("opinions", ticket="a", **ROWS["opinions"])
     table_of(table.town, Role.PRESIDIUM).change("opinions", row, content="路灯不亮")
@@ -150,6 +151,7 @@ def test_undo_spares_what_another_has_done_since(table: Table) -> None:
     assert Opinion.objects.get().standing == "confirmed"
 
 
+@pytest.mark.slow
 def test_undo_takes_back_what_a_correction_implied_and_then_the_row(table: Table) -> None:
     row = table.send("suggestions", ticket="a", **SUGGESTION)
     before = Suggestion.objects.values().get()
@@ -351,6 +353,7 @@ def test_a_corrected_line_equals_one_typed_rightly(
     assert corrected == right
 
 
+@pytest.mark.slow
 def test_emptying_the_unit_asks_and_then_takes_the_hand_over_back(table: Table) -> None:
     row = table.change("opinions", table.send("opinions", **HEARD), **HANDED)
     marks = marks_in(table.change("opinions", row, 422, unit=""))
@@ -358,6 +361,7 @@ def test_emptying_the_unit_asks_and_then_takes_the_hand_over_back(table: Table) 
     assert [*Opinion.objects.values_list("route", "handed_over_on", "due_on")] == [("", None, None)]
 
 
+@pytest.mark.slow
 def test_a_later_round_is_shown_but_not_typed_over(table: Table) -> None:
     row = table.send("opinions", **HEARD | HANDED)
     row = table.change("opinions", row, **CLOSED | {"satisfaction": "不满意"})
@@ -368,6 +372,7 @@ def test_a_later_round_is_shown_but_not_typed_over(table: Table) -> None:
     assert 'data-name="content" data-open' in row
 
 
+@pytest.mark.slow
 def test_a_suggestion_is_found_by_its_number_and_answered_in_three_cells(table: Table) -> None:
     for number, title in (("7", "修桥"), ("12", "修渠")):
         values = SUGGESTION | {"number": number, "title": title, "lead_unit": "水利站"}

@@ -162,6 +162,7 @@ def test_several_unclear_lines_are_settled_in_one_form(clerk: Client) -> None:
     assert open_lines(clerk.get(address()).text) == ["李桂芳 帮王玉梅请假"]
 
 
+@pytest.mark.slow
 def test_the_roll_call_offers_both_answers(clerk: Client) -> None:
     url, key = f"{address()}roll/", Person.objects.get(name="孙建平").pk
     page = open_form(clerk, url, "seen").send(clerk, chain=DOUBTFUL, read="1")

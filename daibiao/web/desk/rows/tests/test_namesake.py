@@ -86,6 +86,7 @@ def test_only_a_later_seat_of_another_level_can_leave(clerk: Clerk) -> None:
     assert find_first_seat(second) is None
 
 
+@pytest.mark.slow
 def test_the_page_separates_once_and_the_history_takes_it_back(
     clerk: Clerk, client: Client
 ) -> None:

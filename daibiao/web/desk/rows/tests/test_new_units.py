@@ -101,6 +101,7 @@ def test_a_new_unit_is_confirmed_in_place(roles: Roles, page: Page) -> None:
     assert HandlingUnit.objects.filter(name="镇水管站").count() == 1
 
 
+@pytest.mark.slow
 def test_a_near_name_is_taken_with_one_press(roles: Roles, page: Page) -> None:
     values = page.values | {page.field: "建设办"}
     asked = post(roles.chair, page.address, **values)

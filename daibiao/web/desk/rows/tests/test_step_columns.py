@@ -89,6 +89,7 @@ def test_rating_of_a_second_reply_leaves_that_of_the_first(
     assert (paper.rounds.get().result_class, paper.ratings.get().result) == ("A", "dissatisfied")
 
 
+@pytest.mark.slow
 def test_round_of_a_mistaken_rating_is_dropped_after_a_question(
     clerk: Client, paper: Suggestion
 ) -> None:
@@ -238,6 +239,7 @@ def test_cells_in_rework_belong_to_the_current_round(clerk: Client, paper: Sugge
     assert state_of_suggestion(paper) is SuggestionState.AGAIN
 
 
+@pytest.mark.slow
 @pytest.mark.today("2026-01-20")
 def test_a_second_reply_is_closed_in_its_own_year(clerk: Client, paper: Suggestion) -> None:
     reject(paper)
