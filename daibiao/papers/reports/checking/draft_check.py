@@ -353,7 +353,11 @@ class _Checker:
         sentence, statement = one.sentence, one.statement
         quoted = [(at.start, at.stop) for chip, at in _chip_spans(sentence) if not chip.is_quantity]
         text, is_row = blanked(sentence.text, quoted), not self._layout.is_prose(sentence)
-        yield from wording.unsolved_problems(text, one.told, statement.cited, is_row=is_row)
+        if one.told:
+            yield from wording.unsolved_problems(text, one.told, statement.cited, is_row=is_row)
+        else:
+            # 这件事已经解决 may be of the matter that it cites. No word says so, so it is a doubt.
+            yield from wording.unsolved_problems(text, statement.cited, (), is_row=is_row)
         if is_row or not self._is_from_records:
             return
         if any(fact.is_news for fact in statement.cited):

@@ -193,10 +193,9 @@ def test_the_problems_of_a_persons_text(book: FactBook, text: str, found: list[s
         ("村道硬化已完工，带动养殖户增产增收。［村道硬化］", ["look words 带动养殖户增产增收"]),
         ("村道硬化于7月25日完工。［村道硬化］", ["error date 7月25日"]),
         ("照料中心已经建成。［照料中心］", ["error unsolved 照料中心已经建成"]),
-        pytest.param(
+        (
             "周林代表建议建设日间照料中心。这件事已经解决。［照料中心］",
-            ["error unsolved 这件事已经解决"],
-            marks=pytest.mark.xfail(strict=True, reason="这件事 is not taken for the cited matter"),
+            ["look unsolved 这件事已经解决"],
         ),
         ("李某某反映蓄水池渗漏。［蓄水池］", ["error resident 李某某"]),
         ("县里给予高度评价。", ["look no_source 县里给予高度评价。"]),

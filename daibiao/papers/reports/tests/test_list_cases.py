@@ -291,10 +291,7 @@ def test_a_sum_of_counts_is_the_lists_own(scope: ReportScope) -> None:
     "sketch",
     [
         "情况表/姓名|性别/周林|_/郑兰|_",
-        pytest.param(
-            COUNTED,
-            marks=pytest.mark.xfail(strict=True, reason="the counts of the former link stay"),
-        ),
+        COUNTED,
     ],
 )
 def test_a_column_that_is_now_by_hand_loses_what_its_link_wrote(

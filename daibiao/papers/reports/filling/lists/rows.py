@@ -121,7 +121,8 @@ class _ListWriter:
             draft = draft.spliced(span.start, span.stop, map(join_cells, rows))
             span = range(span.start, span.start + len(rows))
             codes = tuple(row_code(one.key) for one in listed) if self._selects_rows else ()
-            settings = settings.changed(digest=digest, listed=codes)
+            counted = (at for at, link in enumerate(settings.links) if link.startswith(FIGURE))
+            settings = settings.changed(digest=digest, listed=codes, counted=tuple(counted))
         for total in self._total_row(draft.paragraphs[span.stop : span.stop + 1], rows):
             if total.text.rstrip("\t") != draft.paragraphs[span.stop].text.rstrip("\t"):
                 draft = draft.spliced(span.stop, span.stop + 1, [total])
@@ -177,7 +178,8 @@ class _ListWriter:
                     if is_typed and (has_blank or is_spare) and is_blank_cell(_text_of(row[at])):
                         row[at] = ()
                 elif link == BY_HAND:
-                    is_listed = bool(code_of_row(join_cells([old[at]])))
+                    was_count = at in self.settings.counted and not _is_written(old[at])
+                    is_listed = was_count or bool(code_of_row(join_cells([old[at]])))
                     row[at] = (BLANK,) if is_listed or not old[at] else old[at]
                 elif not _is_written(old[at]):
                     is_serial = link == SERIAL

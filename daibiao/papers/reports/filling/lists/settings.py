@@ -17,8 +17,8 @@ class ListSettings(BaseModel):
     query's column. Rows that are not `is_settled` are only offered, because of the `unread` words
     of the title. With a `name_column` the form has named its rows, and each finds its record.
     Otherwise it had so many `spare_rows`. `merged` are the columns that their left neighbour
-    covers. `listed` are the codes of the records when the rows were last written, and `digest` is
-    of all that they said then.
+    covers. `listed` are the codes of the records when the rows were last written, `counted` the
+    columns that held counts then, and `digest` is of all that they said.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -37,6 +37,7 @@ class ListSettings(BaseModel):
     spare_rows: int = 0
     merged: tuple[int, ...] = ()
     listed: tuple[str, ...] = ()
+    counted: tuple[int, ...] = ()
     digest: str = ""
 
     def changed(self, **changes: object) -> Self:
