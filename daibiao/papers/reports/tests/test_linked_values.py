@@ -69,3 +69,16 @@ def test_the_verdict_of_a_link(
         verdict,
         correction,
     )
+
+
+@pytest.mark.parametrize(
+    ("text", "values"),
+    [
+        ("支出12345元", ["12345元"]),
+        ("支出123456元", ["123456元"]),
+        ("支出512345元", ["512345元"]),
+        ("办理12345热线转来的3件", ["3件"]),
+    ],
+)
+def test_only_the_hotline_is_no_value(text: str, values: list[str]) -> None:
+    assert [mention.words for mention in READER.read(text)] == values
