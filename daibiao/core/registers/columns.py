@@ -70,7 +70,7 @@ class Column:
         presidium_only: only the presidium, or an import, may set it.
         suggestion_group: forms suggest earlier values of all columns in the same group.
         single_choice: a row stores one choice, although a cell may list several.
-        list_text: returns the text for the list; its row is annotated with `in_hand_again`.
+        list_text: returns the text for the list.
         empty_label: returns the text for an empty foreign key.
 
     Computed columns:

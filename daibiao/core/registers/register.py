@@ -60,7 +60,6 @@ class Register:
     Pages:
         page_name: its name in the menu and on pages, where that is not `name`, its name on paper.
         list_annotations: returns the expressions, by name, that the `list_text`s read.
-        reopened_keys: returns the keys of reopened rows, listed under the first `state`.
         primary_fields: the columns that a new form shows; the others are collapsed.
         typed_fields: the line of its paper book. With them, writers type straight into its list.
         draft_label: the label of planned rows, if the register has drafts.
@@ -123,7 +122,6 @@ class Register:
     personal_data: PersonalData = PersonalData.CONTACT
 
     list_annotations: Callable[[], dict[str, Any]] | None = None
-    reopened_keys: Callable[[], models.QuerySet[Any, Any]] | None = None
     page_name: str = ""
     primary_fields: tuple[str, ...] = ()
     typed_fields: tuple[str, ...] = ()

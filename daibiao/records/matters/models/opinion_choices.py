@@ -73,4 +73,4 @@ class Told(TextChoices):
 
 def current_result_label(opinion: Any) -> str:
     """Return the result's label, or 重新办理 while a rework is open."""
-    return "重新办理" if opinion.in_hand_again else str(opinion.get_result_display())
+    return "重新办理" if opinion.has_open_rework() else str(opinion.get_result_display())

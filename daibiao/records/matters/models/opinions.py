@@ -328,6 +328,10 @@ class Opinion(Row, NotesFilled):
         loaded: list[Any] | None = getattr(self, f"loaded_{name}", None)
         return list(getattr(self, name).all()) if loaded is None else loaded
 
+    def has_open_rework(self) -> bool:
+        """Return whether the opinion was reopened, and that round has no result yet."""
+        return any(rework.resulted_on is None for rework in self.related("reworks"))
+
     def as_in_round(self, latest: Any) -> Opinion:
         """Return a copy with that round's deadline, result and rating; never save it."""
         shown = copy(self)
@@ -409,11 +413,6 @@ class Opinion(Row, NotesFilled):
             yield opinion
 
 
-def _keys_in_rework() -> models.QuerySet[Opinion, Any]:
-    """Return the keys of opinions with an open rework."""
-    return Opinion.objects.filter(reworks__number__gt=1, reworks__resulted_on=None).values("pk")
-
-
 def _restore_handlers(rows: Sequence[Opinion], day: date) -> None:
     """Give each row the route and the unit that it had on `day`."""
     routes = values_on(Opinion, "route", day)
@@ -445,7 +444,6 @@ REGISTER = Register(
         ),
     ),
     state="result",
-    reopened_keys=_keys_in_rework,
     primary_fields=("received_on", "deputy", "village", "speaker", "content"),
     typed_fields=(
         "received_on",

@@ -7,7 +7,7 @@ from functools import cache, lru_cache
 from html import escape
 from typing import Any
 
-from django.db.models import Case, ManyToManyField, Model, QuerySet, When
+from django.db.models import ManyToManyField, Model, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
@@ -254,9 +254,6 @@ def _base_queryset(register: Register, columns: tuple[Column, ...]) -> QuerySet[
     rows = rows.annotate(files_there=file_count_annotation(*_attachment_owner(register)))
     if register.list_annotations:
         rows = rows.annotate(**register.list_annotations())
-    if register.reopened_keys:
-        again = Case(When(pk__in=register.reopened_keys(), then=True), default=False)
-        rows = rows.annotate(in_hand_again=again)
     rows = rows.select_related(*(set(_select_related_paths(register, columns)) or [None]))
     return rows.prefetch_related(*_prefetch_paths(register, columns))
 

@@ -183,7 +183,8 @@ def _line(
     texts = [_text_of(shown, one.column, year) for one in columns]
     entry = wrap_row(register.slug, shown, known.township, known.year)
     stored = format_fields(entry, layout.open_fields(row, standing), known)
-    state = state_of(register, row)
+    is_reopened = isinstance(row, Opinion) and row.has_open_rework()
+    state = REOPENED if is_reopened and standing == Standing.CONFIRMED else state_of(register, row)
     is_in_hand = isinstance(row, Opinion) and state in IN_HAND
     is_late = is_in_hand and row.due_on and row.due_on < timezone.localdate()
     is_rejected = isinstance(row, Opinion) and awaits_rework(row)
@@ -217,7 +218,7 @@ def state_of(register: Register, row: Any) -> str:
     if (standing := standing_in(register, row)) != Standing.CONFIRMED:
         return register.standing_label(standing)
     if isinstance(row, Opinion):
-        return REOPENED if getattr(row, "in_hand_again", False) else state_of_opinion(row)
+        return state_of_opinion(row)
     if isinstance(row, Suggestion):
         return state_of_suggestion(row)
     if isinstance(row, Dispute):
