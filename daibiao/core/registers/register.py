@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any
 
 from django.db import models
@@ -33,7 +34,8 @@ class GeneralRegister:
     numbers: tuple[tuple[str, str], ...]
 
 
-@dataclass(frozen=True, kw_only=True)
+# Compared by identity: it keys many caches, and a hash by value would read all of its columns.
+@dataclass(frozen=True, kw_only=True, eq=False)
 class Register:
     """A register (台账). Its list, form, import, export, print and manual follow from this.
 
@@ -181,7 +183,7 @@ class Register:
         """Whether rows are attendances at events of other registers."""
         return self.import_hints.stage is Stage.ATTENDANCE
 
-    @property
+    @cached_property
     def head_count_field(self) -> str:
         """The column that counts the deputies who came to an event; "" if there is none."""
         return next((field for field, count in self.attendance_fields if count == "present"), "")

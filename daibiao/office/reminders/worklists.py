@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date
+from functools import cache
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -42,9 +43,14 @@ def count_carried_over(town: Township, slug: str, year: int) -> int:
     """Return how many matters from before `year` are still open in that register."""
     if slug not in OPEN_ROWS:
         return 0
-    register = BY_SLUG[slug]
-    earlier = {"township": town, f"{register.day}__lt": date(year, 1, 1)}
-    return OPEN_ROWS[slug](register.model._default_manager.filter(**earlier)).count()
+    earlier = {"township": town, f"{BY_SLUG[slug].day}__lt": date(year, 1, 1)}
+    return _open_rows(slug).filter(**earlier).count()
+
+
+@cache
+def _open_rows(slug: str) -> QuerySet[Any]:
+    """Return the query for the open rows of all towns; cached, as it is slow to build."""
+    return OPEN_ROWS[slug](BY_SLUG[slug].model._default_manager.all())
 
 
 def open_in_town(town: Township, terms: DeadlineContext) -> list[Status]:

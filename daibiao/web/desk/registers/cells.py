@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
+from functools import cache
 from typing import Any
 
 from django.core.exceptions import FieldDoesNotExist
@@ -32,17 +33,18 @@ def is_shown(model: type[Model], column: Column) -> bool:
     return column.is_computed or bool(field_path(model, column.field))
 
 
-def field_path(model: type[Model], field: str) -> list[Any]:
-    """Return the model fields along a lookup path, or [] if there is no such path."""
+@cache
+def field_path(model: type[Model], field: str) -> tuple[Any, ...]:
+    """Return the model fields along a lookup path, or () if there is no such path."""
     fields: list[Any] = []
     table: Any = model
     for name in field.split("__"):
         try:
             fields.append(table._meta.get_field(name))
         except FieldDoesNotExist, AttributeError:
-            return []
+            return ()
         table = fields[-1].related_model
-    return fields
+    return tuple(fields)
 
 
 def format_cell(row: Model, column: Column, year: int | None = None) -> str:
@@ -52,12 +54,14 @@ def format_cell(row: Model, column: Column, year: int | None = None) -> str:
     value = column.computed_value(row, None) if column.is_computed else _follow(row, column.field)
     if value is None and column.empty_label is not None:
         return column.empty_label(row)
+    if value is None or value == "":
+        return ""
     if isinstance(value, date) and _is_month_only(row, column.field):
         return f"{value.month}月" if value.year == year else format_month(value)
     if value and (type(row), column.field) in _HEAD_COUNTS:
         event: Any = _follow(row, "event")
         return str(event.head_count(value))
-    text = format_value(value, column, year)
+    text = _format_value(value, column, year)
     if column.restricted:
         return mask_value(text, column)
     if isinstance(row, Opinion) and column.field == "speaker" and row.secret:
@@ -67,8 +71,10 @@ def format_cell(row: Model, column: Column, year: int | None = None) -> str:
 
 def _is_month_only(row: Model, field: str) -> bool:
     """Whether the field is the row's own day, of which the month but not the day is known."""
+    if (type(row), field) not in _OWN_DAYS:
+        return False
     mark = "__".join([*field.split("__")[:-1], "month_only"])
-    if (type(row), field) not in _OWN_DAYS or not field_path(type(row), mark):
+    if not field_path(type(row), mark):
         return False
     return bool(_follow(row, mark)) and not is_year_only(_follow(row, field))
 
@@ -81,9 +87,7 @@ def _follow(row: Any, field: str) -> object:
     return row
 
 
-def format_value(value: object, column: Column, year: int | None) -> str:
-    if value is None or value == "":
-        return ""
+def _format_value(value: object, column: Column, year: int | None) -> str:
     if column.choices:
         return column.label(value)
     if isinstance(value, bool):
@@ -93,6 +97,8 @@ def format_value(value: object, column: Column, year: int | None) -> str:
     if isinstance(value, int | Decimal):
         return f"{value.normalize():,f}" if isinstance(value, Decimal) else f"{value:,}"
     items: Any = value.all() if hasattr(value, "all") else value
-    items = items if hasattr(value, "all") or isinstance(value, list) else [value]
-    text = joined(part for part in items if not isinstance(part, FormerMember))
+    if hasattr(value, "all") or isinstance(value, list):
+        text = joined(part for part in items if not isinstance(part, FormerMember))
+    else:
+        text = str(value)
     return format_iso_dates(text) if column.kind is Kind.MONTH else text

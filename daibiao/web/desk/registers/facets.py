@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cache
+from functools import cache, cached_property
 from operator import itemgetter
 from typing import Any
 
@@ -42,7 +42,7 @@ class Facet:
     linked: type[Model] | None = None
     by_round: bool = False
 
-    @property
+    @cached_property
     def value(self) -> Any:
         """The lookup or expression to select for each row."""
         return present_value(self.path) if self.by_round else self.path
@@ -181,7 +181,9 @@ def load_names(
     """Return {model: {key: name}} for the town's rows of small tables, in one query."""
     by_label = {table._meta.label: table for table in tables}
     names: dict[type[Model], dict[int, str]] = {table: {} for table in by_label.values()}
-    statements = [_name_query(label, table, township) for label, table in sorted(by_label.items())]
+    statements = [
+        _name_query(table).filter(township=township) for _, table in sorted(by_label.items())
+    ]
     if statements:
         first, *others = statements
         rows = first.union(*others, all=True).order_by() if others else first
@@ -190,6 +192,8 @@ def load_names(
     return names
 
 
-def _name_query(label: str, table: type[Model], township: Township) -> Any:
-    rows = table._default_manager.filter(township=township).order_by()
-    return rows.annotate(label=Value(label)).values_list("label", "pk", "name")
+@cache
+def _name_query(table: type[Model]) -> Any:
+    """Return the query for the names of all towns; cached, as it is slow to build."""
+    rows = table._default_manager.order_by()
+    return rows.annotate(label=Value(table._meta.label)).values_list("label", "pk", "name")

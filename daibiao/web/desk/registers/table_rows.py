@@ -87,6 +87,7 @@ def _render_state(state: str, label: str) -> str:
     return render_to_string("parts/state.html", {"state": state, "words": label}).strip()
 
 
+@cache
 def shown_columns(register: Register) -> tuple[Column, ...]:
     stored = (column for column in register.columns if is_shown(register.model, column))
     return (*stored, *status_columns(register))
@@ -122,13 +123,18 @@ def _filled_fields(register: Register, town: Township) -> frozenset[str]:
     """Return the fields that have a value in one of the town's latest rows, in one query."""
     rows = register.model._default_manager
     latest = rows.filter(**{register.township: town}).order_by("-pk").values("pk")[:SAMPLED_ROWS]
-    paths = {c.field: path for c in shown_columns(register) if (path := _stored_at(register, c))}
-    found = rows.filter(pk__in=latest).values_list(*paths.values()).order_by()
-    by_field = zip(paths, zip(*found, strict=True), strict=False)
+    fields, cells = _stored_cells(register)
+    by_field = zip(fields, zip(*cells.filter(pk__in=latest), strict=True), strict=False)
     return frozenset(name for name, values in by_field if {*values} - {None, ""})
 
 
 @cache
+def _stored_cells(register: Register) -> tuple[tuple[str, ...], QuerySet[Any, Any]]:
+    """Return the stored fields and the query for their values; cached, as it is slow to build."""
+    paths = {c.field: path for c in shown_columns(register) if (path := _stored_at(register, c))}
+    return tuple(paths), register.model._default_manager.values_list(*paths.values()).order_by()
+
+
 def _stored_at(register: Register, column: Column) -> str:
     """Return the path that holds a column's values; "" if it is computed from others."""
     if column.empty_label or column.list_text:
