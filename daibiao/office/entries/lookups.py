@@ -82,8 +82,13 @@ class TownLookups:
 
     @cached_property
     def namesakes(self) -> frozenset[str]:
-        counted = Counter(person.name for person in self.persons)
-        return frozenset(name for name, number in counted.items() if number > 1)
+        """The names that several persons bear. A list needs these, but not the persons."""
+        names: Iterable[str]
+        if "persons" in vars(self):
+            names = (person.name for person in self.persons)
+        else:
+            names = Person.objects.filter(township=self.township).values_list("name", flat=True)
+        return frozenset(name for name, number in Counter(names).items() if number > 1)
 
     @cached_property
     def nicknames(self) -> dict[str, Person]:

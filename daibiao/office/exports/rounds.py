@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
 
-from django.db.models import Model, Q
+from django.db.models import Model
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.past_view import rewound_day
@@ -40,14 +40,18 @@ def load_rounds(
 ) -> Iterator[Model]:
     """Yield the rows; opinions get their later rounds, from one query however many there are.
 
-    A page gives the `keys` of its rows, so that the rounds of the whole town are not loaded.
+    A page gives the `keys` of its rows, so that the rounds of the whole town are not loaded. It
+    shows only the present round, and gets no former units.
     """
     if register.model is not Opinion:
         yield from rows
         return
+    if keys is None:
+        wanted = Rework.objects.filter(opinion__township=township).select_related("former_unit")
+    else:
+        wanted = Rework.objects.filter(opinion__in=Keys(keys))
     reworks = defaultdict(list)
-    wanted = Q(opinion__township=township) if keys is None else Q(opinion__in=Keys(keys))
-    for rework in Rework.objects.filter(wanted).select_related("former_unit"):
+    for rework in wanted:
         reworks[rework.opinion_id].append(rework)
     for row in rows:
         day = rewound_day(row)
