@@ -21,7 +21,13 @@ def seal_form(texts: Mapping[str, str], slug: str, key: int) -> str:
     Each digest is salted by its register, row and field. Otherwise a writer could type a guess at
     a hidden value into another row, and compare the two forms.
     """
-    return _as_json({name: _digest(text, _salt(slug, key, name)) for name, text in texts.items()})
+    return _seal(tuple(texts.items()), slug, key, settings.SECRET_KEY)
+
+
+@lru_cache(maxsize=1024)  # a list seals each of its rows whenever it is shown
+def _seal(texts: tuple[tuple[str, str], ...], slug: str, key: int, secret: str) -> str:
+    digests = {name: _digest_with(text, _salt(slug, key, name), secret) for name, text in texts}
+    return _as_json(digests)
 
 
 def digest_fields(texts: Mapping[str, str]) -> str:
@@ -97,7 +103,7 @@ def _digest(text: str, salt: str) -> str:
     return _digest_with(text, salt, settings.SECRET_KEY)
 
 
-@lru_cache(maxsize=8192)  # a list seals each of its cells whenever it is shown
+@lru_cache(maxsize=8192)  # a pasted block seals its rows, and then compares them
 def _digest_with(text: str, salt: str, secret: str) -> str:
     """A digest of the sorted parts, followed by one of the text if its order is another."""
     spellings = dict.fromkeys((_sorted_parts(text), normalize_text(text)))
