@@ -15,7 +15,7 @@ from html import unescape
 from typing import Any
 from urllib.parse import unquote, urljoin, urlsplit
 
-Element = Any  # of lxml.html, whose stubs lack the form elements
+Element = Any  # of lxml
 Values = Mapping[str, Sequence[str]]
 
 CSRF_FIELD = "csrfmiddlewaretoken"
@@ -88,12 +88,12 @@ class HtmlForm:
 
     @cached_property
     def elements(self) -> list[Element]:
-        """One element for each of `controls`."""
-        from lxml import html  # noqa: PLC0415 - the login page starts without it
+        """One element for each of `controls`; `lxml.html` would run Python to wrap each."""
+        from lxml import etree  # noqa: PLC0415 - the login page starts without it
 
         tags = (control[0] for control in self.controls)
         closed = "".join(f"{tag}</button>" if tag.startswith("<button") else tag for tag in tags)
-        return list(html.fragment_fromstring(f"<div>{closed}</div>"))
+        return list(etree.HTML(f"<div>{closed}</div>")[0][0])  # html, body, div
 
     @cached_property
     def fields(self) -> dict[str, Field]:
