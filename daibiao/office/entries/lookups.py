@@ -82,13 +82,7 @@ class TownLookups:
 
     @cached_property
     def namesakes(self) -> frozenset[str]:
-        """The names that several persons bear. A list needs these, but not the persons."""
-        names: Iterable[str]
-        if "persons" in vars(self):
-            names = (person.name for person in self.persons)
-        else:
-            names = Person.objects.filter(township=self.township).values_list("name", flat=True)
-        return frozenset(name for name, number in Counter(names).items() if number > 1)
+        return _repeated(person.name for person in self.persons)
 
     @cached_property
     def nicknames(self) -> dict[str, Person]:
@@ -260,6 +254,19 @@ class TownLookups:
         if not events:
             raise UnknownName("请从列表里选一场会议或活动")
         return events[0]
+
+
+class ListLookups(TownLookups):
+    """For a list, which tells namesakes apart but offers no persons, and so loads only names."""
+
+    @cached_property
+    def namesakes(self) -> frozenset[str]:
+        persons = Person.objects.filter(township=self.township)
+        return _repeated(persons.values_list("name", flat=True))
+
+
+def _repeated(names: Iterable[str]) -> frozenset[str]:
+    return frozenset(name for name, number in Counter(names).items() if number > 1)
 
 
 def _overlapping_names(text: str, rows: Iterable[Any]) -> list[str]:

@@ -1,30 +1,16 @@
 """Lookups by name in one township."""
 
 import pytest
-from pytest_django import DjangoAssertNumQueries
 
-from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.lookups import ListLookups, TownLookups
 from tests.support.builders import a_deputy, a_township
 
-pytestmark = pytest.mark.django_db
 
-
-@pytest.fixture
-def known() -> TownLookups:
+@pytest.mark.django_db
+@pytest.mark.parametrize("lookups", [TownLookups, ListLookups])
+def test_a_list_and_a_form_tell_the_same_namesakes_apart(lookups: type[TownLookups]) -> None:
     town = a_township()
-    for name in ("王建国", "王建国", "李春梅"):
-        a_deputy(town, name)
+    persons = [a_deputy(town, name) for name in ("王建国", "王建国", "李春梅")]
     a_deputy(a_township("shuiyuan", "水源镇"), "李春梅")
-    return TownLookups(town, 2025)
-
-
-def test_namesakes_are_those_of_one_town(known: TownLookups) -> None:
-    assert known.namesakes == {"王建国"}
-
-
-def test_namesakes_need_no_query_once_the_persons_are_loaded(
-    known: TownLookups, django_assert_num_queries: DjangoAssertNumQueries
-) -> None:
-    assert len(known.persons) == 3
-    with django_assert_num_queries(0):
-        assert known.namesakes == {"王建国"}
+    known = lookups(town, 2025)
+    assert [*map(known.called, persons)] == ["王建国（柳湾村）", "王建国（柳湾村）", "李春梅"]

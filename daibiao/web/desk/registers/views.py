@@ -16,6 +16,7 @@ from daibiao.core.places.models import Village
 from daibiao.core.registers.columns import Column
 from daibiao.core.registers.past_view import past_day
 from daibiao.core.registers.register import Register
+from daibiao.office.entries.lookups import ListLookups
 from daibiao.office.entries.rating_meetings import KINDS
 from daibiao.office.reminders.worklists import count_carried_over
 from daibiao.records.matters.models.suggestions import REGISTER, Suggestion, SuggestionTopic
@@ -54,7 +55,6 @@ from daibiao.web.desk.registers.typed_rows import (
 )
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.row_urls import WORKPLACE_FLAG
-from daibiao.web.desk.rows.access import lookups_for
 from daibiao.web.form_input import (
     posted_data,
     status_of,
@@ -170,7 +170,8 @@ def _context(
     deputies = count_by_deputy(desk.town, day) if has_deputy_filter(definition) else ()
     shows_names = are_names_shown(request, desk, definition)
     drawn = as_drawn(request, desk, definition, columns)
-    typed, known = typed_columns(definition, drawn) if is_typed else (), lookups_for(desk)
+    typed = typed_columns(definition, drawn) if is_typed else ()
+    known = ListLookups(desk.town, desk.year)
 
     def lines_of(keys: Sequence[int], of_year: int | None) -> Sequence[object]:
         if is_typed:
