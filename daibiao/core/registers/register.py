@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any
 
 from django.db import models
@@ -33,7 +34,8 @@ class GeneralRegister:
     numbers: tuple[tuple[str, str], ...]
 
 
-@dataclass(frozen=True, kw_only=True)
+# Compared by identity: it keys many caches, and a hash by value would read all of its columns.
+@dataclass(frozen=True, kw_only=True, eq=False)
 class Register:
     """A register (台账). Its list, form, import, export, print and manual follow from this.
 
@@ -60,7 +62,6 @@ class Register:
     Pages:
         page_name: its name in the menu and on pages, where that is not `name`, its name on paper.
         list_annotations: returns the expressions, by name, that the `list_text`s read.
-        reopened_keys: returns the keys of reopened rows, listed under the first `state`.
         primary_fields: the columns that a new form shows; the others are collapsed.
         typed_fields: the line of its paper book. With them, writers type straight into its list.
         draft_label: the label of planned rows, if the register has drafts.
@@ -123,7 +124,6 @@ class Register:
     personal_data: PersonalData = PersonalData.CONTACT
 
     list_annotations: Callable[[], dict[str, Any]] | None = None
-    reopened_keys: Callable[[], models.QuerySet[Any, Any]] | None = None
     page_name: str = ""
     primary_fields: tuple[str, ...] = ()
     typed_fields: tuple[str, ...] = ()
@@ -183,7 +183,7 @@ class Register:
         """Whether rows are attendances at events of other registers."""
         return self.import_hints.stage is Stage.ATTENDANCE
 
-    @property
+    @cached_property
     def head_count_field(self) -> str:
         """The column that counts the deputies who came to an event; "" if there is none."""
         return next((field for field, count in self.attendance_fields if count == "present"), "")
