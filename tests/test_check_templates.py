@@ -36,6 +36,7 @@ def test_a_tidy_template_passes() -> None:
         (COMMENT + " <p>字</p>", 2, "multiples of two"),
         (COMMENT + "\t字", 2, "multiples of two"),
         (COMMENT + '{{ visit.day|date:"n月j日" }}', 2, "|day instead"),
+        (COMMENT + "<textarea>\n  {{ words }}</textarea>", 2, "text of a <textarea>"),
         (COMMENT + "<p>报主席团</p>", 2, '{{ "主席团"|worded }}'),
         (COMMENT + '{% part "card" title="全镇合计" %}', 2, '"全镇合计"|worded'),
     ],

@@ -30,6 +30,7 @@ LONE_START = re.compile(
 )
 END_OR_BRANCH = re.compile(r"</|\{% (?:end|elif|else|empty)")
 TAG = re.compile(r"({%.*?%}|{{.*?}}|{#.*?#})")
+VERBATIM_ELEMENT = re.compile(r"<(textarea|pre)\b[^>]*>(.*?)</\1>", re.DOTALL)
 PART_TAGS = ("{% include ", "{% part ")
 UNFILTERED_ARGUMENT = re.compile(r'(?<=\w=)"[^"]*"(?= )')
 
@@ -50,11 +51,21 @@ def find_unworded_phrases(source: str) -> Iterator[tuple[int, str]]:
                     yield number, f'write {{{{ "{phrase}"|worded }}}}'
 
 
+def find_indented_values(source: str) -> Iterator[tuple[int, str]]:
+    """Yield a line number and a message where indentation would become part of a user's text."""
+    without_tags = TAG.sub("", source)  # a tag may hold a >, and never a line break
+    for element in VERBATIM_ELEMENT.finditer(without_tags):
+        if "\n " in element[2]:
+            number = without_tags.count("\n", 0, element.start()) + 1
+            yield number, f"do not indent the text of a <{element[1]}>"
+
+
 def find_problems(source: str, *, has_day_filter: bool = True) -> Iterator[tuple[int, str]]:
     """Yield a line number and a message for each breach of the layout or the wording."""
     if not re.match(r"\{# \S.* #\}", source):
         yield 1, "start with a {# comment #} that says what this page or part is"
     yield from find_unworded_phrases(source)
+    yield from find_indented_values(source)
     parent_indent = None
     for number, line in enumerate(source.split("\n"), start=1):
         if len(line) > MAX_LINE_LENGTH:
