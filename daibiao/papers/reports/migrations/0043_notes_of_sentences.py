@@ -69,7 +69,7 @@ def _with_facts(notes: Sequence[MarginNote], present: Sequence[DraftSentence]) -
 
 def _take_remarks(report: Any) -> dict[str, str]:
     """Remove the old keys from a report's second readings; return their latest remarks."""
-    remarks = {}
+    remarks: dict[str, str] = {}
     for reading in report.second_readings.order_by("pk"):
         old = {key: match[1] for key in reading.sentences if (match := KEY_WITH_FACTS.fullmatch(key))}
         if old:
