@@ -35,7 +35,17 @@ pytestmark = [
     pytest.mark.slow,
 ]
 PROJECT = Path(__file__).parent.parent
-RELEASES = ("bed3b10", "a9c2b65", "c0f2730", "970c8ef", "562965a", "60c399b", "e40b9b6", "54636be")
+RELEASES = (
+    "bed3b10",
+    "a9c2b65",
+    "c0f2730",
+    "970c8ef",
+    "562965a",
+    "60c399b",
+    "e40b9b6",
+    "54636be",
+    "412cbac",
+)
 PAUSE_SECONDS = 0.5
 DISTRIBUTING = """SELECT 1 FROM pg_stat_activity
     WHERE state = 'active' AND starts_with(query, 'SELECT citus_schema_distribute')"""

@@ -55,6 +55,7 @@ from daibiao.papers.reports.models import (
 )
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
+from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.congress.models import Candidate
@@ -66,6 +67,7 @@ from daibiao.records.supervision.replay import history_of
 from daibiao.text.documents.docx import write as write_docx
 from daibiao.text.prose.quantities.notation import OFFER_MARK
 from tests.support.corrected_figures import expected_figures
+from tests.support.county_forms import rows_in
 from tests.support.databases import use_database
 from tests.support.forms import open_form
 from tests.support.imported_rows import imported_rows
@@ -87,7 +89,11 @@ EIGHTH = SAMPLES / "releases/562965a"
 NINTH = SAMPLES / "releases/60c399b"
 TENTH = SAMPLES / "releases/e40b9b6"
 ELEVENTH = SAMPLES / "releases/54636be"
-RELEASES = (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)
+TWELFTH = SAMPLES / "releases/412cbac"
+RELEASES = (
+    *(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH),
+    *(SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH),
+)
 # Plans and a draft that the third release made on its data: see the README there.
 WORK = THIRD / "work"
 # Stories, papers and a second copy that the fourth release made: see the README there.
@@ -106,10 +112,12 @@ QUERIES = NINTH / "work"
 STATED = TENTH / "work"
 # Papers, a form, a confidential opinion and pay of the eleventh release: see the README there.
 PAPERS = ELEVENTH / "work"
+# Lists, forms and signed papers of the twelfth release: see the README there.
+FORMS = TWELFTH / "work"
 TOWN_YEAR = ("--town", "qingshan", "--year", "2026")
 DRAFT = 3  # the presidium's report, drafted from the records
 # Later than every sample was made: nothing is counted before its date.
-NOW = datetime(2027, 1, 5, 19, 0, tzinfo=UTC)
+NOW = datetime(2027, 1, 9, 19, 0, tzinfo=UTC)
 # How many identity numbers each release stored, and the SHA-256 of them in the order of their rows.
 ID_NUMBERS = {
     "aa7cecc": (127, "1b6a63435d0522f1bb43372e3b17c84f9ccf02fe3382c4d32bb717669e426ff8"),
@@ -123,6 +131,7 @@ ID_NUMBERS = {
     "60c399b": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
     "e40b9b6": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
     "54636be": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
+    "412cbac": (237, "e12834e18142234798b34694f6195b6124e08928c83eb52820cd3464e16e1ca5"),
 }
 Ask = Callable[..., Any]
 
@@ -868,6 +877,67 @@ class TestPapersFormsAndPay:
             assert f"{then['deputies']}人" in page.text
 
 
+class TestListsAndSignedForms:
+    """The twelfth release's second copy: lists, a cross table and other papers, each signed."""
+
+    PAPERS = ("list-docx", "list-xlsx", "cross-table", "renewed", "model-draft", "county-roster")
+
+    @pytest.fixture(scope="class", autouse=True)
+    @classmethod
+    def restored(cls, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+        with using_second_copy(TWELFTH, tmp_path_factory.mktemp("forms")):
+            yield
+
+    @pytest.fixture
+    def stored(self) -> dict[str, Any]:
+        return json.loads((FORMS / "stored.json").read_text(encoding="utf-8"))
+
+    @pytest.mark.parametrize("name", [*PAPERS, "for-each"])
+    def test_its_paper_keeps_its_text_links_and_seal(
+        self, clerk: Client, stored: dict[str, Any], name: str
+    ) -> None:
+        then = stored[name]
+        assert clerk.get(f"/report/{then['report']}/side/").status_code == 200
+        report = Report.objects.get(pk=then["report"])
+        draft, edition = draft_of_report(report), report.editions.get()
+        assert (draft.text, report.links) == (then["text"], then["links"])
+        assert [[one.chip.code, one.chip.text] for one in draft.chips] == then["chips"]
+        assert (edition.seal, is_seal_intact(edition)) == (then["seal"], True)
+
+    @pytest.mark.parametrize("name", PAPERS)
+    def test_its_signed_file_says_the_same(
+        self, clerk: Client, stored: dict[str, Any], name: str
+    ) -> None:
+        key, ending = stored[name]["report"], stored[name]["ending"]
+        signed = (FORMS / f"{name}-signed.{ending}").read_bytes()
+        download = clerk.get(f"/report/{key}/editions/1/export/{ending}/").getvalue()
+        assert read_template(download).text == read_template(signed).text
+
+    @pytest.mark.parametrize("name", ["list-docx", "list-xlsx", "cross-table", "county-roster"])
+    def test_its_form_is_filled_the_same(
+        self, clerk: Client, stored: dict[str, Any], name: str
+    ) -> None:
+        key, ending = stored[name]["report"], stored[name]["ending"]
+        download = clerk.get(f"/report/{key}/export/{ending}/?anyway=1").getvalue()
+        signed = (FORMS / f"{name}-signed.{ending}").read_bytes()
+        assert rows_in(download, ending) == rows_in(signed, ending)
+
+    def test_each_deputy_keeps_the_signed_card(self, clerk: Client, stored: dict[str, Any]) -> None:
+        then = stored["for-each"]
+        download = clerk.get(f"/report/{then['report']}/editions/1/export/zip/")
+        with ZipFile(BytesIO(download.getvalue())) as files:
+            found = {name: rows_in(files.read(name), "docx") for name in files.namelist()}
+        assert found == then["copies"]
+
+    def test_the_countys_link_fills_a_new_paper(
+        self, clerk: Client, stored: dict[str, Any]
+    ) -> None:
+        then = stored["county-roster"]
+        with transaction.atomic():
+            assert PaperPage.start(clerk, year=2026, source=then["template"]).text == then["text"]
+            transaction.set_rollback(True)
+
+
 def word_runs(file: bytes) -> list[tuple[str, bool | None]]:
     """Return the text of each run in the body and its tables, and whether it is bold."""
     document = docx.Document(BytesIO(file))
@@ -922,10 +992,10 @@ def offered_today(ask: Ask, tmp_path: Path) -> dict[str, set[str]]:
 
 
 def test_what_the_user_docs_of_the_last_release_show_still_exists(ask: Ask, tmp_path: Path) -> None:
-    with using(unpacked(ELEVENTH, tmp_path)):
+    with using(unpacked(TWELFTH, tmp_path)):
         assert main(["init"]) == 0
         today = offered_today(ask, tmp_path)
-    shown = json.loads((ELEVENTH / "surface.json").read_text(encoding="utf-8"))
+    shown = json.loads((TWELFTH / "surface.json").read_text(encoding="utf-8"))
     lost = {part: sorted(set(shown[part]) - today[part]) for part in shown}
     assert lost == {part: [] for part in shown}
 

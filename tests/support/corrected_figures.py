@@ -47,8 +47,8 @@ CORRECTED_VALUES: dict[str, dict[float, float]] = {
     "attendance.rate": {96.6: 95.3, 95.3: 92.0, 95.4: 91.8},
 }
 # The year of each release's sample in which an opinion is under rework; it counts as a complaint.
-# Release 54636be counted it so already.
-YEARS_WITH_REWORK = {FIRST_RELEASE: "2025", "54636be": None}
+# The releases from 54636be on counted it so already.
+YEARS_WITH_REWORK = {FIRST_RELEASE: "2025", "54636be": None, "412cbac": None}
 USUAL_YEAR_WITH_REWORK = "2026"
 
 
