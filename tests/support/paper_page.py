@@ -105,4 +105,5 @@ class PaperPage:
         dialog = html.fragment_fromstring(self.part("sign-off/").text, create_parent=True)
         sent = {"version": self.report.version, "source": "工作记录", **fields}
         sent["accepted"] = dialog.xpath("//input[@name='accepted']/@value")
+        sent["seen_copies"] = dialog.xpath("//input[@name='seen_copies']/@value")
         return self.client.post(f"{self.url}sign-off/", sent)

@@ -31,10 +31,10 @@ from daibiao.papers.binder.loose_news import build_texts
 from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.sheets import build_record_sheet, describe_day
 from daibiao.papers.binder.tables import build_bound_table
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
@@ -216,5 +216,5 @@ def _signed_papers(reports: frozenset[int]) -> Iterator[tuple[str, Content]]:
     editions = Edition.objects.filter(report__in=reports).select_related("report")
     latest = {edition.report_id: edition for edition in editions.order_by("report", "number")}
     for edition in latest.values():
-        draft = from_stored(edition.paragraphs)
+        draft = edition_for_others(edition)
         yield edition.name, paper_of(draft, pictures=pictures_of(edition.report, draft))

@@ -12,10 +12,10 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.news_layout import split_headline
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.drafts.draft import MARKS
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import news_body
 from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.papers.reports.writing.facts.material import note_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION, ClearedNews
@@ -75,7 +75,7 @@ def narrative_of(entry: RegisterRow) -> Narrative:
         township=note.township_id, form="bulletin", book=note.book, row=note.row
     )
     if edition := Edition.objects.filter(report__in=reports).order_by("pk").last():
-        signed = from_stored(edition.paragraphs)
+        signed = edition_for_others(edition)
         return Narrative(story, signed.title, news_body(signed), is_pasted=False, is_bound=True)
     drafted = _drafted_news(reports)
     return Narrative(story, *(drafted or split_headline(note.material)), is_pasted=not drafted)

@@ -53,7 +53,7 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
-from daibiao.papers.reports.filling.lists.following import follow_lists
+from daibiao.papers.reports.filling.lists.following import find_list_drifts, follow_lists
 from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
@@ -217,7 +217,7 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
 
 
 def refresh(*, report: Report, version: int, by: Author) -> int:
-    """Correct a text by today's records, and return how many chips, or else paragraphs, changed.
+    """Correct a text by today's records, and return how many rows and values changed.
 
     Unlike `follow_records`, it also takes a signed text and the numbers that a person changed,
     and adds sentences on new records.
@@ -225,11 +225,16 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
     report.must_be_written_by(by)
     if _record_is_gone(report):
         raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
+    if report.version != version:
+        raise DraftConflict(report)
+    rows = sum(one.added + one.removed + one.changed for one in find_list_drifts(report))
+    if rows:
+        follow_lists(report, by)
     draft, changes, reworded = _by_todays_records(report, is_asked=True)
     if changes or reworded:
         action = UndoableAction(words=_describe_update(len(changes), reworded), changes=changes)
-        write_draft(report, version, draft, by, action, is_verified=True)
-    return len(changes) or reworded
+        write_draft(report, report.version, draft, by, action, is_verified=True)
+    return rows + (len(changes) or reworded)
 
 
 def follow_records(report: Report) -> None:
@@ -421,7 +426,7 @@ def dress_report(*, report: Report, dress: ReportLetterhead, by: Author) -> None
 
 
 def rename_report(*, report: Report, name: str, by: Author) -> None:
-    """Give it a name that holds until its title is changed. Raises NotAllowed."""
+    """Give it a name, which stays when its title changes. Raises NotAllowed."""
     store_fields(report, by, "改名", name=mask_id_numbers(" ".join(name.split())))
 
 

@@ -22,9 +22,9 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Publication
+from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.papers.reports.signing.publishing import (
     public_name,
     published_reports,
@@ -220,7 +220,7 @@ def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
     rows = published_reports(town, timezone.localdate())
     publication: Publication = get_object_or_404(rows, pk=pk)
     edition = publication.edition
-    paper = paper_of(from_stored(edition.paragraphs))
+    paper = paper_of(edition_for_others(edition))
     # A county's report tells of all its towns.
     set_towns_shown([*edition.report.towns.values_list("pk", flat=True)])
     clear = current_reader().clear

@@ -2,6 +2,8 @@
 (function () {
   "use strict";
   const QUIET_MS = 1500;
+  const MAX_UNSAVED_MS = 4000; /* however steadily somebody types */
+  const COMPOSING_MS = 100;
   const RETRY_MS = 10000;
   const HOLD_MS = 40000;
   const form = document.getElementById("writing"),
@@ -51,6 +53,7 @@
       this.base = this.text;
       window.addEventListener("beforeunload", (event) => {
         if (this.isDirty) {
+          backUp(this.unsaved);
           event.preventDefault();
           event.returnValue = "";
         }
@@ -75,14 +78,15 @@
       showState("未保存", "is-waiting");
       this.isDirty = true;
       this.edits += 1;
-      this.saveLater(QUIET_MS);
+      this.saveBy = this.saveBy || Date.now() + MAX_UNSAVED_MS;
+      this.saveLater(Math.min(QUIET_MS, this.saveBy - Date.now()));
     }
 
     /* Half-typed pinyin is not saved. */
     saveLater(wait) {
       clearTimeout(this.timer);
       this.timer = setTimeout(
-        () => (this.editor.view.composing ? this.saveLater(wait) : this.save()),
+        () => (this.editor.view.composing ? this.saveLater(COMPOSING_MS) : this.save()),
         wait,
       );
     }
@@ -109,6 +113,7 @@
       body.set("draft", unsaved.draft);
       body.set("base", unsaved.base);
       backUp(unsaved);
+      this.saveBy = 0;
       this.hasConflict = false;
       showState("正在保存", "is-waiting");
       const response = await post(form.action, body);
@@ -116,6 +121,8 @@
         return this.failed("登录已经到期，文字还在这一页上。", "去登录，文字会留着", () =>
           this.logIn(),
         );
+      if (response.status === 404)
+        return this.failed("这份文稿已经删除，文字还在这一页上。", "恢复文稿", () => this.undelete());
       const answer = await response.json();
       this.hasConflict = response.status === 409;
       if (this.hasConflict) return this.failed(answer.why, "看两边的差别", () => this.compare());
@@ -158,6 +165,14 @@
       document.getElementById("report-name").textContent = answer.name;
       showState("已保存", "");
       this.onStored(answer);
+    }
+
+    async undelete() {
+      const body = new FormData();
+      body.set("csrfmiddlewaretoken", form.elements.csrfmiddlewaretoken.value);
+      body.set("restore", "");
+      await post(form.dataset.deletion, body);
+      await this.save();
     }
 
     /* Reloading leads through the login page and back to the editor. */

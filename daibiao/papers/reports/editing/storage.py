@@ -18,7 +18,7 @@ from daibiao.lib.starred_text import require_no_new_masks
 from daibiao.papers.reports.checking.kept_links import carry_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
-from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
@@ -109,7 +109,7 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
         if _load_new_notes(report):
             paragraphs = _with_all_notes(report, verified, own)
         report.paragraphs, report.pressed, report.places = paragraphs, pressed, dump_places(places)
-        if verified.title != stored.title:
+        if verified.title != stored.title and _is_named_by_title(report, stored):
             report.name = verified.title[:MAX_NAME_CHARS] or report.name
         report.version = version + 1
         if not (action and action.is_automatic):
@@ -127,6 +127,12 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
         keep_typed_values(report, verified.text, by)
         change = {"version": report.version, "did": action.words if action else "改正文"}
         log_report_event(report, "change", by, change)
+
+
+def _is_named_by_title(report: Report, stored: Draft) -> bool:
+    """Return whether the name follows the title; one that the clerk gave does not."""
+    titles = (stored.title, MARKS.sub("", stored.title))
+    return not stored.title or report.name in {title[:MAX_NAME_CHARS] for title in titles}
 
 
 def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePlace]:

@@ -2,7 +2,8 @@
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -16,10 +17,17 @@ from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, earlier_words, load_places
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.filling.paragraph_scope import load_scopes
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
-from daibiao.papers.reports.filling.todo_list import TodoItem, changed_chip_items, list_todos
+from daibiao.papers.reports.filling.todo_list import (
+    TodoItem,
+    TodoKind,
+    changed_chip_items,
+    list_todos,
+)
 from daibiao.papers.reports.filling.value_table import (
     ValueRow,
     ValueState,
@@ -97,7 +105,17 @@ def todos_of(report: Report) -> list[TodoItem]:
     if edition is None:
         return table_of(report).todos
     counted = wanted_of(report, facts=recent_facts(ReportScope.of_edition(edition)))
-    return [*changed_chip_items(review_of(report, counted))]
+    review = review_of(report, counted)
+    return [*_changed_list_items(report, review), *changed_chip_items(review)]
+
+
+def _changed_list_items(report: Report, review: DraftReview) -> Iterator[TodoItem]:
+    with suppress(TooManyRows):  # the pane of the lists says so
+        for drift in find_list_drifts(report):
+            start = review.draft.starts[drift.header]
+            yield TodoItem(
+                kind=TodoKind.ERROR, start=start, paragraph=drift.header, message=str(drift)
+            )
 
 
 def _build_table(report: Report, facts: ReportFacts) -> StoredTable:

@@ -7,9 +7,9 @@ from django.db.models import Q, QuerySet
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import log_report_event
 from daibiao.papers.reports.models import Edition, Publication
+from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.prose.name_tagger.names import is_tagger_available
@@ -46,7 +46,7 @@ def published_reports(township: Township, today: date) -> QuerySet[Publication]:
 
 def text_of_edition(edition: Edition) -> str:
     """Return all that the public is shown of an edition: its name and its text."""
-    return f"{edition.name}\n{from_stored(edition.paragraphs).text}"
+    return f"{edition.name}\n{edition_for_others(edition).text}"
 
 
 def public_name(edition: Edition) -> str:

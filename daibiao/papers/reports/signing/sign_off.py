@@ -28,11 +28,13 @@ from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.own_file import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
+from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
     SignOffBlockers,
+    digest,
     dump_figures,
     freeze_figures,
     seal_of,
@@ -60,6 +62,13 @@ class NotReady(Refused):
             f"{blockers.proposals}段不足和任务还没有审定" if blockers.proposals else "",
         ]
         super().__init__(f"还不能定稿：{'；'.join(filter(None, reasons))}。")
+
+
+class RecordsMoved(Refused):
+    """What the signer was shown is no longer what the records give."""
+
+    def __init__(self, what: str) -> None:
+        super().__init__(f"还不能定稿：打开这一页以后，{what}。请看过现在的内容再定稿。")
 
 
 class AlreadySigned(Refused):
@@ -104,7 +113,8 @@ class SignOff:
     `source` is the origin of all typed numbers that have none of their own; `why` is what a
     later edition corrects.
     `accepted` holds the identities of the caveats, edits and cases that the signer has read.
-    `copies` are the papers for each deputy, group or home that are signed with it, by their names.
+    `copies` are the papers for each deputy, group or home that are signed with it, by their names,
+    and `seen_copies` is the `digest_of_copies` that the signer was shown.
     """
 
     version: int
@@ -113,6 +123,7 @@ class SignOff:
     why: str = ""
     accepted: Collection[str] = ()
     copies: Sequence[tuple[str, Draft]] = ()
+    seen_copies: str = ""
 
 
 @dataclass(frozen=True)
@@ -129,8 +140,8 @@ class _Checked:
 def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     """Freeze the report as its next edition.
 
-    Raises NotAllowed, DraftConflict, AlreadySigned, NeedsAnother, NotReady, NotConfirmed,
-    NotAccepted, NoReason.
+    Raises NotAllowed, DraftConflict, AlreadySigned, NeedsAnother, RecordsMoved, NotReady,
+    NotConfirmed, NotAccepted, NoReason.
     """
     report.must_be_written_by(by)
     check = partial(_check, report.pk, wish, by)
@@ -141,6 +152,10 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
     report = Report.objects.select_related("township", "county").get(pk=key)
     before = _edition_before(report, wish.version)
     _require_second_signer(report, by)
+    if drifts := find_list_drifts(report):
+        raise RecordsMoved(str(drifts[0]))
+    if wish.seen_copies != digest_of_copies(wish.copies):
+        raise RecordsMoved("各份里有的内容随台账变了")
     review = review_of(report, wanted_of(report, facts=ReportFacts(ReportScope.of_report(report))))
     if blockers := sign_off_blockers(review):
         raise NotReady(blockers)
@@ -152,6 +167,11 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
     edition.typed = [*_dump_typed(review, typed), *_stated_sources(report, review)]
     caveats = _accepted_caveats(report, review, wish, by)
     return _Checked(review, notes, edition, caveats, _signed_file(report, edition))
+
+
+def digest_of_copies(copies: Sequence[tuple[str, Draft]]) -> str:
+    """Return a digest of the copies' names and texts; "" for a paper that has none."""
+    return digest(repr([(name, copy.text) for name, copy in copies])) if copies else ""
 
 
 def _signed_file(report: Report, edition: Edition) -> Attachment | None:

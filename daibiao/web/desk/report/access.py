@@ -1,22 +1,47 @@
 """Look up the report of a request and check that the user may see it."""
 
 from dataclasses import replace
+from typing import Any
 
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
+from daibiao.core.registers.personal_data import PersonalData
+from daibiao.papers.reports.actions import follow_records
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.margin_notes import stored_notes, with_notes
+from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan
-from daibiao.papers.reports.queries import spans
+from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.signing.confidential import withhold_confidential
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
 
 
 def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
-    """Return the report and the desk, switched to the report's town.
+    """Return the desk, switched to the report's town, and the report as its reader may see it.
 
-    Raises NotLoggedIn, PermissionDenied, Http404.
+    A draft follows the records first. Raises NotLoggedIn, PermissionDenied, Http404.
     """
+    desk, report = _find_report(request, key)
+    # The parts of an open editor name places by the text that it shows, so that text stays.
+    is_part = "HX-Request" in request.headers and report.is_written_by(desk.author)
+    if request.method in {"GET", "HEAD"} and not is_part:
+        follow_records(report)
+    if not desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
+        _withhold_confidential_words(report)
+    return desk, report
+
+
+def _withhold_confidential_words(report: Report) -> None:
+    """A signed text does not follow the records, and neither do the quotations of an author."""
+    stored = draft_of_report(report)
+    if (shown := withhold_confidential(stored, report)) != stored:
+        report.paragraphs = with_notes(as_stored(shown), stored_notes(report.paragraphs))
+
+
+def _find_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
     desk = _desk_for_a_report(request)
     report = Report.objects.select_related("township", "county").filter(pk=key).first()
     if report is None:
@@ -29,6 +54,13 @@ def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
         raise PermissionDenied(OTHER_TOWN)
     request.session["town"] = report.township.code
     return _desk_for_a_report(request), report
+
+
+def readable_text(desk: Desk, report: Report, paragraphs: list[dict[str, Any]]) -> Draft:
+    """Return the stored paragraphs of an edition or of a copy as this reader may see them."""
+    draft = from_stored(paragraphs)
+    may_see = desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER)
+    return draft if may_see else withhold_confidential(draft, report)
 
 
 def get_writable_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:

@@ -1,5 +1,7 @@
 """View, export and publish a signed edition of a report."""
 
+from contextlib import suppress
+
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -28,9 +30,12 @@ from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.export.word_files import (
+    filled_file,
     read_word_file,
     word_file_of,
 )
+from daibiao.papers.reports.filling.lists.cells import TooManyRows
+from daibiao.papers.reports.filling.lists.following import ListDrift, find_list_drifts
 from daibiao.papers.reports.models import Edition, Publication
 from daibiao.papers.reports.queries import dress_of
 from daibiao.papers.reports.signing.caveats import residents_of
@@ -49,7 +54,7 @@ from daibiao.papers.reports.writing.facts.store import ReportFacts, valid_citati
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, require_writer
+from daibiao.web.desk.report.access import get_desk_and_report, readable_text, require_writer
 from daibiao.web.desk.report.citations import citation_context, table_cell_context
 from daibiao.web.desk.report.draft_html import render_copy
 from daibiao.web.desk.report.exports import (
@@ -93,9 +98,10 @@ def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, 
 def show_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     desk, row = get_edition(request, report, edition)
     before = row.report.editions.filter(number=row.number - 1).first()
-    draft, figures = from_stored(row.paragraphs), frozen_figures_of(row)
+    draft, figures = readable_text(desk, row.report, row.paragraphs), frozen_figures_of(row)
     now = {drift.figure.code: drift.now for drift in find_drifts(row)}
     now |= _changed_records(row, draft)
+    earlier = readable_text(desk, row.report, before.paragraphs) if before else None
     facts = ReportFacts(ReportScope.of_report(row.report))
     doubtful = words_to_clear(desk, row.report, PublicText(text_of_edition(row), facts.residents))
     context = {
@@ -109,6 +115,7 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
         "sheet": _sheet(row, draft, now),
         "figures": [(figure, now.get(figure.code)) for figure in figures],
         "now": now,
+        "list_drifts": _list_drifts(row),
         "cited": _signed_facts(row),
         "residents": residents_of(draft, facts),
         "doubtful": doubtful,
@@ -118,7 +125,7 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
         "has_own_file": word_file_of(row) is not None,
         "before": before,
         "changes": list(changed_figures(frozen_figures_of(before), figures)) if before else [],
-        "words": diff_drafts(from_stored(before.paragraphs), draft) if before else [],
+        "words": diff_drafts(earlier, draft) if earlier else [],
     }
     return render_part(request, "edition", context)
 
@@ -150,6 +157,19 @@ def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
     return [(s["text"], [shown(fact, s["text"]) for fact in s["facts"]]) for s in sentences]
 
 
+def _list_drifts(edition: Edition) -> list[ListDrift] | None:
+    """Return how its lists differ from the records; None if that cannot be told any more.
+
+    Only the report knows which records a list takes, and it may have been given other settings.
+    """
+    if not edition.report.lists:
+        return []
+    with suppress(TooManyRows):
+        if edition.report.version == edition.version:
+            return find_list_drifts(edition.report)
+    return None
+
+
 def _changed_records(edition: Edition, draft: Draft) -> dict[str, str]:
     signed = {p.chip.code: p.chip.text for p in draft.chips if p.chip.cites_record}
     now = ReportFacts(ReportScope.of_edition(edition)).current_words(signed)
@@ -170,7 +190,9 @@ def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> SafeString:
 def show_frozen_figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpResponse:
     """Show a frozen figure's rows, and those added, removed or corrected since."""
     desk, row = get_edition(request, report, edition)
-    signed = {p.chip.code: p.chip.text for p in from_stored(row.paragraphs).chips}
+    signed = {
+        p.chip.code: p.chip.text for p in readable_text(desk, row.report, row.paragraphs).chips
+    }
     if code in signed and (citation := valid_citation(code)):
         cited = citation_context(citation, ReportFacts(ReportScope.of_edition(row)))
         return render_part(
@@ -211,19 +233,23 @@ def export_edition(
     desk, row = get_edition(request, report, edition)
     if ending == ARCHIVE and row.copies:
         require_writer(desk, row.report)
-        copies = [(name, from_stored(paragraphs)) for name, paragraphs in row.copies]
+        copies = [(name, readable_text(desk, row.report, text)) for name, text in row.copies]
         return archive_response(row, copies, desk.author)
     if not can_export(row, ending):
         raise Http404
+    draft = readable_text(desk, row.report, row.paragraphs)
     if wants_own_file(request, row, ending):
         try:
-            if own := read_word_file(row):
+            own = read_word_file(row)
+            if own and draft != from_stored(row.paragraphs):
+                own = filled_file(row.report, draft)  # the signed file has the withheld words
+            if own:
                 return own_file_response(
                     request, row.report, own, row.name, f"（第{row.number}版）"
                 )
         except Refused as error:
             return offer_standard_layout(request, desk, row.report, error)
-    draft = hide_in_draft(from_stored(row.paragraphs), current_reader().star)
+    draft = hide_in_draft(draft, current_reader().star)
     paper = paper_of(draft, (), dress_of(row), pictures_of(row.report, draft))
     data = WRITERS[f".{ending}"](paper)
     if ending == "docx":

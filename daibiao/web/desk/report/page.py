@@ -10,7 +10,6 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
 
 from daibiao.core.registers.personal_data import PersonalData
-from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.assistant.fact_sheets import form_of
 from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
 from daibiao.papers.reports.editing.editing_lock import holder_of
@@ -33,7 +32,6 @@ from daibiao.web.desk.report.editor_payload import build_editor_payload
 def show_page(request: HttpRequest, report: int) -> HttpResponse:
     """Show the text at once. The page then fetches its pane, which brings what is left to do."""
     desk, row = get_desk_and_report(request, report)
-    follow_records(row)
     return render_page(request, desk, row, {})
 
 

@@ -72,7 +72,7 @@ def show_pane(request: HttpRequest, report: int) -> HttpResponse:
     """
     desk, row = get_desk_and_report(request, report)
     is_whole_page = "HX-Request" not in request.headers
-    if is_whole_page or "follow" in request.GET:
+    if "follow" in request.GET:
         follow_records(row)
     html = render_to_string("desk/report/pane.html", _pane_context(desk, row), request)
     return render_page(request, desk, row, {"pane": html}) if is_whole_page else HttpResponse(html)
@@ -141,6 +141,8 @@ def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
 def _describe(item: TodoItem, draft: Draft, text: str) -> str:
     if item.chip:
         return f"{worded(chip_label(item.chip.placed.chip.code))}：{item.message}"
+    if item.kind is TodoKind.ERROR and not item.spans and not item.remarks:
+        return item.message
     first = draft.starts[item.paragraph]
     start, end = item.spans[0] if item.spans else (first, first + MAX_QUOTE_CHARS)
     if item.kind is TodoKind.BLANK:

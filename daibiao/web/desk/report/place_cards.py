@@ -293,6 +293,8 @@ class CardBuilder:
         card = PlaceCard(item.message, [item.message])
         if item.chip:
             return self._of_changed_chip(card, item)
+        if item.kind is TodoKind.ERROR and not item.remarks:  # a signed list has changed
+            return replace(card, actions=[CardAction("按台账更正", "refresh")])
         if item.sentence or item.case:
             card = replace(card, detail=self._sentence_url(item.paragraph, item.start))
         is_paragraph = is_prose(self.draft.paragraphs[item.paragraph])

@@ -20,7 +20,13 @@ from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.repetition import repetitions_of
-from daibiao.papers.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
+from daibiao.papers.reports.signing.sign_off import (
+    MAX_NOTE_CHARS,
+    AlreadySigned,
+    SignOff,
+    digest_of_copies,
+    sign_off,
+)
 from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
@@ -46,6 +52,7 @@ class SignOffForm(VersionForm):
     )
     why = forms.CharField(label="修改内容和原因", max_length=MAX_NOTE_CHARS, required=False)
     accepted = ListField(forms.CharField(), label="已知悉的事项", required=False)
+    seen_copies = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -54,9 +61,7 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
     if not row.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能定稿。")
     form = SignOffForm(posted_data(request))
-    if not form.is_bound:
-        follow_records(row)
-    elif form.is_valid():
+    if form.is_valid():
         try:
             edition = sign_off(report=row, wish=_submission(form, desk, row), by=desk.author)
         except AlreadySigned as error:
@@ -66,6 +71,7 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
             form.add_error(None, str(error))
         else:
             return redirect("report-edition", row.pk, edition.number)
+    follow_records(row)  # after a refusal too, so that the signer sees what has moved
     context = {"desk": desk, "report": row, "form": form}
     context |= {"why": describe_errors(form) if form.is_bound else "", **_checks(desk, row, form)}
     return render_part(request, "signing", context)
@@ -81,6 +87,7 @@ def _submission(form: SignOffForm, desk: Desk, report: Report) -> SignOff:
         why=cleaned["why"],
         accepted=[identity for ticked in cleaned["accepted"] for identity in ticked.split()],
         copies=named_copies(papers_of(report, desk.author)) if report.is_for_each else (),
+        seen_copies=cleaned["seen_copies"],
     )
 
 
@@ -111,5 +118,6 @@ def _checks(desk: Desk, report: Report, form: SignOffForm) -> dict[str, Any]:
         "typed_count": sum(not (number.sentence or number.is_lent) for number in typed),
         "lent_count": sum(number.is_lent for number in typed),
         "copies": len(papers),
+        "seen_copies": digest_of_copies(named_copies(papers)),
         "unfinished_copies": sum(bool(paper.open) for paper in papers),
     }

@@ -1,15 +1,23 @@
 """Keep the lists of a stored paper equal to the records."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import code_of_row, find_header, rows_below
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
 from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
-from daibiao.papers.reports.filling.lists.settings import ListSettings, dump_lists, load_lists
+from daibiao.papers.reports.filling.lists.settings import (
+    SERIAL,
+    ListSettings,
+    dump_lists,
+    load_lists,
+)
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -21,6 +29,53 @@ def follow_lists(report: Report, by: Author) -> None:
     """Write the lists again if their records have changed. Raises DraftConflict, TooManyRows."""
     if report.lists:
         store_lists(report, report.version, load_lists(report.lists), by, _FOLLOWED)
+
+
+@dataclass(frozen=True)
+class ListDrift:
+    """How many rows of the list under the paragraph `header` the records now give otherwise."""
+
+    header: int
+    added: int
+    removed: int
+    changed: int
+
+    def __str__(self) -> str:
+        counts = (("多了", self.added), ("少了", self.removed), ("改了", self.changed))
+        return "表里的记录" + "，".join(f"{verb}{count}条" for verb, count in counts if count)
+
+
+def find_list_drifts(report: Report) -> list[ListDrift]:
+    """Return how the report's lists differ from today's records, and write nothing.
+
+    Raises TooManyRows.
+    """
+    stored = draft_of_report(report)
+    today, written = write_lists(stored, load_lists(report.lists), ReportScope.of_report(report))
+    drifts, start = [], 0
+    for one in written:
+        header = find_header(stored, one.settings.header, start) or 0
+        rows = rows_below(stored, header)
+        old = _cells_by_record(stored, rows, one.settings)
+        new, start = _cells_by_record(today, one.rows, one.settings), rows.stop
+        if old != new:
+            changed = sum(old[key] != new[key] for key in old.keys() & new.keys())
+            drifts.append(ListDrift(header, len(new.keys() - old), len(old.keys() - new), changed))
+    return drifts
+
+
+def _cells_by_record(draft: Draft, rows: range, settings: ListSettings) -> dict[str, list[str]]:
+    """Return the texts of each row but its serial number, which a row before it may move.
+
+    A row that the form has named is known by its position.
+    """
+    cells = {}
+    for position, row in enumerate(draft.paragraphs[rows.start : rows.stop]):
+        key = code_of_row(row) if settings.name_column is None else str(position)
+        if key:
+            pairs = zip(row.text.split("\t"), settings.links, strict=False)
+            cells[key] = [text for text, link in pairs if link != SERIAL]
+    return cells
 
 
 def store_lists(

@@ -1,0 +1,123 @@
+"""Withhold from a signed text the words of a matter that has since become confidential.
+
+An edition keeps its bytes. Only the copy that somebody reads is changed.
+"""
+
+from collections.abc import Iterator, Mapping, Set
+from dataclasses import replace
+
+from django.db.models import Q
+
+from daibiao.core.registers.columns import Kind
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.list_rows import (
+    code_of_row,
+    find_header,
+    join_cells,
+    row_code,
+    rows_below,
+    split_cells,
+)
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.filling.lists.cells import ListCells
+from daibiao.papers.reports.filling.lists.settings import ListSettings, column_of_link, load_lists
+from daibiao.papers.reports.models import Edition, RecordNote, Report
+from daibiao.papers.reports.writing.facts.kinds import KINDS
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import NOTE, ReportFacts, valid_citation
+from daibiao.records.matters.models import Opinion, Suggestion
+
+WITHHELD = "（已保密）"
+OPINIONS, SUGGESTIONS = "opinions", "suggestions"
+# A cell of these kinds tells neither who spoke nor what was said.
+_HARMLESS_KINDS = frozenset({Kind.DATE, Kind.CHOICE, Kind.YES_NO, Kind.NUMBER, Kind.UNIT})
+KeysByRegister = Mapping[str, Set[int]]
+
+
+def edition_for_others(edition: Edition) -> Draft:
+    """Return an edition's text for a reader who may not see confidential opinions."""
+    return withhold_confidential(from_stored(edition.paragraphs), edition.report)
+
+
+def withhold_confidential(draft: Draft, report: Report) -> Draft:
+    """Return a text of the report without the values that its confidential records no longer show.
+
+    A row that was written from the clerk's summary stays as it is.
+    """
+    lists = [
+        one for one in load_lists(report.lists) if one.register_slug in {OPINIONS, SUGGESTIONS}
+    ]
+    if not (lists or any(placed.chip.cites_record for placed in draft.chips)):
+        return draft
+    scope = ReportScope.of_report(report)
+    confidential = _confidential_keys(scope)
+    for settings in lists:
+        draft = _withhold_rows(draft, settings, scope, confidential[settings.register_slug])
+    return _withhold_quotations(draft, scope, confidential)
+
+
+def _confidential_keys(scope: ReportScope) -> KeysByRegister:
+    """Return the confidential opinions and the suggestions made from them, by primary key."""
+    opinions = Opinion.objects.filter(township__in=scope.towns, secret=True)
+    keys = {*opinions.values_list("pk", flat=True)}
+    derived = Suggestion.objects.filter(township__in=scope.towns, opinion__secret=True)
+    return {OPINIONS: keys, SUGGESTIONS: {*derived.values_list("pk", flat=True)} if keys else set()}
+
+
+def _withhold_rows(
+    draft: Draft, settings: ListSettings, scope: ReportScope, keys: Set[int]
+) -> Draft:
+    header, codes = (
+        find_header(draft, settings.header),
+        {row_code(k - scope.key_origin) for k in keys},
+    )
+    rows = range(0) if header is None else rows_below(draft, header)
+    affected = [index for index in rows if code_of_row(draft.paragraphs[index]) in codes]
+    if not affected or scope.town is None:
+        return draft
+    cells = ListCells(settings.changed(conditions={}), scope, scope.town)
+    for index in affected:
+        draft = draft.spliced(index, index + 1, [_withhold_cells(draft.paragraphs[index], cells)])
+    return draft
+
+
+def _withhold_cells(row: Paragraph, cells: ListCells) -> Paragraph:
+    code, signed = code_of_row(row), split_cells(row)
+    records = [record for record in cells.selected if row_code(record.key) == code]
+    for index, link in enumerate(cells.settings.links[: len(signed)]):
+        column = cells.columns.get(column_of_link(link))
+        if column and column.kind not in _HARMLESS_KINDS and signed[index]:
+            today = cells.column(link, records, cells.settings.heading(index))
+            if signed[index] not in today:
+                signed[index] = (Chip(code, WITHHELD),)
+    return join_cells(signed)
+
+
+def _withhold_quotations(draft: Draft, scope: ReportScope, confidential: KeysByRegister) -> Draft:
+    codes = {*_codes_that_cite(draft, scope, confidential)}
+    if not codes:
+        return draft
+    today = ReportFacts(scope).current_words(codes)
+    for placed in reversed(draft.chips):
+        if placed.chip.code in codes and today.get(placed.chip.code) != placed.chip.text:
+            draft = draft.changed(placed.start, placed.end, [replace(placed.chip, text=WITHHELD)])
+    return draft
+
+
+def _codes_that_cite(
+    draft: Draft, scope: ReportScope, confidential: KeysByRegister
+) -> Iterator[str]:
+    """Yield the codes of the chips that quote one of these records, or the clerk's note on it."""
+    if not confidential[OPINIONS]:
+        return
+    on_them = Q(book=OPINIONS, row__in=confidential[OPINIONS])
+    on_them |= Q(book=SUGGESTIONS, row__in=confidential[SUGGESTIONS])
+    notes = RecordNote.objects.filter(on_them, township__in=scope.towns)
+    note_keys = {*notes.values_list("pk", flat=True)}
+    for placed in draft.chips:
+        citation = valid_citation(placed.chip.code)
+        if citation and citation.key is not None:
+            register = KINDS[citation.kind].register_slug
+            keys = note_keys if citation.kind == NOTE else confidential.get(register, set())
+            if citation.key + scope.key_origin in keys:
+                yield placed.chip.code
