@@ -1,4 +1,4 @@
-"""Write numbers and texts into cells of an existing .xlsx file.
+"""Write numbers, dates and texts into cells of an existing .xlsx file.
 
 Only cell values are edited in the XML, so styles, pictures, print settings and protection survive.
 """
@@ -7,6 +7,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Collection, Mapping
 from copy import deepcopy
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -16,6 +17,7 @@ from daibiao.lib.sheets.formulas import column_of, evaluate_formula
 from daibiao.lib.sheets.references import CellReference, references_in
 from daibiao.lib.sheets.sheet_xml import (
     STYLES,
+    WORKBOOK,
     EditedWorkbook,
     Element,
     column_number,
@@ -26,7 +28,8 @@ from daibiao.lib.sheets.sheet_xml import (
 )
 
 Number = int | Decimal
-Cells = Mapping[str, Number | str | None]  # by place: B4; None empties the cell
+Value = Number | date | str | None
+Cells = Mapping[str, Value]  # by place: B4; None empties the cell
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
 _NOT_IN_XML = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufffe\uffff]")
 _SPACE = "{http://www.w3.org/XML/1998/namespace}space"
@@ -56,13 +59,21 @@ def set_cells(
     index, yellow = _CellIndex(data), dict[str, str]()
     for place, value in cells.items():
         cell = index.cell_at(place)
-        _set_value(cell, value, workbook.package.display_styles.percentages)
+        stored = _day_number(value, workbook) if isinstance(value, date) else value
+        _set_value(cell, stored, workbook.package.display_styles.percentages)
         if place in highlighted and STYLES in workbook.package.names:
             style = cell.get("s") or "0"
             if style not in yellow:
                 yellow[style] = _add_yellow_style(workbook.part(STYLES), int(style))
             cell.set("s", yellow[style])
     _renew_results(data)
+
+
+def _day_number(day: date, workbook: EditedWorkbook) -> int:
+    """Return the day as the workbook counts it; files from a Mac may begin in 1904."""
+    settings = workbook.part(WORKBOOK).find("{*}workbookPr")
+    is_from_1904 = settings is not None and settings.get("date1904") in {"1", "true"}
+    return (day - (date(1904, 1, 1) if is_from_1904 else date(1899, 12, 30))).days
 
 
 class _CellIndex:

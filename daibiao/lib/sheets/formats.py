@@ -15,6 +15,7 @@ ERRORS = frozenset(
 )
 # formats of every workbook that need no code of their own
 _BUILT_IN = {1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 9: "0%", 10: "0.00%", 16: "d-mmm"}
+_BUILT_IN_DAYS = frozenset({14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58})
 _LITERALS = re.compile(r'"[^"]*"|\\.|\[[^\]]*\]')
 _DECIMALS = re.compile(r"[#0?](?:\.(0+))?(?=[^#0?.,]*$)")
 _SCALED = re.compile(r'[!\\]\.|"\."|[0#],+(?![0#])|[0#][\\"]?万"?[0#]')
@@ -80,6 +81,12 @@ def find_error_cells(piece: bytes) -> Iterator[tuple[CellPosition, str]]:
         for match in _ERROR.finditer(piece):
             spot = int(match[2]) - 1, column_of(match[1].decode())
             yield spot, match[3].decode("utf-8", "replace")
+
+
+def shows_day(number: int, code: str) -> bool:
+    """Return whether the format with this id and custom code shows a date."""
+    bare = _LITERALS.sub("", code.split(";", maxsplit=1)[0]).lower().replace("general", "")
+    return bool({"y", "d"} & {*bare}) if code else number in _BUILT_IN_DAYS
 
 
 def hides_year(code: str) -> bool:

@@ -1,5 +1,6 @@
 """Add rows to a list in an .xlsx file, made like its own, and move all that refers to the rest."""
 
+import re
 from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass, replace
@@ -18,6 +19,7 @@ from daibiao.lib.sheets.sheet_xml import (
     WORKBOOK,
     EditedWorkbook,
     Element,
+    column_number,
     row_number,
     sheet_data,
     tag_like,
@@ -28,17 +30,42 @@ _RULES = (("conditionalFormatting", "sqref"), ("dataValidation", "sqref"), ("dim
 _RANGES = (("autoFilter", "ref"), ("table", "ref"), ("protectedRange", "sqref"))
 _PLACES = (("hyperlink", "ref"), ("comment", "ref"), ("threadedComment", "ref"))
 _RULE_FORMULAS = ("{*}formula", "{*}formula1", "{*}formula2")
-_MIN_ROWS_WITH_A_MIDDLE = 3
+_CHART = re.compile(r"xl/charts/chart\d*\.xml")
+_MIN_BANDS_WITH_A_MIDDLE = 3
+_PLAIN_SUM = re.compile(r"(?:SUM\()?[$A-Z0-9:+, ]+\)?")
 
 
 @dataclass(frozen=True)
 class RowInsertion:
-    """`count` rows are added to the list in the rows `first` to `last` of a sheet, from 1."""
+    """`count` rows are added to the list in the rows `first` to `last` of a sheet, from 1.
+
+    One record takes `height` rows. Rows that are not `is_of_list` are empty, and nothing grows.
+    """
 
     sheet: str
     first: int
     last: int
     count: int
+    height: int = 1
+    is_of_list: bool = True
+
+    @property
+    def last_band(self) -> range:
+        """The rows of the last record, which stay the last."""
+        return range(self.last - self.height + 1, self.last + 1)
+
+    @property
+    def model_band(self) -> range:
+        """The last row may have the table's thick border, and the first a formula of its own."""
+        has_middle = self.last - self.first + 1 >= _MIN_BANDS_WITH_A_MIDDLE * self.height
+        top = self.last_band.start - has_middle * self.height
+        return range(top, top + self.height)
+
+    @property
+    def copy_distances(self) -> range:
+        """How far below the model each of its copies stands."""
+        first = self.last_band.start - self.model_band.start
+        return range(first, first + self.count, self.height)
 
     def moved_row(self, number: int) -> int:
         return number + self.count if number > self.last else number
@@ -48,7 +75,8 @@ class RowInsertion:
         start, *ends = found.corners
         corners = [replace(start, row=self.moved_row(start.row))]
         for end in ends:
-            is_grown = end.row == self.last and (grows or end.is_row_fixed)
+            is_at_end = self.is_of_list and end.row in self.last_band
+            is_grown = is_at_end and (grows or end.is_row_fixed)
             row = end.row + self.count if is_grown else self.moved_row(end.row)
             corners.append(replace(end, row=row))
         return tuple(corners)
@@ -62,7 +90,7 @@ class RowInsertion:
 
 
 def insert_rows(workbook: EditedWorkbook, insertion: RowInsertion) -> None:
-    """Add the rows. Sums, merged cells, rules, pictures and the print area follow."""
+    """Add the rows. Sums, merged cells, rules, pictures, charts and the print area follow."""
     for name in workbook.sheet_parts:
         _move_formulas(workbook.sheet(name), name, insertion)
     for area in workbook.part(WORKBOOK).iter("{*}definedName"):
@@ -77,6 +105,18 @@ def insert_rows(workbook: EditedWorkbook, insertion: RowInsertion) -> None:
         if part in workbook.package.names and part.endswith(".xml"):
             _move_ranges(workbook.part(part), insertion)
             _move_pictures(workbook.part(part), insertion)
+    for part in (name for name in workbook.package.names if _CHART.fullmatch(name)):
+        _move_series(workbook.part(part), insertion)
+
+
+def _move_series(chart: Element, insertion: RowInsertion) -> None:
+    """A series takes in the new rows. The values that it has cached are those of the empty form."""
+    for formula in chart.iter("{*}f"):
+        moved = insertion.in_formula(formula.text or "", "")
+        if moved != formula.text:
+            formula.text = moved
+            reference = next(formula.iterancestors())
+            reference[:] = [formula]
 
 
 def _move_formulas(sheet: Element, name: str, insertion: RowInsertion) -> None:
@@ -91,24 +131,40 @@ def _move_formulas(sheet: Element, name: str, insertion: RowInsertion) -> None:
         formula.text = insertion.in_formula(formula.text or "", name)
 
 
-def _model_row(insertion: RowInsertion) -> int:
-    """The last row may have the table's thick border, and the first a formula of its own."""
-    has_middle = insertion.last - insertion.first + 1 >= _MIN_ROWS_WITH_A_MIDDLE
-    return insertion.last - has_middle
-
-
 def _copy_rows(data: Element, insertion: RowInsertion) -> None:
-    """The last row stays the last; the copies of the model come before it."""
-    rows = {row_number(row): row for row in data.iterfind("{*}row")}
-    model = rows.get(_model_row(insertion))
-    copies = [] if model is None else [deepcopy(model) for _ in range(insertion.count)]
-    for number, copy in enumerate(copies, insertion.last):
-        _renumber(copy, number, copies_formulas=True)
+    """The last band stays the last; the copies of the model come before it."""
+    rows, copies = {row_number(row): row for row in data.iterfind("{*}row")}, []
+    model = [number for number in insertion.model_band if number in rows and insertion.is_of_list]
+    for distance in insertion.copy_distances:
+        for number in model:
+            copies.append(deepcopy(rows[number]))
+            _renumber(copies[-1], number + distance, copies_formulas=True)
+    first_moved = insertion.last_band.start if insertion.is_of_list else insertion.last + 1
     for number, row in rows.items():
-        if number >= insertion.last:
-            _renumber(row, number + insertion.count, copies_formulas=number == insertion.last)
-    at = sum(number < insertion.last for number in rows)
+        if number >= first_moved:
+            _renumber(row, number + insertion.count, copies_formulas=number <= insertion.last)
+    at = sum(number < first_moved for number in rows)
     data[at:at] = copies
+
+
+def extend_totals(sheet: Element, rows: range) -> None:
+    """Let each plain sum just above or below a list's `rows` cover all of them.
+
+    People write it as =D4+D5+D6 or =SUM(D4), which no added row would ever join.
+    """
+    for formula in sheet_data(sheet).iter("{*}f"):
+        cell, text = next(formula.iterancestors()), formula.text or ""
+        if row_number(cell) in {rows.start - 1, rows.stop} and _PLAIN_SUM.fullmatch(text):
+            references = [*references_in(text)]
+            corners = [corner for found in references for corner in found.corners]
+            column = column_number(cell)
+            is_whole = [corner.row for corner in corners] == [rows[0], rows[-1]] and ":" in text
+            is_own = all(corner.column == column and corner.row in rows for corner in corners)
+            has_only_cells = not re.search(r"(?<![$A-Z0-9])[0-9]", text)
+            if corners and is_own and has_only_cells and not is_whole:
+                formula.text = (
+                    f"SUM({RangeCorner(rows[0], column)}:{RangeCorner(rows[-1], column)})"
+                )
 
 
 def _renumber(row: Element, number: int, *, copies_formulas: bool) -> None:
@@ -134,11 +190,9 @@ def _move_merged_cells(sheet: Element, insertion: RowInsertion) -> None:
 def _merged_areas(area: str, insertion: RowInsertion) -> Iterator[str]:
     """Yield what becomes of a merged area: each new row has those of its model."""
     rows = {corner.row for found in references_in(area) for corner in found.corners}
-    model = _model_row(insertion)
-    if rows == {model}:
-        new_rows = range(insertion.last, insertion.last + insertion.count)
-        yield from (copied_formula(area, number - model) for number in new_rows)
-    if rows == {insertion.last}:
+    if insertion.is_of_list and rows <= {*insertion.model_band}:
+        yield from (copied_formula(area, distance) for distance in insertion.copy_distances)
+    if insertion.is_of_list and rows <= {*insertion.last_band}:
         yield copied_formula(area, insertion.count)
     else:
         yield insertion.in_formula(area, insertion.sheet)

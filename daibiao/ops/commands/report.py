@@ -36,12 +36,8 @@ from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.export.exporting import export, writer_for
-from daibiao.papers.reports.export.own_file import (
-    CannotCarry,
-    Spans,
-    fill_own_file,
-    hidden_content_notice,
-)
+from daibiao.papers.reports.export.file_plan import CannotCarry
+from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.filling.lists.rows import with_own_rows
 from daibiao.papers.reports.filling.offer_marks import with_offers
@@ -76,6 +72,7 @@ from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import as_json
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.blanks import BLANK
+from daibiao.text.documents.file_changes import Spans
 from daibiao.text.documents.paper import Paper
 from daibiao.text.proofreading.typos.bigrams import reduced_notice
 

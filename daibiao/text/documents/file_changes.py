@@ -1,22 +1,39 @@
-"""What is to be written into somebody's Word or Excel file."""
+"""What is to be written into somebody's Word or Excel file.
+
+Offsets and line numbers are those of the file's text as it is read with its blanks.
+"""
 
 from collections.abc import Sequence, Set
 from dataclasses import dataclass
+
+Spans = Sequence[tuple[int, int]]
 
 
 class NotFillable(Exception):
     """The file cannot hold these words, or it is damaged."""
 
 
+class ReadsOtherwise(NotFillable):
+    """The written file does not show what was asked for. `place` names the first such cell."""
+
+    def __init__(self, place: str) -> None:
+        super().__init__(place)
+        self.place = place
+
+
 @dataclass(frozen=True)
 class Replacement:
-    """`text` takes the place of `start:end`. One that `drops_line` also removes its paragraph."""
+    """`text` takes the place of `start:end`. One that `drops_line` also removes its paragraph.
+
+    An empty cell has no characters to replace, so its words name their `column` in that line.
+    """
 
     start: int
     end: int
     text: str
     drops_line: bool = False
     is_highlighted: bool = False
+    column: int | None = None
 
 
 @dataclass(frozen=True)
@@ -32,3 +49,26 @@ class ListRows:
 
     def is_highlighted(self, row: int, column: int) -> bool:
         return (row, column) in self.highlighted
+
+
+@dataclass(frozen=True)
+class AddedLine:
+    """A new paragraph or row behind the line `after` (-1: at the top), formatted like `model`.
+
+    So many `pictures` stand between that line and this one. One that `is_moved` is the model
+    itself, which leaves its old place; then replacements give its words, and not `text`.
+    """
+
+    after: int
+    model: int
+    text: str = ""
+    highlighted: Spans = ()
+    pictures: int = 0
+    is_moved: bool = False
+
+    @property
+    def is_row(self) -> bool:
+        return "\t" in self.text
+
+    def is_highlighted(self, column: int) -> bool:
+        return any(self.text.count("\t", 0, start) == column for start, _ in self.highlighted)

@@ -69,9 +69,11 @@ def parse_document(source: Path | bytes, *, with_blanks: bool = False) -> Parsed
         raise UnreadableDocument(
             "文件里没有文字（可能只有图片）。请换成有文字的 .docx 或 .txt 文件。"
         )
-    if len(document.text) > MAX_TEXT_CHARS:
+    # The limit of a workbook is in cells, and each empty one reads as three characters.
+    limit = MAX_TEXT_CHARS * (3 if is_workbook(document.package) else 1)
+    if len(document.text) > limit:
         raise UnreadableDocument(
-            f"文字有{len(document.text)}个，最多{MAX_TEXT_CHARS}个。请检查是否选对了文件，或者拆开再试。"
+            f"文字有{len(document.text)}个，最多{limit}个。请检查是否选对了文件，或者拆开再试。"
         )
     return document
 

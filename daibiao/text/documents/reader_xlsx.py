@@ -138,11 +138,12 @@ def _texts(sheet: Sheet) -> Iterator[tuple[Spot, str]]:
     for row, cells in enumerate(sheet.rows):
         for column, value in enumerate(cells):
             if value != "":
-                shown = displayed_text(sheet, (row, column)) or _plain_text(value)
+                shown = displayed_text(sheet, (row, column)) or plain_text(value)
                 yield (row, column), shown.replace("\t", " ")
 
 
-def _plain_text(value: Any) -> str:
+def plain_text(value: Any) -> str:
+    """Return a cell's value as it reads without a number format."""
     if isinstance(value, date):
         return format_day(value)
     return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)

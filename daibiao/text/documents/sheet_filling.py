@@ -1,160 +1,171 @@
-"""Replace words in somebody's Excel file and add rows to its lists, and change nothing else."""
+"""Write changes into somebody's Excel file, add rows to its lists, and change nothing else."""
 
-import re
 from bisect import bisect_right
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from decimal import Decimal
+from itertools import groupby
 
-from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import UnreadableFile
-from daibiao.lib.sheets.cell_writer import Number, Percentage, set_cells
-from daibiao.lib.sheets.row_insertion import RowInsertion, insert_rows
-from daibiao.lib.sheets.sheet_xml import STYLES, EditedWorkbook, edit_workbook, sheet_data
+from daibiao.lib.sheets.row_insertion import RowInsertion, extend_totals, insert_rows
+from daibiao.lib.sheets.sheet_xml import edit_workbook
 from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.blanks import BLANK, is_spare_row
-from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
+from daibiao.text.documents.file_changes import AddedLine, ListRows, NotFillable, Replacement
+from daibiao.text.documents.read_back import edited_lines
 from daibiao.text.documents.reader_xlsx import workbook_lines
+from daibiao.text.documents.sheet_cells import SheetCell, require_shown, write_cells
 from daibiao.text.documents.sheet_layout import SheetLine
-
-# 007, a telephone and 1968.10 would lose digits as numbers.
-_NUMBER = re.compile(r"(-?(?:0|[1-9][0-9]{0,8})(?:\.[0-9]{0,5}[1-9])?)(%?)")
-_PROPERTIES = ("docProps/core.xml", "docProps/app.xml")
-_PEOPLE = ("{*}creator", "{*}lastModifiedBy", "{*}Manager", "{*}Company")
-
-
-@dataclass(frozen=True)
-class _NewCell:
-    sheet: str
-    row: int  # from 1
-    column: int
-    words: str
-    is_highlighted: bool = False
 
 
 def fill_workbook(
-    package: bytes, replacements: Sequence[Replacement], lists: Sequence[ListRows] = ()
+    package: bytes,
+    replacements: Sequence[Replacement],
+    lists: Sequence[ListRows] = (),
+    added: Sequence[AddedLine] = (),
 ) -> bytes:
-    """Return the file with the replacements and the rows of its lists, and without its authors.
+    """Return the file with the changes, and without its authors.
 
-    Offsets are in its text as `read_workbook` gives it. Raises NotFillable, UnreadableDocument.
+    The result is read again, so that a file never shows anything but what was asked for.
+    Raises NotFillable, UnreadableDocument.
     """
-    lines = workbook_lines(package)
-    starts = starts_of([line.text for line in lines])
-    by_line = defaultdict(list)
-    for one in replacements:
-        by_line[bisect_right(starts, one.start) - 1].append(one)
-    runs = [(_spare_rows(lines, bisect_right(starts, one.start) - 1), one) for one in lists]
-    insertions = [
-        RowInsertion(run[0].sheet, run[0].row + 1, run[-1].row + 1, len(one.rows) - len(run))
-        for run, one in runs
-        if len(one.rows) > len(run)
-    ]
-
-    def moved(line: SheetLine) -> int:
-        above = (one for one in insertions if one.sheet == line.sheet and one.last <= line.row)
-        return line.row + 1 + sum(one.count for one in above)
-
-    cells = [
-        cell
-        for index, own in by_line.items()
-        for cell in _replaced_cells(lines[index], moved(lines[index]), starts[index], own)
-    ]
-    for run, listed in runs:
-        cells += _listed_cells(run, [*map(moved, run)], listed)
+    plan = _SheetPlan(workbook_lines(package), lists, added)
+    cells = [*plan.own_cells(replacements), *plan.listed_cells(), *plan.added_cells()]
     try:
         with edit_workbook(package) as workbook:
-            for insertion in sorted(insertions, key=lambda one: -one.last):
+            for insertion in sorted(plan.insertions, key=lambda one: (-one.last, one.is_of_list)):
                 insert_rows(workbook, insertion)
-            _write(workbook, cells)
-            return workbook.pack()
+            for sheet, rows in plan.rows_of_lists():
+                extend_totals(workbook.sheet(sheet), rows)
+            formulas = write_cells(workbook, [cell for cell in cells if cell.is_changed])
+            filled = workbook.pack()
+        require_shown(filled, [cell for cell in cells if cell.address not in formulas])
     except UnreadableFile as error:
         raise NotFillable from error
+    return filled
 
 
-def _spare_rows(lines: Sequence[SheetLine], first: int) -> list[SheetLine]:
-    """Return the run of rows that wait for a record, which begins with that line."""
-    run = [lines[first]]
-    for line in lines[first + 1 :]:
-        is_of_table = (line.sheet, line.columns) == (run[0].sheet, run[0].columns)
-        if not (is_of_table and is_spare_row(line.cells)):
-            break
-        run.append(line)
-    return run
+class _SheetPlan:
+    """Where the `lines` of a workbook, the rows of its lists and the added lines come to stand."""
+
+    def __init__(
+        self, lines: Sequence[SheetLine], lists: Sequence[ListRows], added: Sequence[AddedLine]
+    ) -> None:
+        self.lines, starts = lines, starts_of([line.text for line in lines])
+        self.lists = [
+            (self._spare_lines(bisect_right(starts, one.start) - 1), one) for one in lists
+        ]
+        self.added = [(after, [*own]) for after, own in groupby(added, lambda one: one.after)]
+        if any(after < 0 or any(one.is_moved for one in own) for after, own in self.added):
+            raise NotFillable
+        self.insertions = [*self._list_insertions(), *self._line_insertions()]
+
+    def _spare_lines(self, first: int) -> range:
+        """Return the run of lines that wait for a record, which begins with that line."""
+        top, end = self.lines[first], first + 1
+        for line in self.lines[end:]:
+            is_of_table = (line.sheet, line.columns) == (top.sheet, top.columns)
+            if not (is_of_table and is_spare_row(line.cells)):
+                break
+            end += 1
+        return range(first, end)
+
+    def _list_insertions(self) -> Iterator[RowInsertion]:
+        for spare, listed in self.lists:
+            top, last = self.lines[spare[0]], self.lines[spare[-1]]
+            if (lacking := len(listed.rows) - len(spare)) > 0:
+                count = lacking * last.height
+                yield RowInsertion(top.sheet, top.row + 1, _bottom(last), count, last.height)
+
+    def _line_insertions(self) -> Iterator[RowInsertion]:
+        """New rows of a table are copies of the one above them. Other lines get empty rows."""
+        for after, own in self.added:
+            line, rows = self.lines[after], sum(one.is_row for one in own)
+            if rows:
+                count = rows * line.height
+                yield RowInsertion(line.sheet, line.row + 1, _bottom(line), count, line.height)
+            if others := len(own) - rows:
+                last = self._bottom_of_block(after)
+                yield RowInsertion(line.sheet, last, last, others, is_of_list=False)
+
+    def _bottom_of_block(self, number: int) -> int:
+        """Return the last row of a line, and of the empty rows that end its table."""
+        line, bottom = self.lines[number], _bottom(self.lines[number])
+        for below in self.lines[number + 1 :]:
+            if below.sheet != line.sheet or below.text.strip():
+                break
+            bottom = _bottom(below)
+        return bottom
+
+    def _new_row(self, sheet: str, row: int) -> int:
+        """Return where a row, counted from 1, stands after all insertions above it."""
+        return row + sum(
+            one.count for one in self.insertions if one.sheet == sheet and one.last < row
+        )
+
+    def rows_of_lists(self) -> Iterator[tuple[str, range]]:
+        for spare, listed in self.lists:
+            top, last = self.lines[spare[0]], self.lines[spare[-1]]
+            first = self._new_row(top.sheet, top.row + 1)
+            added = max(0, len(listed.rows) - len(spare)) * last.height
+            yield top.sheet, range(first, first + _bottom(last) - top.row + added)
+
+    def own_cells(self, replacements: Sequence[Replacement]) -> Iterator[SheetCell]:
+        """Yield the cells of each line that no list takes. Raises NotFillable for a further one."""
+        edited = edited_lines([line.text for line in self.lines], replacements)
+        starts, marked = starts_of([line.text for line in self.lines]), set()
+        for one in (one for one in replacements if one.is_highlighted):
+            number = bisect_right(starts, one.start) - 1
+            column = self.lines[number].text.count("\t", 0, one.start - starts[number])
+            marked.add((number, column if one.column is None else one.column))
+        taken = {number for spare, listed in self.lists for number in spare[: len(listed.rows)]}
+        for number, line in enumerate(self.lines):
+            if number not in taken:
+                row, texts = self._new_row(line.sheet, line.row + 1), edited.get(number, line.cells)
+                yellow = {column for column in range(len(texts)) if (number, column) in marked}
+                yield from _cells_of(line, row, texts, yellow, line.cells)
+
+    def listed_cells(self) -> Iterator[SheetCell]:
+        for spare, listed in self.lists:
+            for index, texts in enumerate(listed.rows):
+                own = min(index, len(spare) - 1)
+                line = self.lines[spare[own]]
+                row = self._new_row(line.sheet, line.row + 1) + (index - own) * line.height
+                yellow = {at for at in range(len(texts)) if listed.is_highlighted(index, at)}
+                # A new row is a copy of another, whose own number it must not keep.
+                yield from _cells_of(
+                    line, row, texts, yellow, line.cells if index < len(spare) - 1 else None
+                )
+
+    def added_cells(self) -> Iterator[SheetCell]:
+        for after, own in self.added:
+            line = self.lines[after]
+            row = self._new_row(line.sheet, line.row + 1)
+            for one in (one for one in own if one.is_row):
+                row, texts = row + line.height, one.text.split("\t")
+                yellow = {at for at in range(len(texts)) if one.is_highlighted(at)}
+                yield from _cells_of(line, row, texts, yellow, None)
+            others = [one for one in own if not one.is_row]
+            below = self._new_row(line.sheet, self._bottom_of_block(after) + 1) - len(others)
+            for row, one in enumerate(others, below):
+                column = self.lines[one.model].columns[0]
+                yield SheetCell(
+                    line.sheet, row, column, one.text, is_highlighted=bool(one.highlighted)
+                )
 
 
-def _replaced_cells(
-    line: SheetLine, row: int, start: int, replacements: Sequence[Replacement]
-) -> Iterator[_NewCell]:
-    text, marked = line.text, set()
-    for one in sorted(replacements, key=lambda one: -one.start):
-        first, end = one.start - start, one.end - start
-        if one.is_highlighted:
-            marked.add(line.text.count("\t", 0, first))
-        # Words that are deleted across cells leave those cells where they are.
-        tabs = "\t" * (text.count("\t", first, end) - one.text.count("\t"))
-        text = text[:first] + one.text + tabs + text[end:]
-    cells = text.split("\t")
-    if any(map(str.strip, cells[len(line.cells) :])):
+def _bottom(line: SheetLine) -> int:
+    """Return the last row of a line, from 1."""
+    return line.row + line.height
+
+
+def _cells_of(
+    line: SheetLine, row: int, texts: Sequence[str], yellow: set[int], old: Sequence[str] | None
+) -> Iterator[SheetCell]:
+    """Yield the cells of a line at its new `row`. Without the `old` texts, all are written."""
+    if any(map(str.strip, texts[len(line.columns) :])):
         raise NotFillable
-    for at, (old, new) in enumerate(zip(line.cells, cells, strict=False)):
-        if new != old and (new.strip() or old != BLANK):
-            if at in line.joins:
-                raise NotFillable
-            yield _NewCell(line.sheet, row, line.columns[at], new, at in marked)
-
-
-def _listed_cells(
-    run: Sequence[SheetLine], numbers: Sequence[int], listed: ListRows
-) -> Iterator[_NewCell]:
-    for index, cells in enumerate(listed.rows):
-        own = min(index, len(run) - 1)
-        line, row = run[own], numbers[own] + index - own
-        for at, (column, words) in enumerate(zip(line.columns, cells, strict=False)):
-            old = line.cells[at] if line.cells[at] != BLANK else ""
-            # A new row is a copy of another, whose own number it must not keep.
-            is_due = words != old or (old and index >= len(run) - 1)
-            if is_due and at not in line.joins:
-                yield _NewCell(line.sheet, row, column, words, listed.is_highlighted(index, at))
-
-
-def _write(workbook: EditedWorkbook, cells: Sequence[_NewCell]) -> None:
-    """A cell that has a formula keeps it."""
-    percent_styles = _styles_with_percent_sign(workbook)
-    for sheet in workbook.sheet_parts:
-        data = sheet_data(workbook.sheet(sheet))
-        formulas = {next(one.iterancestors()).get("r") for one in data.iter("{*}f")}
-        percents = {one.get("r") for one in data.iter("{*}c") if one.get("s") in percent_styles}
-        own = {cell_name(one.row, one.column): one for one in cells if one.sheet == sheet}
-        values = {
-            place: _value_of(one.words, is_percent=place in percents)
-            for place, one in own.items()
-            if place not in formulas
-        }
-        set_cells(workbook, sheet, values, {at for at, one in own.items() if one.is_highlighted})
-    for name in (one for one in _PROPERTIES if one in workbook.package.names):
-        for person in workbook.part(name).iter(*_PEOPLE):
-            person.text = None
-
-
-def _styles_with_percent_sign(workbook: EditedWorkbook) -> set[str]:
-    """Return the styles that show a %, be it of a fraction or only appended."""
-    found = {*map(str, workbook.package.display_styles.percentages)}
-    if STYLES not in workbook.package.names:
-        return found
-    styles = workbook.package.tree(STYLES)
-    formats = styles.iterfind("{*}numFmts/{*}numFmt")
-    signed = {one.get("numFmtId") for one in formats if "%" in one.get("formatCode", "")}
-    used = enumerate(styles.iterfind("{*}cellXfs/{*}xf"))
-    return found | {str(number) for number, one in used if one.get("numFmtId") in signed}
-
-
-def _value_of(words: str, *, is_percent: bool) -> Number | str | None:
-    """Return a plain number as one, so that the form's sums take it, and all else as text."""
-    if is_percent and (rate := re.fullmatch(r"(-?[0-9]{1,6}(?:\.[0-9]{1,6})?)%?", words.strip())):
-        return Percentage(rate[1])
-    number = _NUMBER.fullmatch(words.strip())
-    if number and not number[2]:
-        return Decimal(number[1])
-    return words if words.strip() else None
+    padded = (*texts, *[""] * (len(line.columns) - len(texts)))
+    for at, (column, text) in enumerate(zip(line.columns, padded, strict=False)):
+        words = "" if text == BLANK else text
+        is_same = old is not None and (text == old[at] or (old[at] == BLANK and not words.strip()))
+        is_changed = not (is_same or at in line.joins)
+        yield SheetCell(line.sheet, row, column, words, is_changed, at in yellow)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import count
 
 from daibiao.text.documents.blanks import BLANK, find_blank_cells
 from daibiao.text.documents.paper import Join
@@ -18,7 +19,8 @@ _GAP_BEFORE_UNIT = re.compile(r"\s{2,}(?=(?:[人户场]次|万元|[人名个次�
 class SheetLine:
     """The `cells` of one line, and the `columns` of the sheet's `row` that they stand in.
 
-    `joins` has the merged ones by their index.
+    `joins` has the merged ones by their index. A line whose cells are all merged downwards has
+    the `height` of so many rows.
     """
 
     sheet: str
@@ -26,6 +28,7 @@ class SheetLine:
     columns: tuple[int, ...]
     cells: tuple[str, ...]
     joins: Mapping[int, Join] = field(default_factory=dict)
+    height: int = 1
 
     @property
     def text(self) -> str:
@@ -145,6 +148,8 @@ def _prose_lines(sheet: ShownSheet, row: int) -> Iterator[SheetLine]:
 def _table_lines(sheet: ShownSheet, span: range, title_end: int) -> Iterator[SheetLine]:
     rows = [row for row in span if row not in sheet.hidden_rows]
     columns = _columns_of_table(sheet, rows, title_end)
+    covered = {row for row in rows[1:] if _is_covered(sheet, row, columns)}
+    rows = [row for row in rows if row not in covered]
     grid = [[_cell_text(sheet, (row, column)) for column in columns] for row in rows]
     asked = [[_as_taken(sheet, (row, column)) for column in columns] for row in rows]
     for number, at in [*find_blank_cells(asked)]:
@@ -155,7 +160,13 @@ def _table_lines(sheet: ShownSheet, span: range, title_end: int) -> Iterator[She
         spots = enumerate((row, column) for column in columns)
         joins = {at: sheet.joins[spot] for at, spot in spots if spot in sheet.joins}
         texts = tuple(cell or "" for cell in cells)
-        yield SheetLine(sheet.name, row, columns, texts, joins if any(texts) else {})
+        height = next(size for size in count(1) if row + size not in covered)
+        yield SheetLine(sheet.name, row, columns, texts, joins if any(texts) else {}, height)
+
+
+def _is_covered(sheet: ShownSheet, row: int, columns: Sequence[int]) -> bool:
+    """Return whether every cell of the row is part of a merged one above it."""
+    return all((row, column) in sheet.joins for column in columns)
 
 
 def _columns_of_table(sheet: ShownSheet, rows: Sequence[int], title_end: int) -> tuple[int, ...]:

@@ -1,57 +1,94 @@
-"""Replace words in somebody's Word file, each in the format of its place, and nothing else."""
+"""Write changes into somebody's Word file, each in the format of its place, and nothing else."""
 
-import re
+from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import replace
 from io import BytesIO
-from unicodedata import normalize
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 from zlib import error as ZlibError  # noqa: N812 - it is a class
 
 from lxml import etree
 
+from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.blanks import Source
-from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
-from daibiao.text.documents.ooxml import Node, child, children, local_name
+from daibiao.text.documents.file_changes import AddedLine, ListRows, NotFillable, Replacement
+from daibiao.text.documents.ooxml import Node, children, local_name
 from daibiao.text.documents.parsed_document import document_from_lines
+from daibiao.text.documents.read_back import Cells, edited_lines, expected_lines, require_same_cells
 from daibiao.text.documents.reader_docx import MAX_UNPACKED_BYTES, docx_lines
 from daibiao.text.documents.reader_insets import INSET_MARK
-from daibiao.text.documents.word_rows import is_covered, rows_for_list, words_in
-from daibiao.text.documents.word_xml import OPEN_COLOUR
+from daibiao.text.documents.word_lines import LineOrigins, Origin, add_lines
+from daibiao.text.documents.word_rows import renumber_shapes, write_in_column, write_list
+from daibiao.text.documents.word_runs import release_control, writable_words, write_words
 
-_SPACE = "{http://www.w3.org/XML/1998/namespace}space"
-_NO_WORDS = re.compile(r"[\s_]+")
-_NOT_IN_XML = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufdd0\ufffe\uffff]")
-_REVISIONS = frozenset({"ins", "del", "moveFrom", "moveTo", "rPrChange"})
 # Other parts of the file refer to these, or they hold more than words.
 _ANCHORED = frozenset(
     {"sectPr", "drawing", "pict", "object", "fldChar", "vMerge", "footnoteReference"}
     | {"bookmarkStart", "bookmarkEnd", "commentRangeStart", "commentRangeEnd", "endnoteReference"}
 )
-_HIGHLIGHT = "\ufdd0"  # a noncharacter; it stands around such words until their run is split
-# The schema fixes the order of a run's properties.
-_AFTER_HIGHLIGHT = frozenset(
-    {"u", "effect", "bdr", "shd", "fitText", "vertAlign", "rtl", "cs", "em", "lang"}
-    | {"eastAsianLayout", "specVanish", "oMath", "rPrChange"}
-)
-Origin = tuple[Source, int]  # with the character's index in its text
 
 
 def replace_words(
-    package: bytes, replacements: Sequence[Replacement], lists: Sequence[ListRows] = ()
+    package: bytes,
+    replacements: Sequence[Replacement],
+    lists: Sequence[ListRows] = (),
+    added: Sequence[AddedLine] = (),
 ) -> bytes:
-    """Return the file with the replacements, in order and apart, and with the rows of its lists.
+    """Return the file with the replacements, the rows of its lists and the added lines.
 
-    Their offsets are in its text as read `with_blanks`. The result is read again, so that a file
-    never says anything but what was asked for. Raises NotFillable, UnreadableDocument.
+    Replacements do not overlap. The result is read again, so that a file never shows anything but
+    what was asked for. Raises NotFillable, UnreadableDocument.
     """
-    if not (replacements or lists):
+    if not (replacements or lists or added):
         return package
-    lines, collector = docx_lines(package, with_blanks=True)
-    text = document_from_lines(lines, collector).text
-    origins = find_origins(text, collector.sources)
+    read, collector = docx_lines(package, with_blanks=True)
+    text = document_from_lines(read, collector).text
+    lines, origins = text.split("\n"), find_origins(text, collector.sources)
+    elements, starts = LineOrigins(lines, origins), starts_of(lines)
+    document = next(iter(collector.roots.values()))
+    changed: dict[int, Sequence[Cells]] = {
+        number: [cells] for number, cells in edited_lines(lines, replacements).items()
+    }
+    first_rows = [_first_row(one, origins) for one in lists]
+    add_lines(added, elements, children(document, "body")[0])
+    in_place = []
+    for one in replacements:
+        row = None if one.column is None else elements.row(bisect_right(starts, one.start) - 1)
+        if row is None or one.column is None:
+            in_place.append(one)
+        else:
+            write_in_column(
+                row, one.column, writable_words(one.text, is_highlighted=one.is_highlighted)
+            )
+    roots = {document, *_replace_in_place(in_place, text, origins)}
+    for listed, row in zip(lists, first_rows, strict=True):
+        first = bisect_right(starts, listed.start) - 1
+        changed |= dict.fromkeys(range(first, first + write_list(row, listed)), ())
+        changed[first] = listed.rows
+    if lists or added:
+        renumber_shapes(document)
+    filled = pack(package, {name: root for name, root in collector.roots.items() if root in roots})
+    read_again = document_from_lines(*docx_lines(filled, with_blanks=True)).text
+    require_same_cells([*expected_lines(lines, changed, added)], read_again)
+    return filled
+
+
+def _first_row(listed: ListRows, origins: Sequence[Origin | None]) -> Node:
+    """Return the table row in which a list begins. Raises NotFillable."""
+    origin = origins[listed.start]
+    node = origin[0].node if origin else None
+    row = None if node is None else next(node.iterancestors("{*}tr"), None)
+    if row is None:
+        raise NotFillable
+    return row
+
+
+def _replace_in_place(
+    replacements: Sequence[Replacement], text: str, origins: Sequence[Origin | None]
+) -> set[Node]:
+    """Write the replacements into the runs that they cover, and return the parts that changed."""
     edits: dict[Source, list[str]] = {}
     for one in replacements:
         _note_edit(one, text, origins, edits)
@@ -61,48 +98,15 @@ def replace_words(
     lines_gone = (origins[one.start : one.end] for one in replacements if one.drops_line)
     dropped = [_line_of(line) for line in lines_gone if not _is_unwritten(line)]
     for node in nodes:
-        _release_control(node)
+        release_control(node)
     for source, characters in edits.items():
-        _write(source, "".join(characters))
+        if source.node is not None and (words := "".join(characters)) != source.text:
+            write_words(source.node, words)
     for line in dropped:
         _remove_line(line)
     for box in boxes:
         _copy_to_fallback(box)
-    filled = pack(package, {name: root for name, root in collector.roots.items() if root in roots})
-    read_again = document_from_lines(*docx_lines(filled, with_blanks=True)).text
-    if _bare(read_again) != _bare(_replaced(text, replacements)):
-        raise NotFillable
-    if not lists:
-        return filled
-    roots |= {_write_rows(one, origins[one.start]).getroottree().getroot() for one in lists}
-    return pack(package, {name: root for name, root in collector.roots.items() if root in roots})
-
-
-def _write_rows(listed: ListRows, origin: Origin | None) -> Node:
-    """Write a list from the row that holds `origin` on, and return that row. Raises NotFillable."""
-    node = origin[0].node if origin else None
-    first = None if node is None else next(node.iterancestors("{*}tr"), None)
-    if first is None:
-        raise NotFillable
-    rows = rows_for_list(first, len(listed.rows))
-    for number, (cells, texts) in enumerate(zip(rows, listed.rows, strict=True)):
-        for column, text in enumerate(texts):
-            cell, words = cells.get(column), _NOT_IN_XML.sub("", text)
-            if cell is not None and words != words_in(cell).strip() and not is_covered(cell):
-                is_marked = words and listed.is_highlighted(number, column)
-                _write_cell(cell, f"{_HIGHLIGHT}{words}{_HIGHLIGHT}" if is_marked else words)
-    return first
-
-
-def _write_cell(cell: Node, words: str) -> None:
-    """Put words in place of all that a cell says. One that Word numbers itself stays empty."""
-    texts, paragraph = [*cell.iter("{*}t")], next(cell.iter("{*}p"), None)
-    if paragraph is None or (words.isdecimal() and child(paragraph, "pPr", "numPr") is not None):
-        return
-    for text in texts:
-        text.text = ""
-        _release_control(text)
-    _write(Source(texts[0] if texts else paragraph, ""), words)
+    return roots
 
 
 def find_origins(text: str, sources: Iterable[Source]) -> list[Origin | None]:
@@ -142,7 +146,7 @@ def _note_edit(
         covered = [origin for origin in covered if origin[0].node is not None]
     if any(source.node is None for source, _ in covered):
         raise NotFillable
-    words = _NOT_IN_XML.sub("", one.text)
+    words = writable_words(one.text)
     if covered and not words.strip() and _is_unwritten(covered):
         return
     for source, index in covered:
@@ -150,7 +154,7 @@ def _note_edit(
         characters[index] = characters[index][1:]
     if not words:
         return
-    words = f"{_HIGHLIGHT}{words}{_HIGHLIGHT}" if one.is_highlighted else words
+    words = writable_words(words, is_highlighted=one.is_highlighted)
     if covered:
         # Of a blank and the words beside it, the blank has the format that is meant.
         source, index = next((o for o in covered if o[0].is_underlined), covered[0])
@@ -181,75 +185,6 @@ def _behind_its_label(one: Replacement, text: str, origins: Sequence[Origin | No
             break
         start, words = start + 1, words[1:]
     return replace(one, start=start, text=words)
-
-
-def _write(source: Source, words: str) -> None:
-    node = source.node
-    if node is None or words == source.text:
-        return
-    namespace = str(node.tag).removesuffix(local_name(node))
-    if local_name(node) == "p":
-        if not words:
-            return
-        node = etree.SubElement(_add_run(node, namespace), f"{namespace}t")
-    elif local_name(node) != "t":  # a tab or a break
-        node.tag = f"{namespace}t"
-        node.attrib.clear()
-    node.text = words
-    if words != words.strip():
-        node.set(_SPACE, "preserve")
-    if _HIGHLIGHT in words:
-        _split_at_highlights(node, namespace)
-
-
-def _split_at_highlights(text: Node, namespace: str) -> None:
-    """Give the words between each pair of marks a yellow run of their own."""
-    run = last = next(text.iterancestors("{*}r"))
-    text.text, *stretches = (text.text or "").split(_HIGHLIGHT)
-    text.set(_SPACE, "preserve")
-    following = [*text.itersiblings()]
-    for number, words in enumerate(stretches):
-        new = etree.Element(f"{namespace}r")
-        new.extend(deepcopy(one) for one in children(run, "rPr"))
-        if number % 2 == 0:
-            _highlight(new, namespace)
-        etree.SubElement(new, f"{namespace}t", {_SPACE: "preserve"}).text = words
-        last.addnext(new)
-        last = new
-    last.extend(following)
-
-
-def _highlight(run: Node, namespace: str) -> None:
-    properties = child(run, "rPr")
-    if properties is None:
-        properties = etree.SubElement(run, f"{namespace}rPr")
-    for earlier in children(properties, "highlight"):
-        properties.remove(earlier)
-    later = (n for n, one in enumerate(properties) if local_name(one) in _AFTER_HIGHLIGHT)
-    mark = etree.Element(f"{namespace}highlight", {f"{namespace}val": OPEN_COLOUR})
-    properties.insert(next(later, len(properties)), mark)
-
-
-def _add_run(paragraph: Node, namespace: str) -> Node:
-    """Add a run in the format that typing into the empty paragraph would get."""
-    runs = children(paragraph, "r")
-    formats = (child(paragraph, "pPr", "rPr"), *(child(run, "rPr") for run in runs))
-    run = etree.SubElement(paragraph, f"{namespace}r")
-    for own in formats:
-        if own is not None:
-            copy = etree.SubElement(run, f"{namespace}rPr")
-            copy.extend(deepcopy(one) for one in own if local_name(one) not in _REVISIONS)
-            break
-    return run
-
-
-def _release_control(node: Node) -> None:
-    """Word would put a content control's prompt or bound value back in place of the new words."""
-    for control in node.iterancestors("{*}sdt"):
-        settings = child(control, "sdtPr")
-        if settings is not None:
-            for one in (*children(settings, "showingPlcHdr"), *children(settings, "dataBinding")):
-                settings.remove(one)
 
 
 def _line_of(origins: Iterable[Origin | None]) -> list[Node]:
@@ -303,18 +238,3 @@ def _serialize(root: Node) -> bytes:
     return etree.tostring(
         root.getroottree(), xml_declaration=True, encoding="UTF-8", standalone=True
     )
-
-
-def _replaced(text: str, replacements: Sequence[Replacement]) -> str:
-    def parts() -> Iterator[str]:
-        done = 0
-        for one in replacements:
-            yield text[done : one.start] + _NOT_IN_XML.sub("", one.text)
-            done = one.end
-        yield text[done:]
-
-    return "".join(parts())
-
-
-def _bare(text: str) -> str:
-    return _NO_WORDS.sub("", normalize("NFKC", text))

@@ -75,6 +75,7 @@ from daibiao.papers.reports.writing.sheet.incoming import (
     without_citations,
 )
 from daibiao.text.documents import docx
+from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.reader import parse_document
 from daibiao.text.documents.reader_comments import Comment
 from daibiao.text.documents.reader_docx import docx_comments
@@ -96,7 +97,10 @@ class NotThisReport(Refused):
 
 def remember_export(report: Report, word_file: bytes) -> None:
     """Keep the file's lines, so that later only the other person's changes are shown."""
-    lines, exports = lines_of(parse_document(word_file).text), list(report.word_exports.all())
+    try:
+        lines, exports = lines_of(parse_document(word_file).text), list(report.word_exports.all())
+    except UnreadableDocument:
+        return  # a long list: too long to be taken back, so nothing is ever compared with it
     if all(export.lines != lines for export in exports):
         WordExport.objects.create(report=report, lines=lines)
         report.word_exports.filter(

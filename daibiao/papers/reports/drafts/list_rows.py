@@ -5,7 +5,14 @@ from collections.abc import Iterable, Sequence
 from rapidfuzz import fuzz
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, Piece, merge_text
+from daibiao.papers.reports.drafts.draft import (
+    Chip,
+    Draft,
+    DraftInset,
+    Paragraph,
+    Piece,
+    merge_text,
+)
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
 from daibiao.text.documents.blanks import is_example_row
@@ -17,6 +24,7 @@ LIST_TOTAL = f"{LIST_PREFIX}total"
 _TO_CHECK = lazy_re(r"[\d_＿xX×。【]")
 MIN_SAME_HEADER_RATIO = 80
 CellPieces = tuple[Piece, ...]
+MERGED_CELL: CellPieces = (DraftInset(joins="left"),)
 
 
 def is_list_code(code: str) -> bool:
@@ -82,7 +90,15 @@ def rows_below(draft: Draft, header: int) -> range:
         first += 1
     end = first
     while end < len(paragraphs) and "\t" in paragraphs[end].text:
-        if not (code_of_row(paragraphs[end]) or is_row_of_list(paragraphs[end].text.split("\t"))):
+        row = paragraphs[end]
+        if not (code_of_row(row) or _is_added_row(row, paragraphs[header])):
             break
         end += 1
     return range(first, end)
+
+
+def _is_added_row(row: Paragraph, header: Paragraph) -> bool:
+    """Return whether a row without a record is one of the list; a card's divides it otherwise."""
+    pairs = zip(split_cells(row), header.text.split("\t"), strict=False)
+    merges_columns = any(cell == MERGED_CELL and heading.strip() for cell, heading in pairs)
+    return not merges_columns and is_row_of_list(row.text.split("\t"))

@@ -11,17 +11,13 @@ from daibiao.core.files.rules import FileKind, FileRejected
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.export.own_file import (
-    CannotCarry,
-    Spans,
-    fill_own_file,
-    with_hidden_words,
-)
+from daibiao.papers.reports.export.file_plan import CannotCarry
+from daibiao.papers.reports.export.own_file import fill_own_file, with_hidden_words
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.records.catalogue.reader import Reader
 from daibiao.text.documents.errors import UnreadableDocument
-from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.file_changes import NotFillable, Spans
 from daibiao.text.documents.reader_docx import all_words
 from daibiao.text.documents.reader_xlsx import all_cell_words, is_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content

@@ -26,7 +26,7 @@ from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
 from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
-from daibiao.papers.reports.export.own_file import CannotCarry
+from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report

@@ -1,6 +1,7 @@
 """A Word template comes back with its blanks filled, and with nothing else changed."""
 
 import re
+from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
@@ -13,7 +14,8 @@ from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.review import open_places
-from daibiao.papers.reports.export.own_file import CannotCarry, fill_own_file, hidden_content_notice
+from daibiao.papers.reports.export.file_plan import CannotCarry
+from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
 from daibiao.papers.reports.tests.word_files import document_of
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.values import with_typed_number
@@ -85,13 +87,50 @@ def test_every_number_of_a_past_report_can_be_renewed_in_its_file(name: str) -> 
     assert canonical(filled, with_words=False) == canonical(cleaned(file), with_words=False)
 
 
-def test_a_deleted_paragraph_goes_and_an_added_one_is_refused() -> None:
+def test_a_deleted_paragraph_goes() -> None:
     file = paragraphs("工作汇报", "全年开会XX次。", "这一段今年用不上了。", "请予审议。")
     draft = draft_in(file)
     shorter = fill_own_file(file, draft.spliced(2, 3, []))
     assert read(shorter) == "工作汇报\n全年开会XX次。\n请予审议。\n"
-    with pytest.raises(CannotCarry):
-        fill_own_file(file, draft.spliced(2, 2, [Paragraph(BODY, ("另写的一段话。",))]))
+
+
+def test_an_added_paragraph_takes_the_format_of_its_kind() -> None:
+    def body(words: str) -> str:
+        return f'<w:p><w:pPr><w:jc w:val="both"/></w:pPr>{run(words, "<w:i/>")}</w:p>'
+
+    def heading(words: str) -> str:
+        return f"<w:p>{run(words, '<w:b/>')}</w:p>"
+
+    first = heading("工作汇报") + heading("一、会议") + body("全年开会三次。")
+    draft = draft_in(package(first))
+    more = [Paragraph("heading1", ("二、监督",)), Paragraph(BODY, ("另写的一段话。",))]
+    filled = fill_own_file(package(first), draft.spliced(3, 3, more))
+    assert canonical(filled) == canonical(
+        package(first + heading("二、监督") + body("另写的一段话。"))
+    )
+
+
+def test_a_moved_paragraph_keeps_its_own_runs() -> None:
+    def file(words: str, *order: int) -> bytes:
+        own = run("一是开好会议。", "<w:b/>") + run(words)
+        parts = [run("工作汇报"), own, run("二是加强监督，组织视察。"), run("请予审议。")]
+        return package("".join(f"<w:p>{parts[index]}</w:p>" for index in order))
+
+    draft = edited(draft_in(file("全年开会XX次。", 0, 1, 2, 3)), "XX", "3")
+    moved = Draft(tuple(draft.paragraphs[index] for index in (0, 2, 3, 1)))
+    filled = fill_own_file(file("全年开会XX次。", 0, 1, 2, 3), moved)
+    assert canonical(filled) == canonical(file("全年开会3次。", 0, 2, 3, 1))
+
+
+def test_an_added_paragraph_gets_no_automatic_number() -> None:
+    document, file = document_of("工作汇报"), BytesIO()
+    document.add_paragraph("全年开会三次。", style="List Number")
+    document.save(file)
+    draft = draft_in(file.getvalue())
+    added = replace(draft.paragraphs[1], pieces=("另写的一段话。",))
+    filled = fill_own_file(file.getvalue(), draft.spliced(2, 2, [added]))
+    assert read(filled).endswith("1.全年开会三次。\n另写的一段话。\n")
+    assert not [*schema_faults(filled)]
 
 
 def test_words_in_embedded_html_cannot_be_changed() -> None:

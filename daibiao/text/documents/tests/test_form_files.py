@@ -2,6 +2,7 @@
 
 import io
 import re
+from datetime import datetime
 from zipfile import ZipFile
 
 import docx
@@ -10,19 +11,23 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from lxml import etree
+from openpyxl.chart import BarChart, Reference
 from openpyxl.formatting.rule import CellIsRule
 from openpyxl.styles import Border, Side
+from openpyxl.utils.datetime import CALENDAR_MAC_1904, CALENDAR_WINDOWS_1900
 from openpyxl.worksheet.datavalidation import DataValidation
+from openpyxl.worksheet.table import Table
 from openpyxl.worksheet.worksheet import Worksheet
 
 from daibiao.lib.sheets.references import copied_formula
-from daibiao.text.documents import reader_xlsx
+from daibiao.text.documents import reader, reader_xlsx
 from daibiao.text.documents.errors import UnreadableDocument
-from daibiao.text.documents.file_changes import ListRows, Replacement
+from daibiao.text.documents.file_changes import ListRows, ReadsOtherwise, Replacement
 from daibiao.text.documents.reader import parse_document
 from daibiao.text.documents.sheet_filling import fill_workbook
 from daibiao.text.documents.word_filling import replace_words
 from tests.support.county_forms import ENDINGS, build_form, rows_in, spare_rows
+from tests.support.shared_samples import SAMPLES
 
 WRITERS = {"docx": replace_words, "xlsx": fill_workbook}
 _WORDS = st.sampled_from(
@@ -120,6 +125,79 @@ def test_sums_merged_cells_rules_and_the_print_area_follow(spare: int) -> None:
     assert sheet.parent["汇总"]["A1"].value == "=Sheet!C9"
     assert sheet["C8"].border.left.style == "thin"
     assert sheet_of(filled, data_only=True)["C9"].value == 21
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+@pytest.mark.parametrize("spare", [1, 3])
+def test_a_record_takes_a_band_of_merged_rows(ending: str, spare: int) -> None:
+    form = build_form("名册\n姓名|人数\n" + "|\n^|^\n" * spare + "合计|", ending)
+    rows = [[f"第{number}人", str(number)] for number in range(1, 6)]
+    lines = text_of(with_rows(form, ending, rows)).split("\n")
+    assert [line.split("\t") for line in lines if line.strip()][2:-1] == rows
+
+
+@pytest.mark.parametrize(
+    ("total", "covering"),
+    [
+        ("=B3+B4+B5", "=SUM(B3:B7)"),
+        ("=SUM(B3)", "=SUM(B3:B7)"),
+        ("=B5", "=SUM(B3:B7)"),
+        ("=SUM($B$3:$B$5)", "=SUM($B$3:$B$7)"),
+        ("=B3+B4+10", "=B3+B4+10"),
+        ("=A3+A4", "=A3+A4"),
+        ("=MAX(B3:B5)", "=MAX(B3:B7)"),
+    ],
+)
+def test_a_plain_total_covers_the_whole_list(total: str, covering: str) -> None:
+    form = build_form(f"名册\n姓名|人数\n{spare_rows(3, 2)}\n合计|{total}", "xlsx")
+    assert sheet_of(with_rows(form, "xlsx", [["甲", "2"]] * 5))["B8"].value == covering
+
+
+@pytest.mark.parametrize("epoch", [CALENDAR_WINDOWS_1900, CALENDAR_MAC_1904])
+@pytest.mark.parametrize("code", ["yyyy-mm-dd", 'm"月"d"日"', "mm-dd-yy"])
+def test_a_day_is_stored_as_a_date_in_a_cell_for_dates(epoch: datetime, code: str) -> None:
+    sheet = sheet_of(build_form(f"登记表\n日期|内容\n{spare_rows(1, 2)}", "xlsx"))
+    sheet.parent.epoch, sheet["A3"].number_format = epoch, code
+    rows = [["2026年3月4日", "2026年3月4日"], ["2026年6月中旬", "甲"], ["12", "乙"]]
+    filled = sheet_of(with_rows(saved(sheet), "xlsx", rows))
+    day = datetime(2026, 3, 4)  # noqa: DTZ001 - a sheet has no time zone
+    assert [cell.value for cell in filled["A"][2:]] == [day, "2026年6月中旬", "12"]
+    assert filled["B3"].value == "2026年3月4日"
+
+
+def test_a_chart_and_a_tables_headings_follow() -> None:
+    sheet = sheet_of(build_form(f"名册\n姓名|2025年件数\n{spare_rows(2, 2)}", "xlsx"))
+    sheet.add_table(Table(displayName="roster", ref="A2:B4"))
+    chart = BarChart()
+    chart.add_data(Reference(sheet, min_col=2, min_row=3, max_row=4))
+    sheet.add_chart(chart, "E2")
+    text = text_of(form := saved(sheet))
+    year, rows = text.index("2025"), ListRows(text.index("__"), [["甲", "2"]] * 5)
+    filled = fill_workbook(form, [Replacement(year, year + 4, "2026")], [rows])
+    table = sheet_of(filled).tables["roster"]
+    assert (table.ref, table.column_names) == ("A2:B7", ["姓名", "2026年件数"])
+    assert b"$B$3:$B$7" in ZipFile(io.BytesIO(filled)).read("xl/charts/chart1.xml")
+
+
+def test_a_copied_shape_gets_an_id_of_its_own() -> None:
+    form = (SAMPLES / "county-forms/drawn-boxes.docx").read_bytes()
+    filled = with_rows(form, "docx", [[str(number), "", "培训"] for number in range(1, 7)])
+    shapes = docx.Document(io.BytesIO(filled)).element.iter("{*}docPr")
+    assert len({shape.get("id") for shape in shapes}) == 6
+
+
+@pytest.mark.parametrize("words", ["甲" * 40_000, "乙"], ids=["too long", "covered"])
+def test_a_cell_that_the_sheet_would_not_show_is_refused_by_name(words: str) -> None:
+    form = build_form("名册\n姓名|特长|籍贯\n|<|\n||", "xlsx")
+    rows = [["丙", "", words] if len(words) > 1 else ["丙", words, ""]]
+    with pytest.raises(ReadsOtherwise, match=r"“Sheet”的[BC]3格"):
+        with_rows(form, "xlsx", rows)
+
+
+def test_a_form_just_within_the_limit_of_cells_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
+    form = build_form(f"名册\n甲|乙|丙|丁\n{spare_rows(9, 4, is_numbered=True)}", "xlsx")
+    monkeypatch.setattr(reader, "MAX_TEXT_CHARS", 100)
+    assert text_of(form).count("__") == 27
 
 
 def test_a_formula_shows_no_stale_result_and_the_file_has_the_new_one() -> None:

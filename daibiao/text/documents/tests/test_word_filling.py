@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from daibiao.text.documents.blanks import Source, find_blank_cells, mark_empty_cells, mark_gaps
-from daibiao.text.documents.file_changes import NotFillable, Replacement
+from daibiao.text.documents.file_changes import NotFillable, ReadsOtherwise, Replacement
 from daibiao.text.documents.parsed_document import document_from_lines
 from daibiao.text.documents.reader_docx import docx_lines
 from daibiao.text.documents.word_filling import replace_words
@@ -156,10 +156,20 @@ def test_spaces_at_the_edge_of_new_words_are_preserved() -> None:
     assert '<w:t xml:space="preserve">3 </w:t>' in body_of(filled)
 
 
-def test_words_for_a_cell_that_is_no_blank_are_refused() -> None:
-    form = table((plain("村"), plain("备注"), plain("次数")), (plain("甲"), "<w:p/>", plain("3")))
+def test_words_go_into_an_empty_cell_by_its_column() -> None:
+    def form(cell: str) -> str:
+        return table((plain("村"), plain("备注"), plain("次数")), (plain("甲"), cell, plain("3")))
+
+    filled = replaced(form("<w:p/>"), "甲\t|\t3", "无", column=1)
+    assert canonical(filled) == canonical(package(form("<w:p><w:r><w:t>无</w:t></w:r></w:p>")))
     with pytest.raises(NotFillable):
-        replaced(form, "甲\t|\t3", "无")
+        replaced(form("<w:p/>"), "甲\t|\t3", "无", column=3)
+
+
+def test_words_that_the_file_would_hide_are_refused_by_their_cell() -> None:
+    hidden = paragraph("<w:pPr><w:rPr><w:vanish/></w:rPr></w:pPr>")
+    with pytest.raises(ReadsOtherwise, match="“柳湾村”一行的第2格"):
+        replaced(table((plain("村"), plain("次数")), (plain("柳湾村"), hidden)), "__", "3")
 
 
 @pytest.mark.parametrize(

@@ -10,26 +10,27 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.prose.quantities.notation import CROSSES, FIRST_OF_A_MARK, MARK, MARK_BEGINS
 from daibiao.text.prose.quantities.slots import Slot, find_slots
 
+_SPACE = r"[^\S\t\n]?"  # a blank never reaches into the next cell or line
 _PLACEHOLDER = (
     rf"(?=[某oO]|{MARK_BEGINS})(?:(?!#){MARK}|(?:某[某]?)(?=[镇乡县区市村])|○{{1,20}}"
     r"|[oO0]{3,20}(?=[镇乡县区市村]))"
 )
 _YEAR = lazy_re(
-    rf"{MARK_BEGINS}(?:(?:19|20)[\d{CROSSES}*_＿○□]?[{CROSSES}*_＿○□]{{1,3}}|{MARK}|\b20\d?(?=年))(?=\s?年)"
+    rf"{MARK_BEGINS}(?:(?:19|20)[\d{CROSSES}*_＿○□]?[{CROSSES}*_＿○□]{{1,3}}|{MARK}|\b20\d?(?=年))(?={_SPACE}年)"
 )
-_DAY = lazy_re(rf"{MARK_BEGINS}{MARK}(?=\s?(?:月|日(?![报志常前益])|号(?![召文角码称])))")
+_DAY = lazy_re(rf"{MARK_BEGINS}{MARK}(?={_SPACE}(?:月|日(?![报志常前益])|号(?![召文角码称])))")
 _GAP = "[ \u3000\xa0]{1,20}+"
 BLANK_DAY = lazy_re(rf"{MARK_BEGINS}{MARK}月(?:{MARK}日)?|{_GAP}月{_GAP}日")
 # 填报日期：　　年　月　日
 _GAPS_OF_A_DATE = lazy_re(rf"(?<=\S)(?:{_GAP}(?=年{_GAP}月)|(?<=年){_GAP}月{_GAP}日)")
 _TERM = lazy_re(
-    rf"{MARK_BEGINS}(?:(?<=第){MARK}(?=\s?(?:[届次]|(?:代表)?小组|选区))"
-    rf"|{MARK}(?=\s?[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
+    rf"{MARK_BEGINS}(?:(?<=第){MARK}(?={_SPACE}(?:[届次]|(?:代表)?小组|选区))"
+    rf"|{MARK}(?={_SPACE}[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
 )
-_SEPARATOR = r"\s?[＼\\/／、，]\s?"
+_SEPARATOR = rf"{_SPACE}[＼\\/／、，]{_SPACE}"
 # Each further name is atomic: ○○ is a placeholder in two ways, so a list of them in 2ⁿ.
 _HOMES = lazy_re(
-    rf"{_PLACEHOLDER}(?:\s?村|社区)?"
+    rf"{_PLACEHOLDER}(?:{_SPACE}村|社区)?"
     rf"(?>{_SEPARATOR}{_PLACEHOLDER}(?:村|社区)?(?={_SEPARATOR}|[等“\"人代]))*"
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
@@ -39,9 +40,9 @@ _NAME = lazy_re(rf"{_PLACEHOLDER}")
 _MAY_BEGIN = lazy_re(
     rf"[某oO{FIRST_OF_A_MARK}](?:(?<!\d)|(?=\d{{0,9}}\.?[{CROSSES}*_＿○□]|0\d?年|[oO0]{{2}}))"
 )
-_TOWN = lazy_re(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
-_VILLAGE = lazy_re(r"\s?(?:村|社区|居委)")
-_OTHER_PLACE = lazy_re(r"\s?[县区市省]")
+_TOWN = lazy_re(rf"{_SPACE}(?:镇|乡|街道|人大|党委|政府|党工委)")
+_VILLAGE = lazy_re(rf"{_SPACE}(?:村|社区|居委)")
+_OTHER_PLACE = lazy_re(rf"{_SPACE}[县区市省]")
 _PERSONAL_LABEL = lazy_re(r"(?:姓名|性别|民族|籍贯|学历|文化程度|政治面貌|职务)[：:]?\Z")
 _VALID_PRECEDING = lazy_re(r"[^0-9A-Za-z.@_*+&-]$")
 _RUNNING_TEXT = lazy_re(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")

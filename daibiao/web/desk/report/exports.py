@@ -24,7 +24,6 @@ from daibiao.papers.reports.drafts.review import open_places, unseen_cases
 from daibiao.papers.reports.drafts.template_places import held_starts, left_spans
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
-from daibiao.papers.reports.export.own_file import Spans
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.export.word_files import filled_file, own_ending, require_readable
@@ -46,6 +45,7 @@ from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
+from daibiao.text.documents.file_changes import Spans
 from daibiao.text.documents.paper import Paper
 from daibiao.text.documents.reader_xlsx import is_workbook
 from daibiao.web.desk.access import Desk

@@ -10,6 +10,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Draft, DraftInset, Paragraph, chip, piece_text
 from daibiao.papers.reports.drafts.list_rows import (
     LIST_TOTAL,
+    MERGED_CELL,
     CellPieces,
     code_of_row,
     find_header,
@@ -39,7 +40,6 @@ from daibiao.text.documents.blanks import BLANK, is_spare_row
 from daibiao.text.prose.cells import is_blank_cell
 
 _NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
-_MERGED: CellPieces = (DraftInset(joins="left"),)
 Row = list[CellPieces]
 Pair = tuple[ListedRecord | None, Row]
 
@@ -169,8 +169,8 @@ class _ListWriter:
         for number, (record, old) in enumerate(pairs, 1):
             row, is_spare = [*old], is_spare_row([*map(_text_of, old)])
             for at, link in enumerate(self.settings.links):
-                if at in self.settings.merged:
-                    row[at] = _MERGED
+                if at in self.settings.merged and not _is_written(old[at]):
+                    row[at] = MERGED_CELL
                 elif record is None:
                     has_blank = any(is_blank_cell(_text_of(cell)) for cell in row[:at])
                     # A name that is not found is one open place, and a spare row is none.

@@ -11,7 +11,7 @@ from daibiao.text.prose.quantities.blanks import NameBlank
 TOWN_FIGURE = "town.name"
 HOMES_FIGURE = "homes.names"
 _PART = re.compile(r"[^＼\\/／、，\s]+")
-_SUFFIX = re.compile(r"\s?(?:街道|镇|乡(?:镇(?!长))?)")
+_SUFFIX = re.compile(r"[^\S\t\n]?(?:街道|镇|乡(?:镇(?!长))?)")
 
 
 @dataclass(frozen=True, kw_only=True)
