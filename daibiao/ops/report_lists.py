@@ -122,18 +122,22 @@ class FilledLists:
     def _open(self) -> Iterator[dict[str, Any]]:
         """Yield one place for rows that are only offered, an unlinked column or an unknown name."""
         for one in self.lists:
-            shown, unread = one.shown, one.found.settings.unread
+            shown = one.shown
             if one.is_offered:
                 offer = {"value": len(shown.records), "text": f"一行是{shown.listed.row_name}"}
-                why = f"看不出“{unread}”要的是哪些记录"
                 place = _open_json(
-                    "这张表的各行", why, [offer], is_written=shown.settings.is_settled
+                    "这张表的各行", shown.doubt, [offer], is_written=shown.settings.is_settled
                 )
                 yield one.span_of(0, 0) | place
             for column in one.open_columns:
                 offers = [{"value": None, "text": offer.name} for offer in column.offers]
                 name, is_written = f"“{column.heading}”一列", one.is_written(column.index)
-                place = _open_json(name, _NO_COLUMN, offers, is_written=is_written)
+                why = (
+                    f"表上写着：{note}"
+                    if (note := shown.settings.note.rstrip("。"))
+                    else _NO_COLUMN
+                )
+                place = _open_json(name, why, offers, is_written=is_written)
                 yield one.span_of(0, column.index) | place
             for row, name in shown.written.not_found.items():
                 why = f"“{shown.listed.name}”里没有它，或者有重名的"

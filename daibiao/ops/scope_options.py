@@ -23,7 +23,9 @@ from daibiao.papers.reports.filling.paper_scope import (
 )
 from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import spans
+from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
 from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.outline import reviewed_years
 
 TERM = "term"
@@ -88,6 +90,8 @@ def choose_scope(town: Township, args: argparse.Namespace, text: str) -> ChosenS
     if reviewed_years(text, args.year) and not scope.is_several_years:
         advice = f"请加 --period {TERM}" if any(one.is_term for one in offered) else _NO_TERM
         notices.append(f"稿子写的是几年的工作，一年的数不填也不比；{advice}")
+    if lacks_quarter(text, frame_of(scope)):
+        notices.append("表上没有写是哪个季度，各格的数不填；请加 --period q1、q2、q3 或 q4")
     return ChosenScope(scope, subject, span, tuple(notices))
 
 

@@ -4,6 +4,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
+from daibiao.papers.reports.actions import set_report_deleted
 from daibiao.papers.reports.drafts.serialization import for_page
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
@@ -22,7 +23,10 @@ from tests.stories.report_sheet import (
     saved,
     sheet,
     type_after,
+    upload,
 )
+from tests.support.builders import OPERATOR
+from tests.support.county_forms import build_form
 
 FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 <style>p.MsoNormal {mso-style-parent:""}</style></head><body><!--StartFragment-->
@@ -104,3 +108,45 @@ def test_stored_reports_pass_through_the_editor_unchanged(desk: Desk) -> None:
         expect(desk.page.locator("#tools")).to_be_visible()
         report.refresh_from_db()  # a draft follows the records when it is opened
         assert desk.page.evaluate("daibiao.reportEditor.lines") == for_page(draft_of_report(report))
+
+
+def test_steady_typing_is_saved_and_a_reload_loses_nothing(desk: Desk, tmp_path: Path) -> None:
+    type_after(begun(desk, tmp_path), "二是建好阵地。", "")
+    page = desk.page
+    page.keyboard.type("abcdefghijkl", delay=500)  # never quiet for long enough
+    assert any("二是建好阵地。abcd" in line for _, line in stored())
+    page.on("dialog", lambda question: question.accept())
+    page.keyboard.type("mn")
+    page.reload()
+    expect(sheet(desk)).to_contain_text("abcdefghijklmn")
+    saved(desk)
+
+
+def test_a_paper_that_another_tab_deleted_is_restored_with_what_was_typed(
+    desk: Desk, tmp_path: Path
+) -> None:
+    begun(desk, tmp_path)
+    set_report_deleted(report=Report.objects.latest("pk"), is_deleted=True, by=OPERATOR)
+    desk.page.locator("#p1").click(position={"x": 1, "y": 10})
+    desk.page.keyboard.type("abc")
+    desk.page.get_by_role("button", name="恢复文稿").click()
+    saved(desk)
+    assert any("abc" in line for _, line in stored())
+    desk.complaints.clear()  # the refused requests
+
+
+def test_a_sheet_is_shown_with_its_spans_and_its_blanks_in_place(
+    desk: Desk, tmp_path: Path
+) -> None:
+    sketch = "2025年统计表\n项目|代表建议|<|备注\n^|甲项|乙项|^\n全镇|||"
+    (form := tmp_path / "表.xlsx").write_bytes(build_form(sketch, "xlsx"))
+    desk.open("/report/")
+    desk.log_in("maxiaoyun")
+    upload(desk, form)
+    cells = sheet(desk).locator("td")
+    expect(cells.get_by_text("代表建议")).to_have_attribute("colspan", "2")
+    expect(cells.get_by_text("备注")).to_have_attribute("rowspan", "2")
+    expect(sheet(desk).locator("col")).to_have_count(4)
+    expect(cells.locator(".is-blank")).to_have_text(["__", "__"])
+    report = Report.objects.latest("pk")
+    assert desk.page.evaluate("daibiao.reportEditor.lines") == for_page(draft_of_report(report))

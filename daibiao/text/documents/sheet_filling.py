@@ -121,7 +121,8 @@ class _SheetPlan:
             if number not in taken:
                 row, texts = self._new_row(line.sheet, line.row + 1), edited.get(number, line.cells)
                 yellow = {column for column in range(len(texts)) if (number, column) in marked}
-                yield from _cells_of(line, row, texts, yellow, line.cells)
+                words = [*map(_without_blank, texts)]
+                yield from _cells_of(line, row, words, yellow, line.cells)
 
     def listed_cells(self) -> Iterator[SheetCell]:
         for spare, listed in self.lists:
@@ -142,7 +143,7 @@ class _SheetPlan:
             for one in (one for one in own if one.is_row):
                 row, texts = row + line.height, one.text.split("\t")
                 yellow = {at for at in range(len(texts)) if one.is_highlighted(at)}
-                yield from _cells_of(line, row, texts, yellow, None)
+                yield from _cells_of(line, row, [*map(_without_blank, texts)], yellow, None)
             others = [one for one in own if not one.is_row]
             below = self._new_row(line.sheet, self._bottom_of_block(after) + 1) - len(others)
             for row, one in enumerate(others, below):
@@ -157,6 +158,11 @@ def _bottom(line: SheetLine) -> int:
     return line.row + line.height
 
 
+def _without_blank(text: str) -> str:
+    """Return "" for the mark that an empty cell is read as."""
+    return "" if text == BLANK else text
+
+
 def _cells_of(
     line: SheetLine, row: int, texts: Sequence[str], yellow: set[int], old: Sequence[str] | None
 ) -> Iterator[SheetCell]:
@@ -165,7 +171,6 @@ def _cells_of(
         raise NotFillable
     padded = (*texts, *[""] * (len(line.columns) - len(texts)))
     for at, (column, text) in enumerate(zip(line.columns, padded, strict=False)):
-        words = "" if text == BLANK else text
-        is_same = old is not None and (text == old[at] or (old[at] == BLANK and not words.strip()))
+        is_same = old is not None and text == _without_blank(old[at])
         is_changed = not (is_same or at in line.joins)
-        yield SheetCell(line.sheet, row, column, words, is_changed, at in yellow)
+        yield SheetCell(line.sheet, row, column, text, is_changed, at in yellow)

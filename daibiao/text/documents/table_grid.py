@@ -41,13 +41,14 @@ def grid_of(block: Block) -> Grid:
     """Return the table's grid. Short rows are padded, and a cell with text is never absorbed."""
     columns = max(map(len, block.rows), default=1) or 1
     rows = [[*row, *[()] * (columns - len(row))] for row in block.rows]
-    cells = tuple(_cells(rows))
+    cells = tuple(merged_cells(rows))
     return Grid(
         cells, len(rows), columns, 0 if block.is_album else _count_heading_rows(rows, cells)
     )
 
 
-def _cells(rows: Rows) -> Iterator[Cell]:
+def merged_cells(rows: Rows) -> Iterator[Cell]:
+    """Yield each cell with the places that it covers, row by row."""
     free = {(r, c): _join_of(words) for r, row in enumerate(rows) for c, words in enumerate(row)}
     for row, column in list(free):
         if (row, column) not in free:

@@ -18,6 +18,8 @@
   const escapeMarkup = (text) => text.replace(/[【】#\\]/g, "\\$&");
   const unescapeMarkup = (text) => text.replace(/\\([【】#\\])/g, "$1");
   const DOTS_PER_MILLIMETRE = 3.3;
+  const JOIN_LEFT = "【并左#】";
+  const JOIN_UP = "【并上#】";
   const factNames = {};
 
   function factDOM({ attrs }) {
@@ -76,7 +78,12 @@
     };
   }
 
-  const tables = tableNodes({ tableGroup: "block", cellContent: "inline*", cellAttributes: {} });
+  /* `padding` is how many of a cell's columns only fill up a short row, and are no merge. */
+  const tables = tableNodes({
+    tableGroup: "block",
+    cellContent: "inline*",
+    cellAttributes: { padding: { default: 0 } },
+  });
   const schema = new Schema({
     nodes: {
       doc: { content: "block+" },
@@ -98,10 +105,11 @@
       ...tables,
       table: {
         ...tables.table,
-        attrs: { kind: { default: "row" } },
+        attrs: { kind: { default: "row" }, widths: { default: [] } },
         toDOM: ({ attrs }) => [
           "table",
           { class: attrs.kind === "bar" ? "bars" : null },
+          ["colgroup", ...attrs.widths.map((width) => ["col", { width: `${width}%` }])],
           ["tbody", 0],
         ],
         parseDOM: [
@@ -165,25 +173,43 @@
     return at < line.length ? [...nodes, schema.text(line.slice(at))] : nodes;
   }
 
+  /* Return the spans of the cell at a place, and mark the places that it covers with null. */
+  function takeSpans(rows, top, left) {
+    let colspan = 1,
+      rowspan = 1;
+    while (rows[top][left + colspan] === JOIN_LEFT) colspan += 1;
+    const covered = [JOIN_UP, ...Array(colspan - 1).fill(JOIN_LEFT)].join();
+    while (rows[top + rowspan]?.slice(left, left + colspan).join() === covered) rowspan += 1;
+    rows.slice(top, top + rowspan).forEach((cells) => cells.fill(null, left, left + colspan));
+    return { colspan, rowspan };
+  }
+
   /* The last cell of a short row spans the rest, so that the row is stored as it came. */
-  function tableOf(kind, lines) {
-    const rows = lines.map((line) => line.split("\t"));
-    const width = Math.max(...rows.map((cells) => cells.length));
-    const cellOf = (text, n, cells) =>
-      schema.node(
-        "table_cell",
-        { colspan: n === cells.length - 1 ? width - n : 1 },
-        parseLine(text),
-      );
+  function tableOf(kind, lines, fileWidths) {
+    const rows = lines.map((line) => line.split("\t")),
+      width = Math.max(...rows.map((cells) => cells.length));
+    const rowOf = (cells, top) =>
+      cells.flatMap((_, left) => {
+        const text = cells[left];
+        if (text === null) return [];
+        const { colspan, rowspan } = takeSpans(rows, top, left),
+          isLast = left + colspan === cells.length && rowspan === 1,
+          padding = isLast ? width - cells.length : 0,
+          attrs = { colspan: colspan + padding, rowspan, padding };
+        return [schema.node("table_cell", attrs, parseLine(text))];
+      });
+    const index = fileWidths.findIndex((widths) => widths.length === width),
+      [widths = []] = index < 0 || kind !== "row" ? [] : fileWidths.splice(index, 1);
     return schema.node(
       "table",
-      { kind },
-      rows.map((cells) => schema.node("table_row", null, cells.map(cellOf))),
+      { kind, widths },
+      rows.map((cells, top) => schema.node("table_row", null, rowOf(cells, top))),
     );
   }
 
   function fromLines(lines) {
-    const blocks = [];
+    const blocks = [],
+      fileWidths = JSON.parse(paper.dataset.widths || "[]");
     let rows = [];
     lines.forEach(([kind, text, recipe], n) => {
       if (kind !== "row" && kind !== "bar") {
@@ -192,7 +218,7 @@
       }
       rows.push(text);
       if (lines[n + 1]?.[0] !== kind) {
-        blocks.push(tableOf(kind, rows));
+        blocks.push(tableOf(kind, rows, fileWidths));
         rows = [];
       }
     });
@@ -207,32 +233,60 @@
         : node.text || token || text;
     const parts = [];
     node.forEach((child) => parts.push(tokensOf(child)));
-    return parts.join(node.type.name === "table_row" ? "\t" : "");
+    return parts.join("");
+  }
+
+  /* Return for each row its places from the left: a cell with its offset, or a merge's token. */
+  function placesOf(table) {
+    const rows = Array.from({ length: table.childCount }, () => []);
+    table.forEach((row, _, top) => {
+      let left = 0;
+      row.forEach((cell, offset) => {
+        while (rows[top][left]) left += 1;
+        const { colspan, rowspan, padding } = cell.attrs;
+        rows.slice(top, top + rowspan).forEach((places, down) => {
+          for (let right = 0; right < Math.max(1, colspan - padding); right += 1)
+            places[left + right] = { token: right ? JOIN_LEFT : JOIN_UP };
+          if (!down) places[left] = { cell, offset, token: tokensOf(cell) };
+        });
+      });
+    });
+    return rows.map((places) => Array.from(places, (place) => place || { token: "" }));
   }
 
   /* Return the paragraphs and table rows as the server numbers them: without the empty ones. */
   function blocksOf(doc) {
     const blocks = [];
-    doc.descendants((node, pos, parent) => {
-      if (node.type.name === "table") return true;
-      const tokens = tokensOf(node);
-      if (tokens.trim())
-        blocks.push({ node, pos, tokens, kind: node.attrs.kind || parent.attrs.kind });
-      return false;
+    doc.forEach((node, pos) => {
+      const { kind } = node.attrs;
+      if (node.isTextblock) {
+        const tokens = tokensOf(node);
+        blocks.push({ node, pos, tokens, kind, places: [{ cell: node, offset: -1 }] });
+        return;
+      }
+      const rows = placesOf(node);
+      node.forEach((row, offset, index) => {
+        const tokens = rows[index].map((place) => place.token).join("\t");
+        blocks.push({ node: row, pos: pos + 1 + offset, tokens, kind, places: rows[index] });
+      });
     });
-    return blocks;
+    return blocks.filter((block) => block.tokens.trim());
   }
 
   /* Return for each character of the server's plain text its [from, to] in the document. */
   function characterPositions(doc) {
-    return blocksOf(doc).flatMap(({ node, pos }) => {
+    return blocksOf(doc).flatMap(({ node, pos, places }) => {
       const characters = [];
-      node.descendants((child, offset) => {
-        let at = pos + 1 + offset;
-        if (!child.isInline && offset) characters.push(["\t", at, at]);
-        for (const character of child.text || "")
-          characters.push([character, at, (at += character.length)]);
-        for (const character of child.attrs.text || "") characters.push([character, at, at + 1]);
+      let at = pos + 1;
+      places.forEach(({ cell, offset }, column) => {
+        if (column) characters.push(["\t", at, at]);
+        cell?.forEach((child, inner) => {
+          at = pos + offset + inner + 2;
+          for (const character of child.text || "")
+            characters.push([character, at, (at += character.length)]);
+          for (const character of child.attrs.text || "") characters.push([character, at, at + 1]);
+        });
+        if (cell) at = pos + 1 + offset + cell.nodeSize;
       });
       const isBlank = (entry) => entry && " \u3000\u00a0".includes(entry[0]);
       while (isBlank(characters[0])) characters.shift();

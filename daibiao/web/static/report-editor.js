@@ -45,15 +45,6 @@
       ? node.textBetween(0, node.content.size, "", "*").indexOf("。")
       : -1;
     if (stop >= 0) made.push(Decoration.inline(pos + stop + 2, end - 1, { class: "run-in" }));
-    node.forEach((cell, offset) => {
-      const joins = { "【并左#】": "joins-left", "【并上#】": "joins-up" }[
-        cell.firstChild?.attrs.token
-      ];
-      if (joins)
-        made.push(
-          Decoration.node(pos + 1 + offset, pos + 1 + offset + cell.nodeSize, { class: joins }),
-        );
-    });
     return made;
   }
 
@@ -73,7 +64,10 @@
   function hasWideTable(doc) {
     let isWide = false;
     doc.forEach((node) => {
-      isWide = isWide || (!node.isTextblock && node.firstChild.childCount > MAX_NARROW_COLUMNS);
+      if (node.isTextblock) return;
+      let columns = 0;
+      node.firstChild.forEach((cell) => (columns += cell.attrs.colspan));
+      isWide = isWide || columns > MAX_NARROW_COLUMNS;
     });
     return isWide;
   }

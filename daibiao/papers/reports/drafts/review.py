@@ -18,6 +18,7 @@ from daibiao.papers.reports.drafts.chip_values import current_text
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding, remark_of
 from daibiao.papers.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
+from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, identity_of
 from daibiao.papers.reports.drafts.note_findings import comment_remarks, sentence_remark
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of, written_spans
@@ -44,6 +45,7 @@ from daibiao.text.prose.quantities.blanks import find_name_blanks, with_whole_da
 from daibiao.text.prose.quantities.slots import Slot
 
 MAX_OFFERS = 6
+_PLACEHOLDER = "leftover_placeholder"
 _STATED = "record.stated."
 _TYPED_BY_THE_CLERK = ("record.note.", _STATED)
 _SOURCE_FINDING_KINDS = frozenset({"no_evidence", "other_year"})
@@ -340,6 +342,8 @@ def text_to_bind(draft: Draft, checked: tuple[CheckedSentence, ...] = ()) -> str
 def _is_backed(draft: Draft, finding: Finding) -> bool:
     """Whether the finding doubts what the records say; a slip in the clerk's note still shows."""
     start, end = finding.start, finding.end
+    if finding.kind == _PLACEHOLDER and _is_in_listed_cell(draft, start, end):
+        return True
     quoted = [p for p in draft.chips if p.chip.cites_record and p.start < end and start < p.end]
     if quoted and finding.kind in _SOURCE_FINDING_KINDS:
         return True
@@ -352,6 +356,13 @@ def _is_backed(draft: Draft, finding: Finding) -> bool:
     if finding.level == "error" or any(c.code.startswith(_TYPED_BY_THE_CLERK) for c in inside):
         return False
     return bool(inside) or _is_written(draft, start, end)
+
+
+def _is_in_listed_cell(draft: Draft, start: int, end: int) -> bool:
+    """Return whether the stretch is in a record's own words, which are no template."""
+    index = bisect_right(draft.chips, start, key=lambda placed: placed.start)
+    around = draft.chips[max(0, index - 1) : index]
+    return any(end <= placed.end and is_list_code(placed.chip.code) for placed in around)
 
 
 def _is_written(draft: Draft, start: int, end: int) -> bool:

@@ -9,8 +9,13 @@ from rapidfuzz import fuzz
 
 from daibiao.lib.refusal import Refused
 from daibiao.lib.word_changes import find_changes, pair_lines, starts_of
-from daibiao.papers.reports.drafts.draft import MARGIN, NOTE, Draft
-from daibiao.papers.reports.drafts.list_rows import code_of_row, find_header, rows_below
+from daibiao.papers.reports.drafts.draft import MARGIN, NOTE, Draft, piece_text
+from daibiao.papers.reports.drafts.list_rows import (
+    code_of_row,
+    find_header,
+    rows_below,
+    split_cells,
+)
 from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row
 from daibiao.text.documents.file_changes import AddedLine, ListRows, Replacement, Spans
 from daibiao.text.documents.read_back import bare_words
@@ -191,8 +196,11 @@ class FilePlan:
             if index in listed.paragraphs:
                 column = draft.text.count("\t", draft.starts[index], start)
                 marked.add((index - listed.paragraphs.start, column))
-        rows = (draft.paragraphs[index].text.split("\t") for index in listed.paragraphs)
-        cells = [["" if cell == BLANK else cell for cell in row] for row in rows]
+        rows = (split_cells(draft.paragraphs[index]) for index in listed.paragraphs)
+        cells = [
+            ["" if cell == (BLANK,) else "".join(map(piece_text, cell)) for cell in row]
+            for row in rows
+        ]
         return ListRows(self._text.index(BLANK, self._starts[listed.lines.start]), cells, marked)
 
     def added_lines(self) -> list[AddedLine]:

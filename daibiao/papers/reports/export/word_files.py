@@ -8,6 +8,7 @@ from daibiao.core.files.actions import IncomingFile, store_file
 from daibiao.core.files.models import Attachment
 from daibiao.core.files.queries import content_of, files_of
 from daibiao.core.files.rules import FileKind, FileRejected
+from daibiao.lib.cache import LruCache
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft
@@ -20,9 +21,12 @@ from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable, Spans
 from daibiao.text.documents.reader_docx import all_words
 from daibiao.text.documents.reader_xlsx import all_cell_words, is_workbook
+from daibiao.text.documents.table_widths import table_widths
 from daibiao.text.documents.word_cleaning import without_hidden_content
 
 FILE_NAME = "原文件"  # it gets its ending from its content; the uploaded name may be a person's
+MAX_CACHED_FILES = 64
+_widths: LruCache[list[list[float]]] = LruCache(MAX_CACHED_FILES)
 
 
 class NotForThisReader(Refused):
@@ -75,6 +79,14 @@ def read_word_file(row: Model) -> bytes | None:
         return content_of(file) if file else None
     except FileNotFoundError as error:
         raise CannotCarry("存着的原文件找不到了") from error
+
+
+def column_widths_of(report: Report) -> list[list[float]]:
+    """Return the widths of the tables in the report's own file; none if it cannot be read."""
+    file = word_file_of(report)
+    with suppress(FileNotFoundError, UnreadableDocument):
+        return _widths.get(file.digest, lambda: table_widths(content_of(file))) if file else []
+    return []
 
 
 def filled_file(report: Report, draft: Draft, highlighted: Spans = ()) -> bytes | None:

@@ -13,6 +13,7 @@ from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
 from daibiao.papers.reports.filling.lists.columns import columns_for
 from daibiao.papers.reports.filling.lists.form_key import form_key, only_letters
 from daibiao.papers.reports.filling.lists.reading import FoundList, read_lists
+from daibiao.papers.reports.filling.lists.records import selected_rows
 from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.rows import WrittenList, with_own_rows, write_lists
 from daibiao.papers.reports.filling.lists.settings import (
@@ -71,6 +72,7 @@ def open_form(text: str, structure: SourceStructure, scope: ReportScope, by: Aut
     sent = Template.objects.filter(county=town.county_id or 0, form_key=key).first()
     for known in (load_lists(source.lists) for source in (sent, earlier) if source):
         form = form.with_settings(_as_known(one.settings, known, scope, by) for one in form.lists)
+    form = form.with_settings(_offered_if_empty(one.settings, scope) for one in form.lists)
     links = {
         (label, column, count): (_moved(code, None, scope.subject), "")
         for label, column, count, code in (sent.cells if sent else ())
@@ -90,6 +92,14 @@ def with_period_in_title(
     end, shift = start + len(named.words), len(span.title) - len(named.words)
     held = (replace(one, at=one.at + shift) if one.at >= end else one for one in structure.held)
     return text[:start] + span.title + text[end:], replace(structure, held=tuple(held))
+
+
+def _offered_if_empty(settings: ListSettings, scope: ReportScope) -> ListSettings:
+    """Return the settings of a list without records as unsettled; it may have been misread."""
+    if settings.name_column is not None or not settings.is_settled:
+        return settings
+    rows = selected_rows(listed_registers()[settings.register_slug], settings.conditions, scope)
+    return settings if rows.exists() else settings.changed(is_settled=False)
 
 
 def _as_known(

@@ -36,6 +36,7 @@ from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, dump_
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
+from daibiao.papers.reports.filling.title_quarter import with_quarter
 from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand, dump_links, load_links
 from daibiao.papers.reports.models import Report, StatedFact
@@ -86,6 +87,8 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
             unnamed = _without_name(draft, before.subject_name, report)
             links |= carry_links(reader_of(draft, facts), unnamed, links)
             draft, notes = unnamed, carry_notes(notes, draft, unnamed)
+        titled = with_quarter(draft, before.period, scope.period)
+        draft, notes = titled, carry_notes(notes, draft, titled)
         draft, notes, links = _filled(reader_of(draft, facts), notes, links)
         own = draft
         if before.subject != scope.subject:

@@ -10,6 +10,7 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
+from daibiao.papers.reports.filling.title_quarter import quarter_edits
 from daibiao.papers.reports.reader.tables.form_cells import (
     FormSlot,
     bare_label,
@@ -92,7 +93,8 @@ class SubjectColumns:
         """A card and a list's only row are of whom it names, or else of the paper's subject."""
         is_own = not cell.above or cell.label not in cell.above
         is_own = is_own or (cell.is_alone and not cell.beside)
-        if cell.above and cell.is_nameless and not self._is_label(cell.named_by):
+        is_nobodys = cell.above and cell.is_nameless and not self._is_label(cell.named_by)
+        if is_nobodys or cell.is_of_relative:
             return None
         whose = self._subject_among([cell.card_name]) if cell.card_name else self.scope.subject
         return self.named_in_row(cell) or (whose if is_own else None)
@@ -127,13 +129,14 @@ class SubjectColumns:
                 yield blank.start, blank.end, subject, column
 
     def edits(self, text: str) -> Iterator[TextEdit]:
-        """Yield the filling of each such blank of a template, and of those for the town's name."""
+        """Yield the filling of each such blank, and of those for the town and the quarter."""
         for start, end, subject, column in self.labelled_blanks(text):
             if value := self.chip(subject, column):
                 yield TextEdit(start=start, end=end, text=value.text, figure=value.code or None)
             else:
                 why = f"没有登记{own_columns(subject.kind)[column].labels[0]}，或者不能取用"
                 yield TextEdit(start=start, end=end, text=text[start:end], is_open=True, why=why)
+        yield from quarter_edits(text, self.scope.period)
         town = self.scope.town
         for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
             # On a deputy's card, 单位 is an employer.

@@ -122,7 +122,9 @@ _check_by_position = by_line(span_check(find_placeholders))
 
 def check(page: Page) -> Iterator[Hit]:
     marks = [
-        m.span() for m in _PLACEHOLDER.finditer(page.text) if not _is_false_match(page.text, m)
+        match.span()
+        for match in _PLACEHOLDER.finditer(page.text)
+        if not (_is_false_match(page.text, match) or _spans_cells(page.text, match))
     ]
     for match in _MASKED.finditer(page.text):
         if _is_surname(match["surname"]) and not _is_anonymised_party(page.text, match):
@@ -186,6 +188,14 @@ def _is_question_mark(text: str, start: int, end: int) -> bool:
 
 def _overlaps(start: int, end: int, spans: Sequence[tuple[int, int]]) -> bool:
     return any(other_start < end and start < other_end for other_start, other_end in spans)
+
+
+def _spans_cells(text: str, match: re.Match[str]) -> bool:
+    """Return whether its gap is only the border between two cells of a row: 场次⇥人次."""
+    if not match[0].startswith("\t"):
+        return False
+    line = text[text.rfind("\n", 0, match.start()) + 1 :].partition("\n")[0]
+    return "。" not in line and "，" not in line
 
 
 def _is_false_match(text: str, match: re.Match[str]) -> bool:

@@ -23,6 +23,8 @@ _GAP = "[ \u3000\xa0]{1,20}+"
 BLANK_DAY = lazy_re(rf"{MARK_BEGINS}{MARK}月(?:{MARK}日)?|{_GAP}月{_GAP}日")
 # 填报日期：　　年　月　日
 _GAPS_OF_A_DATE = lazy_re(rf"(?<=\S)(?:{_GAP}(?=年{_GAP}月)|(?<=年){_GAP}月{_GAP}日)")
+# 2026年第　　季度
+BLANK_QUARTER = lazy_re(rf"(?:(?<=第)|(?<=\d年))(?:{_GAP}|{MARK}|[（(]{_GAP}[）)])(?=季度)")
 _TERM = lazy_re(
     rf"{MARK_BEGINS}(?:(?<=第){MARK}(?={_SPACE}(?:[届次]|(?:代表)?小组|选区))"
     rf"|{MARK}(?={_SPACE}[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
@@ -50,7 +52,7 @@ _RUNNING_TEXT = lazy_re(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
 
 @dataclass(frozen=True, kw_only=True)
 class NameBlank:
-    """`kind`: town, village, place, home_names, year, date, term or name."""
+    """`kind`: town, village, place, home_names, year, quarter, date, term or name."""
 
     start: int
     end: int
@@ -92,6 +94,8 @@ def _candidates(text: str) -> Iterator[NameBlank]:
             yield _blank(match, kind)
     for match in _GAPS_OF_A_DATE.finditer(text):
         yield _blank(match, "date")
+    for match in BLANK_QUARTER.finditer(text) if "季度" in text else ():
+        yield _blank(match, "quarter")
     for match in _matches(_NAME, text, starts):
         if _is_name_placeholder(text, match):
             yield _blank(match, _kind(text, match))

@@ -5,7 +5,7 @@ The same words as on the exported paper; every one of them is escaped here.
 
 from bisect import bisect_left
 from collections import deque
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from html import escape
 from itertools import groupby
 from urllib.parse import urlencode
@@ -22,13 +22,21 @@ from daibiao.papers.reports.drafts.draft import (
     DraftInset,
     Paragraph,
     PlacedChip,
+    piece_text,
 )
-from daibiao.papers.reports.drafts.list_rows import is_of_table, table_chip_name
+from daibiao.papers.reports.drafts.list_rows import (
+    CellPieces,
+    is_of_table,
+    split_cells,
+    table_chip_name,
+)
 from daibiao.papers.reports.export.insets import may_be_caption
 from daibiao.papers.reports.export.typeset import heading_length
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.store import valid_citation
+from daibiao.text.documents.paper import Join, Line, Run
+from daibiao.text.documents.table_grid import Cell, merged_cells
 from daibiao.web.readers import current_reader
 
 _TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}
@@ -55,7 +63,6 @@ class _Writer:
         self.report, self.draft, self.address = report, draft, address
         self.now, self.prefix = now, prefix
         self.insets = deque(draft.insets)
-        self.joins = {at: inset.joins for at, inset in draft.insets if inset.joins}
         self.starts = [placed.start for placed in draft.chips]
         # Before chips can split a name.
         self.shown = current_reader().star(draft.text)
@@ -65,7 +72,9 @@ class _Writer:
         parts = []
         for kind, group in groupby(numbered, key=lambda pair: _rows_of(pair[1])):
             if kind:
-                rows = "".join(self._row(number) for number, _ in group)
+                numbers = [number for number, _ in group]
+                spans = _spans_of([self.draft.paragraphs[number] for number in numbers])
+                rows = "".join(map(self._row, numbers, spans, strict=True))
                 css = ' class="bars"' if kind == "bar" else ""
                 parts.append(f"<table{css}><tbody>{rows}</tbody></table>")
             else:
@@ -93,16 +102,18 @@ class _Writer:
         css = f' class="{css}"' if css else ""
         return f"<{tag} {attributes}{css}>{self._render_chips(at, at + length)}</{tag}>"
 
-    def _row(self, number: int) -> str:
-        """Render a table row, whose cells are separated by tabs."""
+    def _row(self, number: int, spans: Mapping[int, Cell]) -> str:
+        """Render a table row. `spans` has its cells by column, without the covered places."""
         at, cells = self.draft.starts[number], []
         kind, parts = self.draft.paragraphs[number].kind, self.draft.paragraphs[number].text
-        wide = ' colspan="2"' if kind == "bar" and "\t" not in parts else ""
-        for cell in parts.split("\t"):
-            joins = "" if cell else self.joins.get(at)
-            css = f' class="joins-{joins}"' if joins else ""
-            cells.append(f"<td{wide}{css}>{self._render_chips(at, at + len(cell))}</td>")
-            at += len(cell) + 1
+        for column, words in enumerate(parts.split("\t")):
+            html = self._render_chips(at, at + len(words))
+            if cell := spans.get(column):
+                columns = 2 if kind == "bar" and "\t" not in parts else cell.columns
+                sizes = (("colspan", columns), ("rowspan", cell.rows))
+                attributes = "".join(f' {name}="{size}"' for name, size in sizes if size > 1)
+                cells.append(f"<td{attributes}>{html}</td>")
+            at += len(words) + 1
         return f'<tr id="{self.prefix}{number}" data-kind="{kind}">{"".join(cells)}</tr>'
 
     def _render_chips(self, start: int, end: int) -> str:
@@ -159,6 +170,20 @@ def chip_label(code: str) -> str:
         return table_chip_name(code)
     figure = figure_of(code)
     return figure.name if figure else code
+
+
+def _spans_of(rows: Sequence[Paragraph]) -> list[dict[int, Cell]]:
+    """Return the cells that begin in each row of a table, by their columns."""
+    cells = ([*map(_runs_of, split_cells(row))] for row in rows)
+    spans: list[dict[int, Cell]] = [{} for _ in rows]
+    for cell in merged_cells([*cells]):
+        spans[cell.row][cell.column] = cell
+    return spans
+
+
+def _runs_of(cell: CellPieces) -> Line:
+    joins = (Join(one.joins) for one in cell if isinstance(one, DraftInset) and one.joins)
+    return (Run("".join(map(piece_text, cell)), joins=next(joins, None)),)
 
 
 def _rows_of(paragraph: Paragraph) -> str:

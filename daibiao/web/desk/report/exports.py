@@ -15,13 +15,14 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.id_numbers import MASK
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
+from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.papers.reports.actions import follow_records, note_export
 from daibiao.papers.reports.assistant.returned_texts import remember_export
-from daibiao.papers.reports.drafts.chip_values import outdated_chips
-from daibiao.papers.reports.drafts.draft import Draft, PlacedChip
+from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.review import open_places, unseen_cases
-from daibiao.papers.reports.drafts.template_places import held_starts, left_spans
+from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
+from daibiao.papers.reports.drafts.template_places import left_spans
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
 from daibiao.papers.reports.export.pictures import pictures_of
@@ -31,10 +32,10 @@ from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import (
     check_report,
-    chip_values_of,
     draft_of_report,
     dress_of,
     kept_of,
@@ -52,6 +53,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.public_numbers import hidden_numbers_of
 from daibiao.web.desk.report.access import get_desk_and_report, require_writer
 from daibiao.web.desk.report.page import render_part
+from daibiao.web.desk.report.pane import list_lines
 from daibiao.web.desk.report.papers_for_each import archive_response, named_copies
 from daibiao.web.desk.report.public_names import PublicNamesForm, words_to_clear
 from daibiao.web.readers import current_reader
@@ -136,28 +138,29 @@ def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str
 def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> HttpResponse:
     draft = draft_of_report(row)
     places = open_places(draft, left_spans(row.places))
-    masks, outdated = MASK.findall(draft.text), _outdated(row, draft)
-    if (places or masks or outdated) and "anyway" not in request.GET:
+    masks, differing = MASK.findall(draft.text), _differing_values(row)
+    if (places or masks or differing) and "anyway" not in request.GET:
         context = {
             "desk": desk,
             "report": row,
             "places": places,
-            "outdated": outdated,
+            "differing": list_lines(differing, draft),
             "kind": NAMES[ending],
             "hidden_numbers": hidden_numbers_of(row, masks, author_of(request.user)),
             "is_standard": wants_standard_layout(request),
         }
         return render_part(request, "export", context)
     marked, offered = with_offers(draft, table_of(row).rows if places else ())
+    wrong = [span for item in differing for span in item.spans]
     if wants_own_file(request, row, ending):
+        changes = [*find_text_changes(draft.text, marked.text)] if wrong else []
+        yellow = [*offered, *(follow_span(start, end, changes) for start, end in wrong)]
         try:
-            if own := filled_file(row, marked, offered):
+            if own := filled_file(row, marked, yellow):
                 return own_file_response(request, row, own, row.name)
         except Refused as error:
             return offer_standard_layout(request, desk, row, error)
-    open_spans = [(place.start, place.end) for place in places]
-    open_spans += [(number.start, number.end) for number, _ in outdated]
-    paper = _typeset(row, draft, marked, open_spans)
+    paper = _typeset(row, draft, marked, [*((one.start, one.end) for one in places), *wrong])
     try:
         data = WRITERS[f".{ending}"](paper)
     except PdfUnavailable as error:
@@ -217,12 +220,15 @@ def offer_standard_layout(
     return render_part(request, "export", context, HTTPStatus.OK)
 
 
-def _outdated(report: Report, draft: Draft) -> list[tuple[PlacedChip, str]]:
-    """Return the numbers that a person changed against the records, each with the recorded one."""
-    if not held_starts(report.places) or report.editions.filter(version=report.version).exists():
+def _differing_values(report: Report) -> list[TodoItem]:
+    """Return the values of a draft that the records or their column's sum give otherwise."""
+    if report.editions.filter(version=report.version).exists():
         return []
+    errors = (item for item in table_of(report).todos if item.kind is TodoKind.ERROR)
     return [
-        *outdated_chips(draft, chip_values_of(report, recent_facts(ReportScope.of_report(report))))
+        item
+        for item in errors
+        if item.row or item.chip or any(one.finding.kind == WRONG_TOTAL for one in item.remarks)
     ]
 
 

@@ -30,7 +30,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report
 from daibiao.web.desk.report.draft_html import chip_label
 from daibiao.web.desk.report.page import render_page
-from daibiao.web.desk.report.paper_scope import lacks_scope
+from daibiao.web.desk.report.paper_scope import lacks_scope, needs_quarter
 from daibiao.web.desk.report.paragraphs import gaps_context
 from daibiao.web.desk.report.place_cards import CardAction
 from daibiao.web.desk.report_notices import request_notices
@@ -135,6 +135,7 @@ def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
     if table:
         context |= gaps_context(report, table.review) | {"counts": table.counts}
         context |= {"own_paper": _own_paper(report, draft), "lacks_scope": lacks_scope(report)}
+        context["needs_quarter"] = context["lacks_scope"] and needs_quarter(report)
     return context
 
 

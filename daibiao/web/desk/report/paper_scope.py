@@ -39,8 +39,10 @@ from daibiao.papers.reports.filling.rescoping import (
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.papers.reports.writing.totals.term_totals import NOTHING_ELSE
 from daibiao.text.prose.outline import reviewed_years
 from daibiao.web.date_fields import DayField
@@ -164,9 +166,16 @@ class StatedYearsForm(VersionForm):
         return stated
 
 
+def needs_quarter(report: Report) -> bool:
+    frame = frame_of(ReportScope.of_report(report))
+    return lacks_quarter(draft_of_report(report).text, frame) and may_rescope(report)
+
+
 def lacks_scope(report: Report) -> bool:
-    """Whether a paper on several years is counted for one, or lacks the totals of some."""
+    """Whether a paper lacks its quarter, or the years that it tells or the totals of some."""
     scope = ReportScope.of_report(report)
+    if needs_quarter(report):
+        return True
     if scope.is_several_years:
         years = (year for total in incomplete_totals(report) for year in total.years)
         return any(year.stated is None for year in years)
@@ -185,6 +194,7 @@ def _scope_context(report: Report) -> dict[str, Any]:
     return context | {
         "scope_choices": choices,
         "chosen_span": span,
+        "needs_quarter": needs_quarter(report),
         "chosen_subject": f"{report.book}:{report.row}",
         "lacks_years": reviewed and not scope.is_several_years,
         "undated_term": _latest_term(scope.town) if is_term_missing else None,

@@ -121,13 +121,12 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
     shown, column = open_place_at(report, value.start, desk.author) if is_open else (None, None)
     if shown is None:
         return None
+    notes = [f"表上写着：{shown.settings.note}"] if shown.settings.note else []
     if column is None:
         fields: Fields = {"index": shown.index, "change": "confirm"}
-        why = f"看不出“{shown.settings.unread}”要的是哪些记录，可以先加条件。"
-        fill = CardAction(
-            f"填入{len(shown.records)}行", "list", fields, f"一行是{shown.listed.row_name}"
-        )
-        return PlaceCard("这张表的各行", [why], [fill])
+        label = f"填入{len(shown.records)}行" if shown.records else "确实没有，留空"
+        fill = CardAction(label, "list", fields, f"一行是{shown.listed.row_name}")
+        return PlaceCard("这张表的各行", [f"{shown.doubt}，可以先改条件。", *notes], [fill])
     fields = {"index": shown.index, "change": "link", "column": column.index}
     offers = [
         CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
@@ -136,7 +135,9 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
     leave = CardAction("这一列不填", "list", {**fields, "value": NOTHING})
     by_hand = CardAction("各行自己填", "list", {**fields, "value": BY_HAND})
     name = f"“{column.heading}”一列"
-    return PlaceCard(name, [f"{name}填什么？选一次，整列都填上。"], offers, [by_hand, leave])
+    return PlaceCard(
+        name, [f"{name}填什么？选一次，整列都填上。", *notes], offers, [by_hand, leave]
+    )
 
 
 class CardBuilder:

@@ -94,6 +94,15 @@ class ShownList:
         return self.written.records if self.settings.is_settled else self.written.cells.selected
 
     @property
+    def doubt(self) -> str:
+        """Why its rows are only offered."""
+        if self.settings.unread:
+            return f"看不出“{self.settings.unread}”要的是哪些记录"
+        if not self.records:
+            return f"“{self.listed.name}”里没有符合条件的记录"
+        return f"看不出这张表要的是不是“{self.listed.name}”里的记录"
+
+    @property
     def is_typed(self) -> bool:
         return self.settings.name_column is not None
 

@@ -90,7 +90,8 @@ class HeadingReader:
         columns = [COLUMN + name for name in ranked if scores[name] >= MIN_SHARED_CHARS]
         is_count = kind_of(headings[-1]) is CellKind.NUMBER if headings else False
         counts = [*self._likely_counts(headings)] if is_count else []
-        return [*dict.fromkeys([*counts[:2], *columns, *counts])][:MAX_OFFERS]
+        own = filter(None, [self.own_link(headings) or (self._count(headings) if is_count else "")])
+        return [*dict.fromkeys([*own, *counts[:2], *columns, *counts])][:MAX_OFFERS]
 
     @property
     def _owner(self) -> Owner | None:

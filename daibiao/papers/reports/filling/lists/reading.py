@@ -10,6 +10,7 @@ from daibiao.papers.reports.drafts.list_rows import join_cells
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_for, naming_columns
 from daibiao.papers.reports.filling.lists.headings import HeadingReader
+from daibiao.papers.reports.filling.lists.notes import note_below, with_note
 from daibiao.papers.reports.filling.lists.records import bare_name, follows_subject
 from daibiao.papers.reports.filling.lists.registers import (
     DEPUTIES,
@@ -24,6 +25,7 @@ from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
 )
 from daibiao.papers.reports.filling.lists.titles import read_title, title_among
+from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
 from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.facts.own_columns import only_offered_columns
@@ -34,6 +36,11 @@ from daibiao.text.prose.normalization.tidy import tidy_text
 
 MIN_OWN_COLUMNS = 2
 MAX_REGISTERS_TRIED = 3  # for typed names, besides those that have counts
+_OF_ANY_PERSON = frozenset(
+    {f"{COLUMN}{name}" for name in ("person", "age", "is_party_member")}
+    | {f"{COLUMN}person__{name}" for name in ("name", "sex", "birth", "ethnicity", "party")}
+    | {f"{COLUMN}person__{name}" for name in ("education", "post", "phone", "village")}
+)
 
 
 @dataclass(frozen=True)
@@ -62,7 +69,8 @@ def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Au
     town, found = scope.town, list[FoundList]()
     joins = {one.at: one.joins for one in structure.held if one.joins}
     for shape in find_list_shapes(text) if town and not scope.is_of_event else ():
-        if town and (settings := _ShapeReader(shape, scope, town, by).settings()):
+        if town and (settings := _ShapeReader(shape, text, scope, town, by).settings()):
+            settings = with_note(settings, note_below(text, shape.end))
             sides = _joins_in(shape.rows[0], joins).items()
             settings = settings.changed(merged=tuple(at for at, side in sides if side == "left"))
             found.append(FoundList(shape, settings, [*_own_rows(shape, text, joins)]))
@@ -93,8 +101,10 @@ def propose_links(reader: HeadingReader, headings: Sequence[Sequence[str]]) -> t
 
 
 class _ShapeReader:
-    def __init__(self, shape: ListShape, scope: ReportScope, town: Township, by: Author) -> None:
-        self.shape, self.scope, self.town, self.by = shape, scope, town, by
+    def __init__(
+        self, shape: ListShape, text: str, scope: ReportScope, town: Township, by: Author
+    ) -> None:
+        self.shape, self.text, self.scope, self.town, self.by = shape, text, scope, town, by
         self.title = title_among(shape.above)
 
     def settings(self) -> ListSettings | None:
@@ -125,17 +135,30 @@ class _ShapeReader:
         is_subject = self.scope.subject and self.scope.subject.kind is listed.subject_kind
         # A town's row of totals has counts under headings that some register has as columns.
         is_one_row = len(self.shape.rows) == 1 and not (has_name or SERIAL in settings.links)
-        if is_list and not (is_subject or is_one_row):
+        if is_list and not (is_subject or is_one_row or self._lists_relatives(listed)):
             county = self.town.county.name if self.town.county else ""
             names = (self.town.name, county, self.scope.subject_name)
             title = read_title(self.title, listed, names)
             unread = title.unread if follows_subject(listed, self.scope) else names[-1]
             yield settings.changed(
                 conditions=title.conditions,
-                is_settled=not unread,
+                is_settled=not unread and (is_named or self._headings_name(listed, settings)),
                 unread=unread,
                 spare_rows=len(self.shape.rows),
             )
+
+    def _lists_relatives(self, listed: ListedRegister) -> bool:
+        """Return whether these are people on one person's card, and so no list of deputies."""
+        cells = (cell for table in form_cells(self.text) for cell in table)
+        own = (cell for cell in cells if self.shape.start <= cell.start <= self.shape.end)
+        return listed.slug == DEPUTIES and any(cell.is_of_relative for cell in own)
+
+    def _headings_name(self, listed: ListedRegister, settings: ListSettings) -> bool:
+        """Return whether the headings tell the register; 姓名 and 性别 head any list of people."""
+        asked = [link for link in settings.links if link not in {SERIAL, NOTHING}]
+        own = [link for link in asked if link != OPEN and link not in _OF_ANY_PERSON]
+        words = "".join(heading for column in self.shape.headings for heading in column)
+        return 2 * len(own) > len(asked) or any(noun in words for noun in listed.nouns)
 
     def _of_typed_names(self) -> Iterator[ListSettings]:
         ranked = self._ranked()

@@ -14,11 +14,13 @@ class ListSettings(BaseModel):
     """`links` has one link for each of the `headings`; a person linked the `chosen` columns.
 
     `header` finds the list in its paper. `conditions` are the accepted values by the key of a
-    query's column. Rows that are not `is_settled` are only offered, because of the `unread` words
-    of the title. With a `name_column` the form has named its rows, and each finds its record.
-    Otherwise it had so many `spare_rows`. `merged` are the columns that their left neighbour
-    covers. `listed` are the codes of the records when the rows were last written, `counted` the
-    columns that held counts then, and `digest` is of all that they said.
+    query's column. Rows that are not `is_settled` are only offered: there are none, nothing names
+    their register, or the title or the form's `note` has `unread` words.
+
+    With a `name_column` the form has named its rows, and each finds its record. Otherwise it had so
+    many `spare_rows`. `merged` are the columns that their left neighbour covers. `listed` are the
+    codes of the records when the rows were last written, `counted` the columns that held counts
+    then, and `digest` is of all that they said.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -33,6 +35,7 @@ class ListSettings(BaseModel):
     is_descending: bool = False
     is_settled: bool = True
     unread: str = ""
+    note: str = ""
     name_column: int | None = None
     spare_rows: int = 0
     merged: tuple[int, ...] = ()

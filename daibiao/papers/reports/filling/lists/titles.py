@@ -39,11 +39,11 @@ _CONDITIONS = {
         ("重点(?:督办)?", "is_key", ("yes",)),
         ("闭会(?:期间)?", "in_session", ("no",)),
         ("(?:会议|大会|人代会)期间", "in_session", ("yes",)),
-        ("已办结", "concluded", ("yes",)),
+        ("已办结", "concluded", ("concluded",)),
     ),
     "livelihood-projects": (
-        ("候选", "candidate", ("yes",)),
-        ("票决(?!制)(?:确定|产生)?", "chosen", ("yes",)),
+        ("候选", "candidate", ("candidates",)),
+        ("票决(?!制)(?:确定|产生)?", "chosen", ("chosen",)),
     ),
 }
 
@@ -78,7 +78,7 @@ def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> Titl
     if listed.slug == DEPUTIES:
         words, levels = _without_level(words)
         conditions |= {LEVEL: levels} if levels else {}
-    for pattern, key, values in _wordings_of_conditions(listed):
+    for pattern, key, values in wordings_of_conditions(listed):
         words, times = lazy_re(pattern).subn("　", words)
         if times:
             conditions[key] = (*conditions.get(key, ()), *values)
@@ -111,7 +111,8 @@ def _without_level(words: str) -> tuple[str, tuple[str, ...]]:
     return words, ("township",)
 
 
-def _wordings_of_conditions(listed: ListedRegister) -> Iterator[tuple[str, str, tuple[str, ...]]]:
+def wordings_of_conditions(listed: ListedRegister) -> Iterator[tuple[str, str, tuple[str, ...]]]:
+    """Yield each pattern by which a title chooses rows, with its column's key and its values."""
     yield from _CONDITIONS.get(listed.slug, ())
     own = "".join(listed.title_words)
     for key, column in listed.conditions.items():

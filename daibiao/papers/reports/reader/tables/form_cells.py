@@ -53,6 +53,7 @@ class FormSlot:
     a cell has only the label before it. `named_by` is the heading over its row's name. A row that
     `is_nameless` has a blank there, and one that `is_alone` is the only one of its list.
     `card_name` is typed over it on a card: "" if it is left blank, None if the form asks for none.
+    A row that `names_person` has a column for somebody's name.
     """
 
     start: int
@@ -66,6 +67,7 @@ class FormSlot:
     is_nameless: bool = False
     is_alone: bool = False
     card_name: str | None = None
+    names_person: bool = False
 
     @property
     def is_blank(self) -> bool:
@@ -100,10 +102,15 @@ class FormSlot:
         """Whether its row is a further one of a list, and names nobody."""
         return self.is_nameless and not self.is_alone
 
+    @property
+    def is_of_relative(self) -> bool:
+        """Whether its row names somebody else than the card that it stands on."""
+        return self.names_person and self.card_name is not None
+
     def counts_nobody(self, *, has_subject: bool) -> bool:
         """A list's only row is the town's below 乡镇, and the paper's subject's below 姓名."""
         is_own = names_town(self.named_by) or (has_subject and _NAMING.search(self.named_by))
-        if self.card_name == "" and not has_subject:
+        if self.is_of_relative or (self.card_name == "" and not has_subject):
             return True
         return self.is_nameless and not (self.is_alone and is_own)
 
@@ -296,6 +303,7 @@ def _list_cells(
                 above=above[column],
                 named_by=nearest[naming[0]] if naming else "",
                 is_nameless=is_nameless,
+                names_person="姓名" in nearest and not named,
             )
 
 

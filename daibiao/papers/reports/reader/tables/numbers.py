@@ -40,6 +40,7 @@ from daibiao.papers.reports.reader.tables.labels import (
 )
 from daibiao.papers.reports.reader.tables.time_headings import (
     HeadingTime,
+    lacks_quarter,
     period_of_form,
     split_time,
 )
@@ -214,7 +215,7 @@ def _compared_cells(
 def _cell_bindings(
     text: str, slots: Sequence[Slot], paragraphs: Sequence[ScopedParagraph], town: TownSetting
 ) -> Iterator[NumberBinding]:
-    names, frame = town.names, town.frame
+    names, frame, has_period = town.names, town.frame, not lacks_quarter(text, town.frame)
     measured = {slot.start: slot for slot in measured_cells(text, slots)}
     text = without_measures(text, measured.values())
     taken, time_words = {slot.start for slot in slots} - {*measured}, _time_words(text)
@@ -233,7 +234,11 @@ def _cell_bindings(
             read_labels += [unit_heading(measured[cell.start])] if cell.start in measured else []
             blank = blanks.get(cell.start)
             about = [] if blank and not blank.above else subject  # a card's title counts nothing
-            why = _why_no_count(blank, untimed, town) if time.is_countable else _NOT_OF_THE_PERIOD
+            why = (
+                _why_no_count(blank, untimed, town)
+                if time.is_countable and has_period
+                else _NOT_OF_THE_PERIOD
+            )
             readings = _under_name(card_names.get(cell.start), read_labels, town)
             match = ("", why) if why else _first_match(readings, about, names)
             figures[cell.start], problems[cell.start] = _in_its_time(match, time)

@@ -12,6 +12,7 @@ from daibiao.papers.reports.reader.selection import in_days
 from daibiao.papers.reports.reader.setting import CountedYears
 from daibiao.text.prose.lexicon.vocabulary import Role, words_of
 from daibiao.text.prose.periods import NamedPeriod, read_period
+from daibiao.text.prose.quantities.blanks import BLANK_QUARTER
 
 _ENDING = "(?:数|数量|完成|完成数|完成情况|情况)?"
 _THIS_PERIOD = lazy_re(f"(?:本期|当期){_ENDING}")
@@ -72,6 +73,13 @@ def period_of_form(text: str) -> NamedPeriod:
         return NamedPeriod(rest="")
     part = next((one for one in named if one.ends or one.is_unclear), named[0])
     return part if part.names_a_year else replace(part, year=named[0].year)
+
+
+def lacks_quarter(text: str, frame: CountedYears) -> bool:
+    """Return whether a form's title leaves its quarter blank, and the paper counts no quarter."""
+    head = text.partition("\t")[0]
+    is_form = "\t" in text and "。" not in head
+    return is_form and frame.months not in _QUARTERS and bool(BLANK_QUARTER.search(head))
 
 
 def split_time(labels: Sequence[str], frame: CountedYears) -> tuple[list[str], HeadingTime]:

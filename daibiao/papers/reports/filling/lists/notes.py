@@ -1,0 +1,49 @@
+"""Find what the notes under a list say about its columns and its rows.
+
+A form may define its own classes, or ask for only some records. No note is understood, so what one
+speaks of is left for a person to settle.
+"""
+
+from collections.abc import Sequence
+from itertools import dropwhile, takewhile
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.filling.lists.settings import COLUMN, FIGURE, OPEN, ListSettings
+from daibiao.papers.reports.reader.tables.form_cells import bare_label
+
+MAX_NOTE_CHARS = 300
+_NOTE = lazy_re(r"(?:填[表写报])?(?:说明|[备附]?注|要求)\s*[：:]")
+_CLAUSE_END = lazy_re(r"[；;。\n]")
+_CHOOSES_ROWS = lazy_re(
+    "[只仅](?:需|要)?(?:填|报|列|统计)|不(?:含|包括|填报|列入|统计)|(?:填报|统计)范围"
+)
+_DEFINES = lazy_re("[填写为指按分含]")
+_ANY_DAY = lazy_re("时间|日期")
+
+
+def note_below(text: str, offset: int) -> str:
+    """Return the notes between a list that ends at `offset` and the next table."""
+    lines = takewhile(lambda line: "\t" not in line.strip(), text[offset:].split("\n")[1:])
+    notes = dropwhile(lambda line: not _NOTE.match(line.strip()), lines)
+    return " ".join(line.strip() for line in notes).strip()[:MAX_NOTE_CHARS]
+
+
+def with_note(settings: ListSettings, note: str) -> ListSettings:
+    """Return the settings with the columns and rows that the note speaks of only offered."""
+    clauses = _CLAUSE_END.split(note)
+    links = tuple(
+        OPEN if link.startswith((COLUMN, FIGURE)) and _is_defined(headings, clauses) else link
+        for link, headings in zip(settings.links, settings.headings, strict=True)
+    )
+    chosen = next(filter(_CHOOSES_ROWS.search, clauses), "").strip()
+    if chosen and settings.name_column is None:
+        settings = settings.changed(is_settled=False, unread=settings.unread or chosen, note=note)
+    return settings if links == settings.links else settings.changed(links=links, note=note)
+
+
+def _is_defined(headings: Sequence[str], clauses: Sequence[str]) -> bool:
+    """Return whether a clause says how the column is filled; 时间 there is any column of days."""
+    label = bare_label(headings[-1])
+    day = _ANY_DAY.search(label)
+    named = (one for one in clauses if label in one or (day and day[0] in one))
+    return any(_DEFINES.search(_NOTE.sub("", clause).replace(label, "")) for clause in named)
