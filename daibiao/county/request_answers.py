@@ -9,7 +9,7 @@ from daibiao.county.item_forms import read_items
 from daibiao.county.models import Circular, Enclosure, Returned
 from daibiao.county.sheet_blocks import BlockReader
 from daibiao.county.sheet_items import SheetItem, item_of_heading, rate_among
-from daibiao.county.table_requests import ITEM_TAB
+from daibiao.county.table_requests import ITEM_TAB, list_form_of
 from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -56,12 +56,12 @@ def _tables_in(file: Enclosure | Returned) -> list[Sheet]:
 
 
 def form_lines(circular: Circular) -> FormLines:
-    """Return the cells of the request's form; none if it has no form that can be read."""
+    """Return the cells of the request's form; none if it is a list or cannot be read."""
 
     def read() -> FormLines:
         form = circular.enclosures.filter(is_form=True).first()
         try:
-            return read_form(form) if form else []
+            return read_form(form) if form and list_form_of(circular) is None else []
         except Refused:
             return []
 
@@ -97,6 +97,8 @@ def answers_in(tables: Sequence[Returned]) -> Iterator[TownshipAnswer]:
 
 
 def _read_answer(table: Returned, file: Returned) -> TownshipAnswer:
+    if list_form_of(table.receipt.circular):
+        return TownshipAnswer({})  # a list has no figures
     if lines := read_items(file):
         pairs = zip(items_of(lines), lines, strict=True)
         return TownshipAnswer({item: (line.number, line.remark) for item, line in pairs})

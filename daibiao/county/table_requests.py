@@ -8,8 +8,11 @@ from django.utils import timezone
 
 from daibiao.core.audit.actions import Note, note
 from daibiao.core.registers.author import Author
+from daibiao.county.lists.answers import read_answer
+from daibiao.county.lists.form import ListForm
 from daibiao.county.models import Circular, Enclosure, Receipt, Returned
 from daibiao.county.request_periods import describe_period, period_of_answer
+from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
@@ -19,6 +22,8 @@ MAX_FILE_BYTES = 10_000_000  # bytes of one file
 MAX_FILES = 10
 ITEM_TAB = "填报表"
 ITEM_HEADINGS = ("项目", "数字", "备注")
+_FORMS_KEPT = 50
+_list_forms: LruCache[tuple[ListForm | None]] = LruCache(_FORMS_KEPT)
 
 
 class EnclosureRejected(Refused):
@@ -48,14 +53,33 @@ def period_lines(period: Period | None) -> tuple[str, ...]:
 
 
 def validate_enclosures(files: Iterable[UploadedTable], form: UploadedTable | None) -> None:
-    """Check the file sizes and that the form is an .xlsx. Raises NotSent, UnreadableFile."""
+    """Check the file sizes, and that the form is a list or an .xlsx. Raises Refused."""
     for file in (*files, *([form] if form else [])):
         if len(file.content) > MAX_FILE_BYTES:
             raise EnclosureRejected(
                 f"“{file.name}”超过 {MAX_FILE_BYTES // 1_000_000} MB，请缩小后再发。"
             )
-    if form is not None:
+    if form is not None and read_list_form(form.content) is None:
         _read_xlsx(form)
+
+
+def read_list_form(content: bytes) -> ListForm | None:
+    """Return the form if it has a row for each record; None if it asks for figures."""
+    try:
+        form = ListForm.read(content)
+    except Refused:
+        return None
+    return form if form.lists_records else None
+
+
+def list_form_of(circular: Circular) -> ListForm | None:
+    """Return the notice's form, if it has one and that is a list."""
+
+    def read() -> tuple[ListForm | None]:
+        form = circular.enclosures.filter(is_form=True).first()
+        return (read_list_form(bytes(form.content)) if form else None,)
+
+    return _list_forms.get((circular.pk, circular.sent_at), read)[0]
 
 
 def save_enclosures(
@@ -81,14 +105,25 @@ def send_back(
     return _store_answer(receipt, file, by, period)
 
 
+@transaction.atomic
+def store_dropped(*, receipt: Receipt, file: UploadedTable, by: Author) -> Returned:
+    """Store a list that a town sent the county by another way. Raises NotAllowed, Refused."""
+    by.must_write_county(receipt.circular.county_id)
+    return _store_answer(receipt, file, by, None)
+
+
 def _store_answer(
     receipt: Receipt, file: UploadedTable, by: Author, period: Period | None
 ) -> Returned:
-    validate_enclosures([], file)
+    validate_enclosures([file], None)
     period = receipt.circular.period or period
-    if form := receipt.circular.enclosures.filter(is_form=True).first():
+    if listed := list_form_of(receipt.circular):
+        _require_rows(listed, file)
+    elif form := receipt.circular.enclosures.filter(is_form=True).first():
         asked = read_bytes(bytes(form.content), name=form.name)
         period = period_of_answer(_read_xlsx(file), asked, period)
+    else:
+        _read_xlsx(file)
     values = {
         "first": period.first if period else None,
         "last": period.last if period else None,
@@ -109,6 +144,13 @@ def _store_answer(
     )
     note(actor=by.user, actor_name=by.name, notes=[entry])
     return returned
+
+
+def _require_rows(form: ListForm, file: UploadedTable) -> None:
+    try:
+        read_answer(form, file.name, file.content)
+    except Refused as error:
+        raise EnclosureRejected(f"“{file.name}”：{error}") from error
 
 
 def _read_xlsx(file: UploadedTable) -> Workbook:

@@ -88,6 +88,7 @@ BY_POST = frozenset(
         "county-file-township",
         "county-key",
         "county-key-forget",
+        "county-notice-drop",
         "county-notice-remind",
         "county-notice-review",
         "county-notice-told",

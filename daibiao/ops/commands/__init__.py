@@ -46,6 +46,7 @@ COMMANDS = (
     Command("export", "把一本台账写成 Excel，可以原样再导入", Needs.DATABASE),
     Command("archive", "把几年的全部台账和报告装进一个文件，不用本系统也能打开", Needs.DATABASE),
     Command("binder", "把一年的台账按迎检清单装订成一册，写成 PDF、Word", Needs.DATABASE),
+    Command("collect", "把各乡镇填好的名单汇总到县里下发的表里", Needs.DJANGO),
     Command("slots", "找出文稿里的数量：写着什么、数的是什么、对应哪个指标", Needs.DJANGO),
     Command("proofread", "", Needs.DATABASE, module="proofread_town", only_with="--town"),
     Command("proofread", "校对文稿；加 --town 还拿台账来对数字", Needs.NOTHING),
@@ -87,7 +88,7 @@ COMMANDS = (
 GROUPS = {
     "开始": ("init", "town", "account", "demo", "open", "serve"),
     "登记": ("import", "undo-import", "paste", "words"),
-    "写稿和核对": ("draft", "report", "verify", "proofread", "slots"),
+    "写稿和核对": ("draft", "report", "verify", "proofread", "slots", "collect"),
     "查看": ("figures", "rows", "towns", "registers", "election-days"),
     "导出": ("export", "binder", "board", "archive"),
     "维护": ("backup", "restore", "key", "join", "doctor", "tick", "second-look"),

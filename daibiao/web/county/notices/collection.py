@@ -15,6 +15,7 @@ from daibiao.county.request_answers import asked_items, read_form
 from daibiao.county.request_periods import describe_period, name_with_year, period_above
 from daibiao.county.sheet_blocks import MAX_ITEMS
 from daibiao.county.sheet_items import SheetItem
+from daibiao.county.table_requests import read_list_form
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
@@ -80,6 +81,8 @@ class CollectionForm(NoticeForm):
         if table:
             form = Enclosure(name=table.name, content=table.read())
             table.seek(0)
+            if read_list_form(bytes(form.content)):
+                return None
             try:
                 count = len(read_form(form))
                 sheets = read_bytes(bytes(form.content), name=form.name).sheets

@@ -16,6 +16,7 @@ urlpatterns = [
         name="county-notice-returned",
     ),
     path("<int:pk>/total/", views.download_total, name="county-notice-total"),
+    path("<int:pk>/drop/", views.drop_lists, name="county-notice-drop"),
     path("<int:pk>/review/", views.review_returned_table, name="county-notice-review"),
     path("<int:pk>/told/", views.mark_notified, name="county-notice-told"),
 ]

@@ -1,5 +1,6 @@
 """通知: send county notices, track read receipts, and collect the tables that towns return."""
 
+from functools import partial
 from http import HTTPStatus
 from typing import Any
 
@@ -15,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from daibiao.core.places.models import Township
 from daibiao.county.circulars import record_offline_receipt, remind, review_table, send_circular
 from daibiao.county.county_sheet import sheet_of_request
+from daibiao.county.lists.requests import answer_in, collected_list
 from daibiao.county.models import Circular, Enclosure, Receipt, Returned
 from daibiao.county.queries import can_read_here, circulars_of, receipts_of
 from daibiao.county.request_answers import answers_in, form_lines
@@ -26,9 +28,11 @@ from daibiao.county.table_requests import (
     build_request_form,
 )
 from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.typed_dates import Timing
 from daibiao.web.county.access import CountyContext, get_county_context
+from daibiao.web.county.notices.lists import DroppedListsForm
 from daibiao.web.county.workbooks import fill_form, write_sheet
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
@@ -53,8 +57,8 @@ class NoticeForm(forms.ModelForm[Circular]):
     table = forms.FileField(
         label="或者用自己的表",
         required=False,
-        widget=forms.FileInput({"accept": ".xlsx"}),
-        help_text="Excel 表（.xlsx）。选了表，就照它的表头收",
+        widget=forms.FileInput({"accept": ".xlsx,.docx"}),
+        help_text="Excel 表（.xlsx），就照它的表头收。一条记录填一行的名单，Word 的也可以",
     )
     items = forms.CharField(
         label="要报的项目",
@@ -205,17 +209,23 @@ def _render_notice(
     circular: Circular,
     told: OfflineReceiptForm | None = None,
     review: ReviewForm | None = None,
+    dropped: DroppedListsForm | None = None,
 ) -> HttpResponse:
     reached = can_read_here(office.county)
     receipts = list(receipts_of(circular))
     waiting = [receipt for receipt in receipts if receipt.read_at is None]
     form = next((enclosure for enclosure in circular.enclosures.all() if enclosure.is_form), None)
     returned = [receipt for receipt in receipts if hasattr(receipt, "returned")]
-    answers = [*answers_in([receipt.returned for receipt in returned])]
-    sheet = sheet_of_request(circular) if form else None
+    collected, tables = collected_list(circular), [receipt.returned for receipt in returned]
+    answers = [
+        *(map(partial(answer_in, collected.form), tables) if collected else answers_in(tables))
+    ]
+    sheet = sheet_of_request(circular) if form and not collected else None
     context = {
         "here": office,
         "sheet": sheet,
+        "collected": collected,
+        "dropped": dropped or DroppedListsForm(),
         "notice": circular,
         "told": told,
         "kept_at": "county-notice-file",
@@ -228,7 +238,20 @@ def _render_notice(
         "waiting": [receipt for receipt in waiting if receipt.township_id in reached],
         "away": [receipt for receipt in waiting if receipt.township_id not in reached],
     }
-    return render(request, "county/notices/detail.html", context, status=status_of(told, review))
+    return render(
+        request, "county/notices/detail.html", context, status=status_of(told, review, dropped)
+    )
+
+
+@require_POST
+def drop_lists(request: HttpRequest, pk: int) -> HttpResponse:
+    """Take in the townships' filled lists, many at once."""
+    office = get_county_context(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    form = DroppedListsForm(request.POST, request.FILES)
+    if form.is_valid() and form.store(request, office, circular):
+        return redirect("county-notice", pk=pk)
+    return _render_notice(request, office, circular, dropped=form)
 
 
 def _review_form(receipt: Receipt, refused: ReviewForm | None) -> ReviewForm:
@@ -320,6 +343,12 @@ def download_total(request: HttpRequest, pk: int) -> HttpResponseBase:
     office = get_county_context(request)
     circular = get_object_or_404(circulars_of(office.county), pk=pk)
     form = circular.enclosures.filter(is_form=True).first()
+    if form and (collected := collected_list(circular)):
+        try:
+            return download_response(f"汇总-{form.name}", collected.file())
+        except Refused as error:
+            messages.error(request, str(error))
+            return redirect("county-notice", pk=pk)
     if form is None or not (lines := form_lines(circular)):
         messages.error(request, "这份通知没有请乡镇填报的表，或者表里看不出要填的项目。")
         return redirect("county-notice", pk=pk)

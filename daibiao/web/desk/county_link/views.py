@@ -21,11 +21,16 @@ from daibiao.county.models import Circular, HandedUp, Receipt, Returned, TownKey
 from daibiao.county.queries import circulars_to, sent_by
 from daibiao.county.request_periods import describe_period, period_in_title
 from daibiao.county.submission_file import EXTENSION
-from daibiao.county.table_requests import EnclosureRejected, UploadedTable, send_back
+from daibiao.county.table_requests import EnclosureRejected, UploadedTable, list_form_of, send_back
 from daibiao.lib.date_text import format_day
+from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
+from daibiao.papers.reports.export.word_files import filled_file, own_ending
+from daibiao.papers.reports.filling.lists.form_key import form_key
+from daibiao.papers.reports.models import Edition
+from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
 from daibiao.web.desk.county_link.item_form import ItemForm, PeriodForm
@@ -170,12 +175,13 @@ def _import_answers(request: HttpRequest, desk: Desk, data: bytes) -> None:
 
 
 class FilledTableForm(forms.Form):
-    """With `is_typed`, the answers are in an `ItemForm` instead of a file."""
+    """With `is_typed`, the answers are in an `ItemForm`; an `edition` stands for its file."""
 
     is_typed = forms.BooleanField(required=False, widget=forms.HiddenInput)
+    edition = forms.IntegerField(required=False, widget=forms.HiddenInput)
     table = forms.FileField(
         label="填好的表",
-        widget=forms.FileInput({"accept": ".xlsx", "aria-label": "填好的表"}),
+        widget=forms.FileInput({"accept": ".xlsx,.docx", "aria-label": "填好的表"}),
         error_messages={"required": "请先选填好的表，再点“交回”。"},
     )
 
@@ -215,8 +221,27 @@ def _render_notice(
     context["returned"] = Returned.objects.filter(receipt=receipt).first()
     if desk.may_write and context["form"]:
         context["days"] = days = _period_form(request, desk, receipt.circular)
+        context["signed"] = _signed_paper(receipt)
         context["typed"] = typed or _item_form(None, receipt, days.period())
     return render(request, "desk/above/notice.html", context, status=status_of(filled, typed))
+
+
+def _signed_paper(receipt: Receipt) -> Edition | None:
+    """Return the town's latest edition on a notice's list, if it was signed after the notice."""
+    form = list_form_of(receipt.circular)
+    editions = Edition.objects.filter(
+        report__township=receipt.township_id, signed_at__gte=receipt.circular.sent_at
+    ).select_related("report")
+    on_form = editions.filter(report__form_key=form_key(form.upload.text)) if form else None
+    return on_form.order_by("signed_at").last() if on_form is not None else None
+
+
+def _file_of(edition: Edition) -> UploadedTable:
+    """Return an edition as the county may read it. Raises Refused."""
+    content = filled_file(edition.report, edition_for_others(edition))
+    if content is None:
+        raise Refused("这份文稿没有原来的表，请导出后再交回。")
+    return UploadedTable(f"{safe_file_name(edition.name)}.{own_ending(edition.report)}", content)
 
 
 def _period_form(request: HttpRequest, desk: Desk, circular: Circular) -> PeriodForm:
@@ -255,6 +280,13 @@ def return_table(request: HttpRequest, pk: int) -> HttpResponse:
     filled = FilledTableForm(request.POST, request.FILES)
     if not filled.is_valid() and filled.cleaned_data["is_typed"]:
         return _return_typed_items(request, desk, receipt)
+    signed = _signed_paper(receipt)
+    if signed and filled.cleaned_data.get("edition") == signed.pk:
+        try:
+            return _send_table(request, desk, receipt, _file_of(signed))
+        except Refused as error:
+            messages.error(request, str(error))
+            return redirect("above-notice", pk=pk)
     if filled.is_valid():
         upload = filled.cleaned_data["table"]
         try:

@@ -1,0 +1,158 @@
+"""A county's form with a row for each record, and that form with all townships' rows in it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from daibiao.county.cell_values import normalize, parse_number
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.reader.tables.column_sums import adds_up
+from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
+from daibiao.papers.reports.reader.tables.list_shapes import ListShape, find_list_shapes
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.values import format_number
+from daibiao.text.documents.blanks import BLANK
+from daibiao.text.documents.file_changes import (
+    AddedLine,
+    ListRows,
+    NotFillable,
+    ReadsOtherwise,
+    Replacement,
+)
+from daibiao.text.documents.sheet_filling import fill_workbook
+from daibiao.text.documents.word_cleaning import without_hidden_content
+from daibiao.text.documents.word_filling import replace_words
+
+MAX_JOINED_CELLS = {"xlsx": 200_000, "docx": 30_000}
+_SERIAL = lazy_re("序号?|序列|[Nn][Oo]\\.?")
+_TOWN = lazy_re("(?:所[在属])?(?:乡镇街道|乡镇|镇街|街道|镇|乡)(?:名称|别)?|填报单位")
+# A table of figures has these beside its counts, and is no list for that.
+_OF_THE_SENDER = lazy_re("备注|说明|单位(?:名称)?|(?:填[报表]|联系|负责|审核).*|电话|手机")
+Row = Sequence[str]
+
+
+@dataclass(frozen=True)
+class TownRows:
+    """The rows of one township, each with the form's columns. None at all is an answer too."""
+
+    town: str
+    rows: Sequence[Row]
+
+
+@dataclass(frozen=True)
+class ListForm:
+    """The first list of an `upload`, whose rows wait for records."""
+
+    upload: UploadedReport
+    shape: ListShape
+
+    @classmethod
+    def read(cls, content: bytes) -> ListForm:
+        """Raises Refused unless the file is a Word or Excel form with such a list."""
+        upload = read_template(content)
+        shapes = (one for one in find_list_shapes(upload.text) if not one.is_typed)
+        shape = next((one for one in shapes if _has_empty_cell(one)), None)
+        if shape is None or not upload.is_word_file:
+            raise Refused("看不出哪里是一条记录填一行。请用表头下面留着空行的 Word 或 Excel 表。")
+        return cls(upload, shape)
+
+    @property
+    def labels(self) -> list[tuple[str, ...]]:
+        """The headings over each column, without their brackets; none over a covered one."""
+        return [tuple(map(bare_label, headings)) for headings in self.shape.headings]
+
+    @property
+    def serial_column(self) -> int | None:
+        return next((at for at, own in enumerate(self.labels) if names_serial(own)), None)
+
+    @property
+    def town_column(self) -> int | None:
+        return next((at for at, own in enumerate(self.labels) if names_town(own)), None)
+
+    @property
+    def lists_records(self) -> bool:
+        """Whether it asks for words in each row, and not for one row of figures from each town."""
+        asked = [
+            headings[-1]
+            for headings, own in zip(self.shape.headings, self.labels, strict=True)
+            if own
+            and not (names_serial(own) or names_town(own) or _OF_THE_SENDER.fullmatch(own[-1]))
+        ]
+        return len(self.shape.rows) > 1 and any(
+            kind_of(one) is not CellKind.NUMBER for one in asked
+        )
+
+    def joined(self, answers: Sequence[TownRows], missing: Sequence[str] = ()) -> bytes:
+        """Return the form with the rows numbered through and totalled, and `missing` named below.
+
+        Raises Refused if the file cannot hold them.
+        """
+        rows, ending = [*self._numbered_rows(answers)], self.upload.ending
+        if len(rows) * len(self.labels) > (limit := MAX_JOINED_CELLS[ending]):
+            raise Refused(f"汇总起来有{len(rows)}行，超过了{limit}格。请分几次汇总。")
+        text = self.upload.text
+        first = next(cell.start for cell in self.shape.rows[0] if cell.text == BLANK)
+        header, last = (
+            text.count("\n", 0, self.shape.start) - 1,
+            text.count("\n", 0, self.shape.end),
+        )
+        lists = [ListRows(first, rows)] if rows else []
+        notes = [AddedLine(last, header, f"未报：{'、'.join(missing)}")] if missing else []
+        changes = [*self._totals(rows)], lists, notes
+        try:
+            if ending == "xlsx":
+                return fill_workbook(self.upload.package, *changes)
+            return without_hidden_content(replace_words(self.upload.package, *changes)).package
+        except NotFillable as error:
+            place = error.place if isinstance(error, ReadsOtherwise) else "有的内容"
+            raise Refused(f"{place}填不进这张表，没有汇总。请检查表里合并的格。") from error
+
+    def _numbered_rows(self, answers: Sequence[TownRows]) -> Iterator[Row]:
+        serial, town_column = self.serial_column, self.town_column
+        pairs = ((answer.town, row) for answer in answers for row in answer.rows)
+        for number, (town, row) in enumerate(pairs, 1):
+            cells = [*row]
+            if serial is not None:
+                cells[serial] = str(number)
+            if town_column is not None:
+                cells[town_column] = cells[town_column] or town
+            yield cells
+
+    def _totals(self, rows: Sequence[Row]) -> Iterator[Replacement]:
+        """Yield the sum of each column of counts for the 合计 row; a formula there stays."""
+        total, covered = self.shape.total, {one.at for one in self.upload.carried.held if one.joins}
+        for column, headings in enumerate(self.shape.headings if total else ()):
+            cell = total[min(column, len(total) - 1)]
+            is_count = bool(headings) and kind_of(headings[-1]) is CellKind.NUMBER
+            is_free = column >= len(total) or cell.text == BLANK or not cell.text
+            words = _sum_of([row[column] for row in rows])
+            is_summed = is_count and adds_up(headings) and column != self.serial_column
+            if (
+                words
+                and is_summed
+                and is_free
+                and (column >= len(total) or cell.start not in covered)
+            ):
+                yield Replacement(cell.start, cell.start, words, column=column)
+
+
+def _has_empty_cell(shape: ListShape) -> bool:
+    return any(cell.text == BLANK for cell in shape.rows[0])
+
+
+def names_serial(labels: Sequence[str]) -> bool:
+    return bool(labels) and bool(_SERIAL.fullmatch(labels[-1]))
+
+
+def names_town(labels: Sequence[str]) -> bool:
+    return bool(labels) and bool(_TOWN.fullmatch(labels[-1]))
+
+
+def _sum_of(texts: Sequence[str]) -> str:
+    """Return "" unless each cell is empty or a number; a lone 无 or dash is none."""
+    numbers = [
+        parse_number(text) for text in texts if normalize(text) not in {"", "无", "/", "-", "—"}
+    ]
+    known = [number for number in numbers if number is not None]
+    return format_number(sum(known, Decimal())) if known and known == numbers else ""
