@@ -19,13 +19,13 @@ class NotInScope(Exception):
 
 class Bearer(HttpBearer):
     def authenticate(self, request: HttpRequest, token: str) -> Token | None:
-        """Return the token if it is valid today; None results in 401."""
+        """Return the token if it is valid today and its issuer has not left; None is 401."""
         issued_token = (
             Token.objects.select_related("township").filter(digest=digest_of(token)).first()
         )
         if issued_token is None or not issued_token.holds_on(timezone.localdate()):
             return None
-        return issued_token
+        return issued_token if issued_token.has_issuer() else None
 
 
 def require_token(request: HttpRequest, scope: Scope) -> Token:

@@ -11,8 +11,7 @@ from django.db import models, transaction
 
 from daibiao.api.models import Received, Scope, Token
 from daibiao.core.audit.actions import Note, note
-from daibiao.core.people.models import Identity, Role
-from daibiao.core.people.queries import WRITERS
+from daibiao.core.people.queries import writing_role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 
@@ -87,11 +86,7 @@ def author_of(token: Token, confirmed: Iterable[str] = ()) -> Author:
 
 def archive_viewer(token: Token) -> Author:
     """Return the viewer of a token's archive, who sees no more than its issuer now may."""
-    if token.maker is None:  # issued by the operator
-        return replace(author_of(token), role=Role.CLERK)
-    identities = Identity.objects.filter(user=token.maker, township=token.township_id)
-    roles = set(identities.values_list("role", flat=True))
-    return replace(author_of(token), role=next((role for role in WRITERS if role in roles), ""))
+    return replace(author_of(token), role=writing_role(token.maker, token.township_id))
 
 
 def digest_of(key: str) -> str:

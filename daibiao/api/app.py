@@ -34,7 +34,10 @@ def error_response(
 @api.exception_handler(AuthenticationError)
 def handle_unauthenticated(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
     del error
-    message = "没有带令牌，或者令牌不对、已过期、已收回。请带上 Authorization: Bearer 令牌。"
+    message = (
+        "没有带令牌，或者令牌不对、已过期、已收回、发放人已无权限。"
+        "请带上 Authorization: Bearer 令牌。"
+    )
     answer = error_response(request, HTTPStatus.UNAUTHORIZED, message)
     answer["WWW-Authenticate"] = "Bearer"
     return answer

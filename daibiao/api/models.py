@@ -5,6 +5,7 @@ from datetime import date
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.core.people.queries import writing_role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.sealing_model import SealingModel
 
@@ -49,6 +50,10 @@ class Token(SealingModel):
     def holds_on(self, day: date) -> bool:
         """Valid through its last day unless revoked."""
         return self.revoked_on is None and day <= self.ends_on
+
+    def has_issuer(self) -> bool:
+        """Whether whoever issued it could issue it again now."""
+        return bool(writing_role(self.maker, self.township_id))
 
 
 class Received(SealingModel):

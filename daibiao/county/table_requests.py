@@ -14,6 +14,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.text.documents.file_cleaning import clean_any_file
 
 MAX_FILE_BYTES = 10_000_000  # bytes of one file
 MAX_FILES = 10
@@ -61,11 +62,16 @@ def validate_enclosures(files: Iterable[UploadedTable], form: UploadedTable | No
 def save_enclosures(
     circular: Circular, files: Iterable[UploadedTable], form: UploadedTable | None
 ) -> None:
-    """Store a notice's files. Call this inside the transaction that saves the notice."""
-    rows = [Enclosure(circular=circular, name=f.name, content=f.content) for f in files]
-    if form is not None:
-        row = Enclosure(circular=circular, name=form.name, content=form.content, is_form=True)
-        rows.append(row)
+    """Store a notice's files, cleaned. Call this inside the transaction that saves the notice."""
+    rows = [
+        Enclosure(
+            circular=circular,
+            name=file.name,
+            content=clean_any_file(file.content).package,
+            is_form=file is form,
+        )
+        for file in (*files, *([form] if form else []))
+    ]
     Enclosure.objects.bulk_create(rows)
 
 
@@ -93,7 +99,7 @@ def _store_answer(
         "first": period.first if period else None,
         "last": period.last if period else None,
         "name": file.name,
-        "content": file.content,
+        "content": clean_any_file(file.content).package,
         "returned_by": by.name,
         "returned_at": timezone.now(),
         "awaits_review": True,
@@ -109,6 +115,16 @@ def _store_answer(
     )
     note(actor=by.user, actor_name=by.name, notes=[entry])
     return returned
+
+
+def clean_stored_tables() -> None:
+    """Clean the notices' files and the returned tables that an earlier release stored as sent."""
+    for table in (Enclosure, Returned):
+        for file in table.objects.iterator(chunk_size=MAX_FILES):
+            if isinstance(file.content, bytes):  # else its key has not been entered
+                cleaned = clean_any_file(file.content).package
+                if cleaned != file.content:
+                    table.objects.filter(pk=file.pk).update(content=cleaned)
 
 
 def _read_xlsx(file: UploadedTable) -> Workbook:

@@ -31,6 +31,7 @@ from daibiao.papers.meetings.output import meetings_held, papers_of
 from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.filling.lists.personal_cells import hidden_cells
 from daibiao.papers.reports.models import Edition, Report, StatedFact, Template
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.records.catalogue import REGISTERS
@@ -134,7 +135,9 @@ def iter_documents(
             yield ArchiveDocument(f"{path}.xlsx", sheet.workbook(), sheet.count)
     for report in Report.objects.filter(township=township, year__in=years).order_by("year", "pk"):
         name = _UNSAFE_FILENAME_CHARS.sub("", report.name).strip(". ") or "报告"
-        draft = hide_in_draft(draft_of_report(report), Reader(by, [township.pk]).star)
+        draft = draft_of_report(report)
+        cells = hidden_cells(report, draft, Reader(by, [township.pk]))
+        draft = hide_in_draft(draft, Reader(by, [township.pk], cells=cells).star)
         paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
         yield ArchiveDocument(f"{report.year}年/报告/{report.pk}-{name}.docx", as_word(paper), None)
     for year in years:

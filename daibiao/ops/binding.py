@@ -38,7 +38,7 @@ def start_binding(*, scope: Scope, ending: str, by: Author) -> bool:
     if current and current.is_running:
         return False
     packing.begin_job(folder(town), f"{safe_file_name(volume_title(scope))}.{ending}")
-    bind.enqueue(town.pk, scope.year, scope.home.pk if scope.home else None, ending)
+    bind.enqueue(town.pk, scope.year, scope.home.pk if scope.home else None, ending, user=by.user)
     return True
 
 
@@ -49,13 +49,14 @@ def cancel_binding(*, township: Township, by: Author) -> None:
 
 
 @task()
-def bind(town: int, year: int, home: int | None, ending: str) -> None:
+def bind(town: int, year: int, home: int | None, ending: str, user: int | None = None) -> None:
     """Write the volume, or a message for the page on failure."""
     township = Township.objects.get(pk=town)
     workdir = folder(township)
     if not workdir.is_dir():
         return  # taken back before it began
     with packing.recording_failure(workdir):
+        packing.require_requester(user, town)
         reporter = ProgressReporter(str(workdir))
 
         def report_progress(done: int, total: int, message: str) -> None:

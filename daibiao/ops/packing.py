@@ -14,9 +14,11 @@ from pathlib import Path
 from django.conf import settings
 from django.tasks import task
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 
 from daibiao.core.files.models import Attachment
 from daibiao.core.people.models import Role
+from daibiao.core.people.queries import writing_role
 from daibiao.core.people.visibility import may_see_all
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
@@ -39,6 +41,7 @@ BEGUN = "begun"
 STALL_SECONDS = 60  # seconds after which it is taken for dead
 RETENTION_SECONDS = 24 * 3600  # short, because archives hold personal data
 FAILURE_MESSAGE = "没有装成，请看看磁盘还有没有空间，再装一次。"
+REQUESTER_HAS_LEFT = "发起的账号已没有这项权限，没有装。需要的请重新发起。"
 
 
 @dataclass(frozen=True)
@@ -133,7 +136,18 @@ def start_archive(
         return
     begin_job(folder(township, by))
     role = Role.CLERK.value if may_see_all(by, township.pk) else by.role
-    pack.enqueue(township.pk, list(years), with_files, by.user, by.name, role)
+    pack.enqueue(township.pk, list(years), with_files, user=by.user, name=by.name, role=role)
+
+
+def require_requester(user: int | None, township: int, role: str = Role.PRESIDIUM) -> None:
+    """Raise Refused unless who queued a job still writes the town, and sees what `role` does."""
+    if writing_role(user, township) not in {role, Role.CLERK}:
+        raise Refused(REQUESTER_HAS_LEFT)
+
+
+def waiting_jobs(user: int) -> list[DBTaskResult[..., object]]:
+    """Return the archives and volumes that the account has queued, and no worker has begun."""
+    return list(DBTaskResult.objects.ready().filter(args_kwargs__kwargs__user=user))
 
 
 def cancel_archive(*, township: Township, by: Author) -> None:
@@ -176,6 +190,7 @@ def pack(
     if not workdir.is_dir():
         return  # taken back before it began
     with recording_failure(workdir):
+        require_requester(user, town, role)
         _pack(township, years, by, with_files=with_files)
 
 

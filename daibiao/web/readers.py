@@ -27,7 +27,8 @@ def current_reader() -> Reader:
 
 def set_reader(viewer: Author, towns: Collection[int], *, is_among_voters: bool = False) -> None:
     if _reader.get() is not None:
-        _reader.set(Reader(viewer, towns, is_among_voters=is_among_voters))
+        cells = current_reader().cells
+        _reader.set(Reader(viewer, towns, is_among_voters=is_among_voters, cells=cells))
 
 
 def set_towns_shown(towns: Collection[int], *, is_among_voters: bool = False) -> None:
@@ -47,8 +48,15 @@ def show_households_in(handed_over: Iterable[str]) -> None:
         _reader.set(Reader(reader.viewer, reader.towns, handed_over="\n".join(handed_over)))
 
 
+def hide_cells(cells: Collection[str]) -> None:
+    """Mask also these names and numbers, which a list holds in columns that the reader lacks."""
+    reader = current_reader()
+    if cells and _reader.get() is not None:
+        _reader.set(Reader(reader.viewer, reader.towns, cells=reader.cells.union(cells)))
+
+
 def show_own_text(text: str) -> None:
     """Let the answer repeat a text that the reader has just sent, with its names as they came."""
     reader = current_reader()
     if _reader.get() is not None:
-        _reader.set(Reader(reader.viewer, reader.towns, own_text=text))
+        _reader.set(Reader(reader.viewer, reader.towns, own_text=text, cells=reader.cells))

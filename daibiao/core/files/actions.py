@@ -179,6 +179,17 @@ def _reuse_stored(existing: Attachment, file: IncomingFile) -> Attachment:
 
 
 @transaction.atomic
+def replace_content(*, attachments: Iterable[Attachment], content: bytes, by: Author) -> None:
+    """Give the attachments cleared bytes; the former ones go with the next cleanup."""
+    digest = store.put(content)
+    for attachment in attachments:
+        attachment.digest = attachment.brought = digest
+        attachment.size = len(content)
+        attachment.save(update_fields=["digest", "brought", "size"])
+        _audit(attachment, "attach", {"file": f"{attachment.name}（已去掉不显示的内容）"}, by)
+
+
+@transaction.atomic
 def describe(*, attachment: Attachment, words: str, by: Author) -> None:
     """Set the caption. Raises ValidationError, NotAllowed."""
     attachment.words = " ".join(words.split())

@@ -13,6 +13,8 @@ from daibiao.core.model_service.client import ask
 from daibiao.core.model_service.failures import Failure, ModelFailed
 from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.model_service.queries import configured_service
+from daibiao.core.people.models import Identity, Role
+from daibiao.core.people.queries import writing_role
 
 MAX_SILENCE = timedelta(minutes=1)  # of a worker; the model's own silence does not count
 MAX_WAIT = timedelta(hours=1)  # in the queue
@@ -43,8 +45,18 @@ def _ask(request: ModelRequest, progress: _Progress) -> str:
     service = configured_service(request.township)
     if service is None:  # switched off while the request waited
         raise ModelFailed(Failure.NOT_SET)
+    if not _has_sender(request):
+        raise ModelFailed(Failure.SENDER_HAS_LEFT)
     progress.store(model_name=service.model[:100])
     return ask(service, request.prompt, on_text=progress.show, is_cancelled=progress.is_cancelled)
+
+
+def _has_sender(request: ModelRequest) -> bool:
+    """Whether who sent it still works in its town or, for any request, above the towns."""
+    if request.user is None or writing_role(request.user, request.township_id or 0):
+        return True
+    above = Identity.objects.filter(role__in=(Role.COUNTY, Role.SYSTEM), user__is_active=True)
+    return above.filter(user=request.user).exists()
 
 
 class _Progress:

@@ -72,6 +72,19 @@ def get_account_manager(by: Author) -> AccountManager | None:
     return AccountManager(user=by.user, place=_to_plain_identity(active))
 
 
+def still_manages(issuer: int | None, user: User) -> bool:
+    """Return whether any identity of `issuer` manages the account now; None is the operator."""
+    if issuer is None:
+        return True
+    identities = Identity.objects.filter(
+        user=issuer, user__is_active=True, role__in=GRANTABLE_ROLES
+    )
+    return any(
+        AccountManager(user=issuer, place=_to_plain_identity(identity)).manages(user)
+        for identity in identities
+    )
+
+
 def can_manage_accounts(by: Author) -> bool:
     """Whether the author may make and revoke accounts at all, of whomever."""
     return get_account_manager(by) is not None

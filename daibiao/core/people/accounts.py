@@ -53,7 +53,7 @@ def rename_account(*, user: User, name: str, by: Author) -> User:
 def require_password_change(*, user: User, by: Author) -> User:
     """Make the holder choose a password at the next login, since another person set this one."""
     _require_account_access(user, by)
-    _update_user(user, must_change=True)
+    _update_user(user, must_change=True, password_giver_id=by.user)
     return user
 
 
@@ -118,6 +118,7 @@ def give_first_password(*, user: User, by: Author) -> str:
     _require_account_access(user, by)
     password = generate_password()
     _replace_password(user, password, must_change=True)
+    _update_user(user, password_giver_id=by.user)
     lockout.unlock(user.username)
     end_logins(user=user)
     _log(user, "reset", {"login": user.username}, by)
@@ -195,7 +196,13 @@ def _replace_password(user: User, password: str, *, must_change: bool) -> None:
     if user.password:
         OldPassword.objects.create(user=user, digest=user.password)
     user.set_password(password)
-    _update_user(user, password=user.password, must_change=must_change, password_at=timezone.now())
+    _update_user(
+        user,
+        password=user.password,
+        must_change=must_change,
+        password_at=timezone.now(),
+        password_giver_id=None,
+    )
 
 
 def _update_user(user: User, **values: object) -> None:

@@ -11,7 +11,7 @@ from django.utils.crypto import salted_hmac
 
 from daibiao.core.audit.actions import Note, note
 from daibiao.core.people import factors
-from daibiao.core.people.account_permissions import get_account_manager
+from daibiao.core.people.account_permissions import get_account_manager, still_manages
 from daibiao.core.people.accounts import NOT_YOURS, grant
 from daibiao.core.people.logins import end_single_login
 from daibiao.core.people.models.logins import EntryCode, Login
@@ -42,6 +42,7 @@ def issue_code(*, user: User, by: Author) -> str:
         user=user,
         digest=_digest(code),
         made_at=now,
+        issuer_id=by.user,
         ends_at=midnight + timedelta(days=CODE_DAYS + 1),
     )
     _log(user, "entry_code", by)
@@ -82,10 +83,15 @@ def why_no_code(user: User) -> str:
 
 @transaction.atomic
 def use_code(*, code: str, at: datetime) -> User | None:
-    """Consume a code and return its user, or None if it is wrong, used or expired."""
+    """Consume a code and return its user, or None if it is wrong, used or expired.
+
+    A code also expires with the rights of whoever printed it.
+    """
     valid = EntryCode.objects.filter(digest=_digest(code), used_at=None, ends_at__gt=at)
     entry_code = valid.select_related("user").first()
-    if entry_code is None or why_no_code(entry_code.user) or not valid.update(used_at=at):
+    if entry_code is None or why_no_code(entry_code.user):
+        return None
+    if not still_manages(entry_code.issuer_id, entry_code.user) or not valid.update(used_at=at):
         return None
     _log(
         entry_code.user, "enter_by_code", Author(user=entry_code.user_id, name=str(entry_code.user))

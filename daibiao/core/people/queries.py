@@ -135,6 +135,18 @@ def scope_of(user: User | AnonymousUser) -> TownScope:
     )
 
 
+def writing_role(user: int | None, township: int) -> str:
+    """Return the widest role in which the account may write the town now, or "".
+
+    No account stands for the server's operator, whose rights never end.
+    """
+    if user is None:
+        return Role.CLERK
+    identities = Identity.objects.filter(user=user, user__is_active=True, township=township)
+    roles = set(identities.values_list("role", flat=True))
+    return next((role for role in WRITERS if role in roles), "")
+
+
 def identities_of(user: User) -> tuple[Identity, ...]:
     """Return the user's identities with their places: one query, or none if cached."""
     if user.asked_identities is not None:

@@ -158,12 +158,14 @@ class Question:
     """A doubt that the author must confirm, shown at `field`.
 
     `instead` holds (a near name, the field's text with it), which may be taken in its place.
+    With `either`, the two answers are equal: the labels of taking that text, and of confirming.
     """
 
     code: str
     message: str
     field: str = ""
     instead: tuple[tuple[str, str], ...] = ()
+    either: tuple[str, str] | None = None
 
     @property
     def mark(self) -> str:

@@ -46,7 +46,7 @@ class EditedWorkbook:
         is_new = self.sheet_parts[name] not in self._trees
         root = self.part(self.sheet_parts[name])
         if is_new:
-            _spell_out(sheet_data(root))
+            spell_out(sheet_data(root))
         return root
 
     def pack(self) -> bytes:
@@ -102,7 +102,7 @@ def column_number(cell: Element) -> int:
     return column_of(str(cell.get("r")).rstrip(digits))
 
 
-def _spell_out(data: Element) -> None:
+def spell_out(data: Element) -> None:
     """A writer may leave addresses out, and store a formula once for many cells."""
     shared: dict[str, tuple[str, int, int]] = {}
     number = 0

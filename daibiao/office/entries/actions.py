@@ -155,7 +155,9 @@ def register_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> Regi
     fill_implied_values(BY_SLUG[form.slug].columns, typed.values)
     if not form.is_imported:
         check_plaque_day(BY_SLUG[form.slug], typed)
-        typed.questions += ask_about_first_day(BY_SLUG[form.slug], typed.values, known.township.pk)
+        typed.questions += ask_about_first_day(
+            BY_SLUG[form.slug], typed.values, known.township.pk, form.today
+        )
     _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
         _check_presidium_fields(

@@ -31,26 +31,39 @@ from daibiao.office.entries.joined_fields import joined_values
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.office.entries.row_writer import convert_value
 from daibiao.office.parsing.values import first_of
+from daibiao.records.events.models import Event
 
 SETTING_UP = timedelta(days=30)
 
 
 def ask_about_first_day(
-    register: Register, values: Mapping[str, Any], township: int
+    register: Register, values: Mapping[str, Any], township: int, today: date
 ) -> tuple[Question, ...]:
     """A new row without its first day counts in every year.
 
-    That suits a register that is being set up. In one that has long been kept, it changes the past.
+    That suits a register that is being set up. In one that has a past, it changes that past.
     """
     name = register.begins_on
     is_planned = register.model is Home and values.get("state") == HomeState.PLANNED
     if not name or values.get(name) or is_planned:
         return ()
-    writes = Entry.objects.filter(table=register.model._meta.label, township=township)
-    if not writes.filter(at__lt=timezone.now() - SETTING_UP).exists():
+    if not _is_set_up(register, township, today):
         return ()
-    message = f"没有填{headings_of(register.slug, [name])}，以前各年的统计也会算上它"
-    return (Question("no_first_day", f"{message}。是新增的，请填日期", name),)
+    message = (
+        f"没有填{headings_of(register.slug, [name])}。选“以前就有”的，以前各年的统计也会算上它"
+    )
+    day = format_day(today)
+    return (Question("no_first_day", message, name, ((day, day),), ("今天新增", "以前就有")),)
+
+
+def _is_set_up(register: Register, township: int, today: date) -> bool:
+    """Whether it has long been kept, or came with an earlier year's records, as by an import."""
+    writes = Entry.objects.filter(table=register.model._meta.label, township=township)
+    if writes.filter(at__lt=timezone.now() - SETTING_UP).exists():
+        return True
+    events = Event.objects.counted().filter(township=township, held_on__year__lt=today.year)
+    rows = register.model._default_manager.filter(**{register.township: township})
+    return events.exists() and rows.exists()
 
 
 def check_plaque_day(register: Register, typed: ParsedForm) -> None:

@@ -54,6 +54,7 @@ from daibiao.ops.schema_setup import (
     migrate,
 )
 from daibiao.ops.schema_version import require_compatible
+from daibiao.ops.stored_files import clear_stored_files
 
 Progress = Callable[[str], None]
 
@@ -83,6 +84,7 @@ def restore(
     try:
         load_tables(backup, progress)
         restore_files(backup, configuration)
+        clear_stored_files()  # they were not there yet when the tables were repaired
         select_key()
         adopt_restored_database()
     except BaseException:

@@ -7,6 +7,8 @@ import os
 import socket
 import threading
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from django.conf import settings
@@ -77,7 +79,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     require_intact()
-    require_free_port(args.host, args.port)
+    with reserve_port(args.host, args.port):
+        _run_at_reserved_port(args)
+    progress("已停止。")
+    return 0
+
+
+def _run_at_reserved_port(args: argparse.Namespace) -> None:
     allow_host(args.host)
     wanted = Preparation(args.init, args.host if args.names_host else network.LOOPBACK_HOST)
     if preparation.is_ordinary_start():
@@ -89,8 +97,6 @@ def run(args: argparse.Namespace) -> int:
     connections.close_all()
     _serve(args.host, args.port)
     preparation.require_prepared()
-    progress("已停止。")
-    return 0
 
 
 def _serve(host: str, number: int) -> None:
@@ -166,6 +172,23 @@ def port(text: str) -> int:
     raise argparse.ArgumentTypeError(f"端口要写 1 到 {LAST_PORT} 之间的整数，“{text}”不是")
 
 
+@contextmanager
+def reserve_port(host: str, number: int) -> Iterator[None]:
+    """Keep other installations off the port for the block. Raises PortTaken.
+
+    The server's workers share their TCP port (SO_REUSEPORT), so a second server could join them.
+    The UDP port of the same number serves as the lock: it has the same rules on addresses, holds
+    for all users of the machine, and ends with the process. Nothing is read from it.
+    """
+    require_free_port(host, number)
+    with socket.socket(_family_of(host), socket.SOCK_DGRAM) as lock:
+        try:
+            lock.bind((host, number))
+        except OSError as error:
+            raise _port_taken(host, number, error) from error
+        yield
+
+
 def require_free_port(host: str, number: int) -> None:
     """Raise PortTaken if binding fails, where the server would only print tracebacks.
 
@@ -177,14 +200,21 @@ def require_free_port(host: str, number: int) -> None:
             break
         time.sleep(0.1)
     if error:
-        hint = HINTS.get(error.errno or 0, f"{error.strerror}。请换一个地址或端口")
-        raise PortTaken(f"不能在 {host} 的端口 {number} 提供服务：{hint}。") from error
+        raise _port_taken(host, number, error) from error
+
+
+def _port_taken(host: str, number: int, error: OSError) -> PortTaken:
+    hint = HINTS.get(error.errno or 0, f"{error.strerror}。请换一个地址或端口")
+    return PortTaken(f"不能在 {host} 的端口 {number} 提供服务：{hint}。")
+
+
+def _family_of(host: str) -> socket.AddressFamily:
+    return socket.AF_INET6 if ":" in host else socket.AF_INET
 
 
 def describe_bind_error(host: str, number: int) -> OSError | None:
-    family = socket.AF_INET6 if ":" in host else socket.AF_INET
     try:
-        with socket.socket(family) as probe:
+        with socket.socket(_family_of(host)) as probe:
             probe.setsockopt(socket.SOL_SOCKET, EXCLUSIVE_BIND or socket.SO_REUSEADDR, 1)
             probe.bind((host, number))
     except OSError as error:

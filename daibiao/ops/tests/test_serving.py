@@ -2,6 +2,9 @@
 
 import json
 import stat
+import subprocess
+import sys
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -85,3 +88,24 @@ def test_a_refusal_in_the_page_process_stops_the_server_with_its_sentence(
     (sentence,) = done.stderr.splitlines()
     assert "属于别的镇的数据库" in sentence
     assert not (tmp_path / "data/running.json").exists()
+
+
+@pytest.mark.slow
+def test_of_two_installations_that_start_together_on_one_port_one_refuses(
+    environ: dict[str, str], tmp_path: Path
+) -> None:
+    command = [sys.executable, "-m", "daibiao", "serve", "--init", "--port", str(free_port())]
+    with ExitStack() as running:
+        servers = []
+        for folder in ("one", "two"):
+            own = environ | {"DAIBIAO_DATA": str(tmp_path / folder)}
+            server = subprocess.Popen(  # noqa: S603
+                command, env=own, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+            )
+            servers.append(running.enter_context(server))
+            running.callback(server.terminate)
+        outcomes = [
+            next(line for line in one.stdout or () if "正在运行" in line or "不能在" in line)
+            for one in servers
+        ]
+    assert sorted("已经有程序在用" in line for line in outcomes) == [False, True]

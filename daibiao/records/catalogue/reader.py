@@ -3,6 +3,7 @@
 It runs before a text is rendered, put into JSON, searched, exported, sent on or published.
 """
 
+import re
 from collections.abc import Callable, Collection, Container, Iterator
 from functools import cache, cached_property
 
@@ -79,6 +80,9 @@ class Reader:
 
     A unit sees the households that are named in what was `handed_over` to it, but no confidential
     speaker. Nobody is masked in the reader's `own_text`, or a mask would tell who is on record.
+
+    `cells` are names and numbers that a paper's list holds in a column which this viewer may not
+    see. They are masked however they look.
     """
 
     def __init__(
@@ -89,7 +93,9 @@ class Reader:
         is_among_voters: bool = False,
         handed_over: str = "",
         own_text: str = "",
+        cells: Collection[str] = (),
     ) -> None:
+        self.cells = frozenset(cells)
         self.handed_over, self.own_text = handed_over, own_text
         self.viewer, self.towns, self.is_among_voters = viewer, frozenset(towns), is_among_voters
         self._is_outsider = viewer == OUTSIDER
@@ -122,6 +128,8 @@ class Reader:
             return text
         if names := sorted(self._names_in(text)):
             text = replace_spans(text, names, lambda name: name[0] + _stars(name[1:]))
+        if self.cells:
+            text = self._cell_pattern.sub(lambda cell: cell[0][0] + _stars(cell[0][1:]), text)
         phones = self._hidden.phones
         if not phones:
             return text
@@ -140,6 +148,11 @@ class Reader:
         if self.sees_everything:
             return False
         return any(map(str.isdigit, word)) or not self._hidden.characters.isdisjoint(word)
+
+    @cached_property
+    def _cell_pattern(self) -> re.Pattern[str]:
+        words = "|".join(map(re.escape, sorted(self.cells, key=len, reverse=True)))
+        return re.compile(rf"(?:(?<!\d)|(?!\d))(?:{words})(?:(?<!\d)|(?!\d))")
 
     def _names_in(self, text: str) -> Iterator[Span]:
         finder = self._hidden.finder

@@ -12,12 +12,14 @@ from daibiao.core.registers.masking import ANONYMOUS
 from daibiao.core.registers.voiding import NeedsReason
 from daibiao.lib.masks import mask_long_numbers
 from daibiao.records.matters.models.opinions import Opinion
+from daibiao.records.matters.models.secrecy import hide_speaker_in
+from daibiao.text.prose.speaker_names import introduced_speakers
 
 
 def anonymize_text(opinion: Opinion, text: str) -> str:
     """Return `text` with the speaker's name replaced and long numbers masked."""
     names = [name for name in (opinion.hidden_speaker, opinion.speaker) if name]
-    for name in names:
+    for name in names or sorted(introduced_speakers(opinion.own_words)):
         text = text.replace(name, "本人")
     return mask_long_numbers(text)
 
@@ -41,12 +43,19 @@ def anonymize_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
     copies = (file for file in raised if file.digest in digests and not file.shows_result)
     for file in (*own, *copies):
         detach(attachment=file, reason=reason, by=by)
-    opinion.content = anonymize_text(opinion, opinion.content)
-    opinion.hidden_content = anonymize_text(opinion, opinion.hidden_content)
-    opinion.outcome_line = anonymize_text(opinion, opinion.outcome_line)
-    opinion.remark = anonymize_text(opinion, opinion.remark)
+    # The own words last, since they may be all that says who spoke.
+    for field in ("outcome_line", "remark", "content", "hidden_content"):
+        setattr(opinion, field, anonymize_text(opinion, getattr(opinion, field)))
     opinion.is_erased = True
     opinion.speaker = "" if opinion.secret else f"{ANONYMOUS}{opinion.pk}号"
     opinion.phone = opinion.hidden_speaker = opinion.hidden_phone = ""
     by = by.asked_already()
     save(row=opinion, township=opinion.township_id, by=by, verb="forget", why=reason.strip())
+
+
+def hide_speakers_in_answers(*, by: Author) -> None:
+    """Rewrite the stored answers that name a speaker whom only her confidential words name."""
+    opinions = Opinion.objects.filter(secret=True, hidden_speaker="").exclude(hidden_content="")
+    for opinion in opinions:
+        if hide_speaker_in(opinion, opinion) or any(opinion.rewritten_parts()):
+            save(row=opinion, township=opinion.township_id, by=by, why="隐去保密的反映人")

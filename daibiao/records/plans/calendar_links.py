@@ -38,10 +38,10 @@ def township_of(word: str) -> Township | None:
     """The town whose calendar the address opens, as long as its account may read that town."""
     links = CalendarLink.objects.select_related("township", "user")
     link = links.filter(digest=digest_of(word), revoked_on=None).first()
-    return link.township if link and _can_read(link.user, link.township_id) else None
+    return link.township if link and can_read(link.user, link.township_id) else None
 
 
-def _can_read(user: User, township: int) -> bool:
+def can_read(user: User, township: int) -> bool:
     """Whether any of the account's identities may read the township."""
     if user.is_active:
         for identity in identities_of(user):

@@ -79,17 +79,6 @@ def workbook_lines(data: bytes) -> list[SheetLine]:
     return lines
 
 
-def all_cell_words(data: bytes) -> str | None:
-    """Return every cell and comment of a file, hidden ones too; None if it cannot be read."""
-    try:
-        sheets = read_bytes(data).sheets
-    except UnreadableFile:
-        return None
-    cells = (cell for sheet in sheets for row in sheet.rows for cell in row if cell != "")
-    comments = (comment for sheet in sheets for comment in sheet.comments.values())
-    return "\n".join(map(str, (*cells, *comments)))
-
-
 def _refuse_large_file(workbook: EditedWorkbook) -> None:
     if sum(part.file_size for part in workbook.package.archive.infolist()) > MAX_UNPACKED_BYTES:
         raise UnreadableFile("表格解开后太大。请删去空白的行列和用不着的工作表后再试。")

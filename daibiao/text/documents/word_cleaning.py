@@ -24,16 +24,20 @@ _REVISION_NOTES = tuple(
 _COMMENT_ANCHORS = ("{*}commentRangeStart", "{*}commentRangeEnd", "{*}commentReference")
 _COMMENT_PARTS = r"word/(?:comments\w*|people)\.xml"
 _PROPERTY_PARTS = r"docProps/(?:core|app)\.xml"
-_PEOPLE = ("{*}creator", "{*}lastModifiedBy", "{*}Manager", "{*}Company")
+PEOPLE = ("{*}creator", "{*}lastModifiedBy", "{*}Manager", "{*}Company")
 _FIELD_CODES = frozenset({"rPr", "fldChar", "instrText"})  # a field must keep both its ends
 
 
 @dataclass(frozen=True)
 class CleanedFile:
-    """`removed` names the kinds of content that were found; the authors go without saying."""
+    """`removed` names the kinds of content that were found; the authors go without saying.
+
+    `kept` names the sheets whose hidden cells had to stay.
+    """
 
     package: bytes
     removed: tuple[str, ...]
+    kept: tuple[str, ...] = ()
 
 
 def without_hidden_content(package: bytes) -> CleanedFile:
@@ -57,7 +61,7 @@ def without_hidden_content(package: bytes) -> CleanedFile:
     comments = parts_named(package, _COMMENT_PARTS)
     changed |= {name: root for name, root in comments.items() if _remove([*root])}
     for name, root in parts_named(package, _PROPERTY_PARTS).items():
-        for person in (one for one in root.iter(*_PEOPLE) if one.text):
+        for person in (one for one in root.iter(*PEOPLE) if one.text):
             person.text, changed[name] = None, root
     return CleanedFile(pack(package, changed) if changed else package, tuple(removed))
 

@@ -17,6 +17,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.core.people import factors
+from daibiao.core.people.account_permissions import still_manages
 from daibiao.core.people.actions import use_code
 from daibiao.core.people.entry_codes import was_used_by
 from daibiao.core.people.lockout import (
@@ -61,6 +62,7 @@ LOCKED = (
     "这个账号在这台电脑上连着输错多次密码，到{until}以前不能再试。"
     "急用请找本乡镇人大干事或系统管理员解锁、重设密码。"
 )
+GIVER_HAS_LEFT = "这个首次密码已失效：发给您的人已不再管理账号。请找现任人大干事或系统管理员重设。"
 SLOWED = "有人从许多地方反复试这个账号的密码。请过一分钟再试，或者换到平时用的那台电脑。"
 MALFORMED_LOGIN = "账号太长，或者有看不见的字符。请重新输入。"
 WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试；手机不在身边，用一个恢复码。"
@@ -181,6 +183,10 @@ def _note_failure(request: HttpRequest, login: str) -> None:
 
 
 def _second_step(request: HttpRequest, user: User, attempt: LoginAttempt) -> HttpResponse:
+    if not still_manages(user.password_giver_id, user):
+        return render_login_page(
+            request, attempt.with_error(locked=GIVER_HAS_LEFT), status=HTTPStatus.FORBIDDEN
+        )
     if not factors.is_enabled(user):
         return _finish_login(request, user, attempt)
     request.session.cycle_key()

@@ -86,7 +86,9 @@ def _with_state(desk: Desk) -> list[tuple[Token, str, list[str]]]:
 def _state(token: Token, *, holds: bool) -> str:
     if token.revoked_on:
         return "已收回"
-    return "有效" if holds else "已过期"
+    if not holds:
+        return "已过期"
+    return "有效" if token.has_issuer() else "发放人已无权限"
 
 
 @require_POST

@@ -22,6 +22,7 @@ from daibiao.figures.count import FigureResult
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import MonthValue, by_months, by_part
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.records.events.models import Event
@@ -115,6 +116,7 @@ def show_screen(request: HttpRequest, token: str) -> HttpResponse:
         "period": period,
         "now": datetime.combine(today, now.time()),
         "today": today,
+        "gate": PublicGate(town),
         "fresh": REFRESH_SECONDS,
         "totals": _build_totals(town, period),
         "villages": _build_village_bars(towns, period),

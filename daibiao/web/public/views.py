@@ -31,6 +31,7 @@ from daibiao.papers.reports.signing.publishing import (
     text_of_edition,
 )
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.papers.walls.queries import boards_of
 from daibiao.records.events.models import Event
@@ -107,6 +108,7 @@ def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
     context = {
         "token": token,
         "town": home.township,
+        "gate": PublicGate(home.township),
         "home": home,
         "board": boards_of([home], today, "", Period(today, today + UPCOMING_PERIOD))[home.pk],
         "next": next((day for day in coming_days(home, today) if not day.is_vacant), None),
@@ -176,6 +178,7 @@ def _deputy_context(token: str, person: Person, today: date) -> dict[str, object
     return {
         "token": token,
         "town": person.township,
+        "gate": PublicGate(person.township),
         "person": person,
         "mandate": Member(person, tuple(mandate.level for mandate in held)).mandate(
             str(person.township), person.township.wording.county
@@ -208,7 +211,7 @@ def list_answers(request: HttpRequest, token: str) -> HttpResponse:
     papers = [
         (paper, latest_letter(paper)) for paper in published_suggestions(town, timezone.localdate())
     ]
-    context = {"token": token, "town": town, "papers": papers}
+    context = {"token": token, "town": town, "papers": papers, "gate": PublicGate(town)}
     return render(request, "public/answers.html", context)
 
 

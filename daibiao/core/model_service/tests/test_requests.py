@@ -17,12 +17,14 @@ from daibiao.core.model_service.actions import ask_now, cancel_request, own_requ
 from daibiao.core.model_service.failures import Failure, ModelFailed
 from daibiao.core.model_service.models import ModelRequest, ModelService, State
 from daibiao.core.model_service.queries import configured_service
+from daibiao.core.people.models import Identity, Role
+from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.ops.id_key import key_state
 from daibiao.ops.nightly.duties import delete_expired_data
 from daibiao.ops.text_erasure import Subject, erase_mentions
-from tests.support.builders import OPERATOR, a_township
+from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.chat_server import KEY, ChatServer, Reply
 
 pytestmark = pytest.mark.django_db
@@ -35,12 +37,13 @@ def town() -> Township:
 
 @pytest.fixture
 def clerk(town: Township) -> Author:
-    return Author(user=7, name="马晓芸", townships=frozenset({town.pk}))
+    return author_of(an_account(Role.CLERK, town))
 
 
 def a_waiting_request(town: Township, text: str = "") -> ModelRequest:
+    sender = Identity.objects.filter(township=town).values_list("user", flat=True).first()
     return ModelRequest.objects.create(
-        township=town, user=7, purpose="起草", prompt="请写", text=text
+        township=town, user=sender, purpose="起草", prompt="请写", text=text
     )
 
 
@@ -82,7 +85,7 @@ def test_each_sending_is_logged_without_its_text(
     assert ask_now(clerk, town, "起草", "请写报告") == "第二稿"
     host = f"127.0.0.1:{chat_server.server_port}"
     logged = {"purpose": "起草", "characters": 4, "model": "test-model", "host": host}
-    entries = Entry.objects.filter(verb="export", township=town.pk, actor=7)
+    entries = Entry.objects.filter(verb="export", township=town.pk, actor=clerk.user)
     assert [entry.change for entry in entries] == [logged, logged]
 
 

@@ -80,7 +80,10 @@ class OldPassword(models.Model):
 
 
 class EntryCode(models.Model):
-    """Lets its holder in once, without a password. Only the digest of the code is kept."""
+    """Lets its holder in once, without a password. Only the digest of the code is kept.
+
+    `issuer` is empty for the server's operator.
+    """
 
     user = models.ForeignKey(
         User, verbose_name="账号", on_delete=models.CASCADE, related_name="entry_codes"
@@ -89,6 +92,14 @@ class EntryCode(models.Model):
     made_at = models.DateTimeField("发放时间")
     ends_at = models.DateTimeField("有效期至")
     used_at = models.DateTimeField("使用时间", null=True, blank=True)
+    issuer = models.ForeignKey(
+        User,
+        verbose_name="发放人",
+        on_delete=models.CASCADE,
+        related_name="+",
+        null=True,
+        blank=True,
+    )
 
     class Meta:
         verbose_name = "登录码"

@@ -22,6 +22,8 @@ class Role(TextChoices):
 class User(SealingModel, AbstractUser):
     """An account. `township` is the town whose clerk opened it, and grants no access.
 
+    `password_giver` knows the present password, which the holder has yet to change.
+
     Two attributes are not stored: `acting_as` is the key of the identity chosen in the session, and
     `asked_identities` caches the identities for one request.
     """
@@ -33,6 +35,14 @@ class User(SealingModel, AbstractUser):
         Township, verbose_name="开设的乡镇", on_delete=models.PROTECT, null=True, blank=True
     )
     must_change = models.BooleanField("下次登录要改密码", default=False)
+    password_giver = models.ForeignKey(
+        "self",
+        verbose_name="首次密码的发放人",
+        on_delete=models.SET_NULL,
+        related_name="+",
+        null=True,
+        blank=True,
+    )
     password_at = models.DateTimeField("密码设定时间", null=True, blank=True)
     failures = models.PositiveIntegerField("上次登录后输错次数", default=0)
 

@@ -13,7 +13,9 @@ from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
+from daibiao.text.documents.file_cleaning import clean_any_file, describe_cleaning
 from daibiao.text.documents.reader_xlsx import is_workbook
+from daibiao.text.documents.sheet_cleaning import clean_workbook
 from daibiao.text.documents.sheet_filling import fill_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content
 from daibiao.text.documents.word_filling import replace_words
@@ -46,7 +48,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
         replacements = [*_replacements(given.text, draft, highlighted, lists)]
         rows = [one.as_rows(draft, highlighted) for one in lists if one.has_words(draft)]
         if is_workbook(package):
-            return fill_workbook(package, replacements, rows)
+            return clean_workbook(fill_workbook(package, replacements, rows)).package
         if rows and read_template(cleaned := without_hidden_content(package).package) == given:
             return replace_words(cleaned, replacements, rows)  # cleaned while it is small
         return without_hidden_content(replace_words(package, replacements, rows)).package
@@ -56,13 +58,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
 def hidden_content_notice(package: bytes) -> str:
     """Return a sentence on what filled copies of the file leave out; "" if it hides nothing."""
-    if is_workbook(package):
-        return ""
-    try:
-        removed = without_hidden_content(package).removed
-    except NotFillable, UnreadableDocument:
-        return ""  # nothing is filled into such a file
-    return f"原文件里的{'、'.join(removed)}和作者姓名不带进填好的文件。" if removed else ""
+    return describe_cleaning(clean_any_file(package), "不带进填好的文件")
 
 
 @dataclass(frozen=True)

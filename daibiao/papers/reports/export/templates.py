@@ -1,8 +1,9 @@
 """Store past reports with their pictures and Word files, as templates of a town or a county."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from django.db import transaction
 from django.utils import timezone
@@ -20,6 +21,7 @@ from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.papers.reports.uploads.structure import SourceStructure, load_structure
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
+from daibiao.text.documents.package_words import words_of_package
 
 
 @transaction.atomic
@@ -53,7 +55,7 @@ def save_county_template(
 ) -> Template:
     """Every township of the county may begin a report from it; one of the same name is replaced.
 
-    Raises ValidationError, NotAllowed; then nothing is written.
+    Raises ValidationError, NotAllowed, NamesResidents; then nothing is written.
     """
     by.must_write_county(county.pk)
     towns = Township.objects.filter(county=county).values_list("pk", flat=True)
@@ -69,11 +71,20 @@ def save_county_template(
     for digest in past.pictures.keys() - attached.keys():
         picture = past.pictures[digest]
         attach_picture(row=template, township=None, brought=digest, picture=picture, by=by)
-    # Every town gets this file. Where it names no resident, a telephone is the county's own.
-    names_residents = Reader(OUTSIDER, [*towns]).hide_people(given.text) != given.text
-    if file := store_upload(given, past.text if names_residents else given.text):
+    hide = mask_for_all_towns(given.package, [*towns])
+    if file := store_upload(given, hide(given.text), hide):
         link_attachment(attachment=file, row=template, township=None, by=by)
     return template
+
+
+def mask_for_all_towns(package: bytes, towns: Collection[int]) -> Callable[[str], str]:
+    """Return the mask of a file that every town gets.
+
+    Where no part of it names a resident, a telephone is the county's own.
+    """
+    reader, words = Reader(OUTSIDER, towns), words_of_package(package) or ""
+    phones = {NumberKind.MOBILE} if reader.hide_people(words) != words else set()
+    return partial(_anonymize, reader, phones)
 
 
 def without_residents(
@@ -83,16 +94,16 @@ def without_residents(
 
     The text keeps its length, so its pictures and notes keep their places.
     """
-    reader = Reader(OUTSIDER, towns)
-
-    def anonymize(text: str) -> str:
-        signs = list(text)
-        for at, shown in enumerate(reader.star(text, {NumberKind.MOBILE})):
-            if shown != text[at]:
-                signs[at] = "某" if text[at].isalpha() else "X"
-        return "".join(signs)
-
+    anonymize = partial(_anonymize, Reader(OUTSIDER, towns), {NumberKind.MOBILE})
     return anonymize(name), replace(past, text=anonymize(past.text))
+
+
+def _anonymize(reader: Reader, numbers: Collection[NumberKind], text: str) -> str:
+    signs = list(text)
+    for at, shown in enumerate(reader.star(text, numbers)):
+        if shown != text[at]:
+            signs[at] = "某" if text[at].isalpha() else "X"
+    return "".join(signs)
 
 
 def set_template_borrowed(*, template: Template, is_borrowed: bool, by: Author) -> None:

@@ -1,5 +1,6 @@
 """Keep the Word or Excel file of a template, of its reports, and of their editions."""
 
+from collections.abc import Callable
 from contextlib import suppress
 
 from django.db.models import Model
@@ -22,8 +23,10 @@ from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.records.catalogue.reader import Reader
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.file_cleaning import clean_file
+from daibiao.text.documents.package_words import mask_package, words_of_package
 from daibiao.text.documents.reader_docx import all_words
-from daibiao.text.documents.reader_xlsx import all_cell_words, is_workbook
+from daibiao.text.documents.reader_xlsx import is_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content
 
 FILE_NAME = "原文件"  # it gets its ending from its content; the uploaded name may be a person's
@@ -33,16 +36,37 @@ class NotForThisReader(Refused):
     """原来的文件里有您的账号不能看的内容，只能按公文版式导出。"""
 
 
-def store_upload(upload: UploadedReport, shown_text: str) -> Attachment | None:
+class NamesResidents(Refused):
+    """文件的工作表名、公式、链接或嵌入的对象里可能有群众的姓名、号码，遮不掉。请删去以后再上传。"""
+
+
+def store_upload(
+    upload: UploadedReport, shown_text: str, hide: Callable[[str], str] | None = None
+) -> Attachment | None:
     """Store an uploaded .docx or .xlsx with the masks of `shown_text` and of identity numbers.
 
-    Any other file gives None, and so does one with macros.
+    A file for other offices is cleared by `hide` in all its parts. Any other kind of file gives
+    None, and so does one with macros. Raises NamesResidents if `hide` cannot reach all words.
     """
     if upload.is_word_file:
         with suppress(FileRejected, NotFillable, UnreadableDocument):
-            hidden = mask_id_numbers(shown_text)
-            return store_word_file(with_hidden_words(upload.package, upload.text, hidden))
+            masked = with_hidden_words(upload.package, upload.text, mask_id_numbers(shown_text))
+            package = clear_for_storage(masked, hide)
+            if hide and ((words := words_of_package(package)) is None or hide(words) != words):
+                raise NamesResidents(NamesResidents.__doc__)
+            return store_word_file(package)
     return None
+
+
+def clear_for_storage(package: bytes, hide: Callable[[str], str] | None = None) -> bytes:
+    """Return the file without identity numbers in any part, and without what `hide` masks.
+
+    A town's own Word file keeps its revisions until it is filled. Raises NotFillable,
+    UnreadableDocument.
+    """
+    if hide or is_workbook(package):
+        package = clean_file(package).package
+    return mask_package(package, lambda text: mask_id_numbers(hide(text) if hide else text))
 
 
 def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
@@ -102,6 +126,6 @@ def require_readable(content: bytes, reader: Reader) -> None:
     """Raise NotForThisReader if any words of the file, even a comment's, would be hidden."""
     if reader.sees_everything:
         return
-    words = all_cell_words(content) if is_workbook(content) else all_words(content)
+    words = words_of_package(content)
     if words is None or reader.clear(words) != words:
         raise NotForThisReader(NotForThisReader.__doc__)

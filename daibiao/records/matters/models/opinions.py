@@ -365,6 +365,7 @@ class Opinion(Row, NotesFilled):
             self.content, self.hidden_content = self.own_words, ""
         elif self.content and self.content != NO_SUMMARY and not self.hidden_content:
             self.content, self.hidden_content = NO_SUMMARY, self.content
+            hide_speaker_in(self, self)  # by a name that only these words have
 
     def follow(self, main: Opinion) -> None:
         """Copy the shared fields from `main`, without saving; dates start at the merge."""

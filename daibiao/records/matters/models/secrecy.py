@@ -15,6 +15,7 @@ from daibiao.core.registers.rules import Question, require_confirmation
 from daibiao.lib.mentions import names_in, phones_in, remove_phones
 from daibiao.lib.name_finder import NameFinder, replace_spans, without_spaces
 from daibiao.text.prose.name_senses import in_own_record, means_person, sense_of
+from daibiao.text.prose.speaker_names import greeted_names, introduced_speakers
 
 ONLY_THE_CLERK_LIFTS = "反映人要求保密，只有本乡镇人大干事能取消。"
 ONLY_THE_CLERK_SUMMARISES = "反映人要求保密，摘要只有本乡镇人大干事能写。"
@@ -40,11 +41,14 @@ OPEN_TEXTS = {
 def hide_speaker(text: str, opinion: Any, stand_in: str = THE_SPEAKER) -> str:
     """Return a text without the opinion's hidden name and telephone."""
     text = remove_phones(text, phones_in(opinion.hidden_phone))
-    names = [name for name in names_in(opinion.hidden_speaker) if name in without_spaces(text)]
+    recorded = set(names_in(opinion.hidden_speaker))
+    guessed = _speakers_in_own_words(text, opinion)
+    names = {name for name in recorded | guessed if name in without_spaces(text)}
     if not names:
         return text
     tables = (table.objects.filter(township=opinion.township_id) for table in (Person, Village))
     others = [name for rows in tables for name in rows.values_list("name", flat=True)]
+    names -= set(others) - recorded  # a deputy who passed it on
     spans = [
         (start, end)
         for start, end in NameFinder(names, others, allow_spaces=True).spans(text)
@@ -53,19 +57,28 @@ def hide_speaker(text: str, opinion: Any, stand_in: str = THE_SPEAKER) -> str:
     return replace_spans(text, spans, lambda _: stand_in)
 
 
+def _speakers_in_own_words(text: str, opinion: Any) -> set[str]:
+    """Return the speaker's names that only the confidential words have, which keep them."""
+    words = opinion.hidden_content if opinion.secret and text else ""
+    if not words or text == words:
+        return set()
+    return introduced_speakers(words) | {name for name in greeted_names(text) if name in words}
+
+
 def hide_speaker_in(row: Any, opinion: Any) -> bool:
     """Rewrite the texts of an opinion or of one of its parts; return whether any changed.
 
     Opinions that were merged share their answers, so these lose every confidential speaker of them.
     """
-    if not (opinion.hidden_speaker or opinion.hidden_phone or opinion.merged_into_id or opinion.pk):
+    has_speaker = opinion.hidden_speaker or opinion.hidden_phone or opinion.hidden_content
+    if not (has_speaker or opinion.merged_into_id or opinion.pk):
         return False
     before = {name: getattr(row, name) for name in OPEN_TEXTS[row._meta.object_name]}
     after = dict(before)
     is_shared = any(text for name, text in before.items() if name != OWN_WORDS)
     fellows = confidential_fellows(opinion) if is_shared else []
     for name in before:
-        if opinion.hidden_speaker or opinion.hidden_phone:
+        if has_speaker:
             stand_in = A_SPEAKER if fellows and name != OWN_WORDS else THE_SPEAKER
             after[name] = hide_speaker(after[name], opinion, stand_in)
         if name != OWN_WORDS:
@@ -81,7 +94,8 @@ def confidential_fellows(opinion: Any) -> list[Any]:
     if main is None:
         return []
     matter = type(opinion).objects.filter(Q(pk=main) | Q(merged_into=main), secret=True)
-    return list(matter.exclude(pk=opinion.pk).only("township", "hidden_speaker", "hidden_phone"))
+    needed = ("township", "secret", "hidden_speaker", "hidden_phone", "hidden_content")
+    return list(matter.exclude(pk=opinion.pk).only(*needed))
 
 
 def phones_of_speaker(opinion: Any) -> str:

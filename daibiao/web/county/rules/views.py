@@ -30,7 +30,9 @@ from daibiao.office.importing.resolve.word_meanings import (
 )
 from daibiao.office.importing.write.saved_choices import newest_plans, share_plan, unshare_plan
 from daibiao.papers.binder.queries import own_checklists
+from daibiao.papers.reports.export.own_file import hidden_content_notice
 from daibiao.papers.reports.export.templates import save_county_template, withdraw_template
+from daibiao.papers.reports.export.word_files import NamesResidents
 from daibiao.papers.reports.queries import templates_given_by
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.homes.actions import drop_standard, save_standard
@@ -79,10 +81,15 @@ def list_rules(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
     form = TemplateForm(posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid():
-        messages.success(
-            request, f"《{_save_template(office, form)}》已给各乡镇，写报告时可以选它。"
-        )
-        return redirect("county-rules")
+        try:
+            name = _save_template(office, form)
+        except NamesResidents as error:
+            form.add_error("file", str(error))
+        else:
+            messages.success(request, f"《{name}》已给各乡镇，写报告时可以选它。")
+            if notice := hidden_content_notice(form.past.package):
+                messages.warning(request, notice)
+            return redirect("county-rules")
     county_values = set_by(office.county, timezone.localdate())
     context = {
         "here": office,

@@ -28,6 +28,7 @@ from daibiao.records.matters.notifications import relaying_for
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, NameForm, RevokeIdentityForm
+from daibiao.web.desk.accounts.grants import list_grants
 from daibiao.web.form_input import describe_errors, posted_data, status_of
 from daibiao.web.paging import requested_page
 
@@ -36,8 +37,11 @@ STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed"
 ROWS_A_PAGE = 50
 # URL verb: (action, success message)
 VERBS: dict[str, tuple[Callable[..., object], str]] = {
-    "close": (actions.close_account, "账号 {login} 已停用，正在用的登录已退出。"),
-    "reopen": (actions.reopen_account, "账号 {login} 已恢复，用原来的密码登录。"),
+    "close": (
+        actions.close_account,
+        "账号 {login} 已停用，正在用的登录已退出，发出的令牌和小条随之失效。",
+    ),
+    "reopen": (actions.reopen_account, "账号 {login} 已恢复，{way_in}。"),
     "unlock": (actions.unlock_account, "账号 {login} 已解锁，可以马上再试。"),
     "factor": (actions.reset_second_factor, "账号 {login} 的动态口令已停用，登录只要密码。"),
 }
@@ -206,8 +210,12 @@ def run_account_action(request: HttpRequest, account: int, verb: str) -> HttpRes
     action, message = VERBS[verb]
     with relaying_for(user):
         if _try_action(request, action, user=user, by=desk.author):
-            messages.info(request, message.format(login=user.username))
+            messages.info(request, message.format(login=user.username, way_in=_way_in(user)))
     return redirect("one-account", account)
+
+
+def _way_in(user: User) -> str:
+    return "用原来的密码登录" if user.has_usable_password() else "请再给本人一张登录小条"
 
 
 def _try_action(request: HttpRequest, action: Callable[..., object], **values: Any) -> bool:
@@ -246,15 +254,17 @@ def _render_account(
 ) -> HttpResponse:
     shown = build_account_rows(User.objects.filter(pk=user.pk), slice(0, 1))[0]
     manager = get_account_manager(desk.author)
+    is_managed = manager is not None and manager.manages(user)
     context = {
         "desk": desk,
         "line": shown,
         "account": user,
-        "whole": manager is not None and manager.manages(user),
+        "whole": is_managed,
         "mine": [i.pk for i in shown.identities if manager is not None and manager.may_grant(i)],
         "logins": user.logins.all()[:5],
         "failed": user.failed_logins.all()[:5],
         "devices": open_logins(user).filter(by_code=True),
+        "grants": list_grants(user) if is_managed else [],
         "no_code": why_no_code(user),
         "form": form,
         "naming": NameForm(initial={"name": user.name}),

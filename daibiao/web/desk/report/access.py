@@ -5,11 +5,14 @@ from dataclasses import replace
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.filling.lists.personal_cells import hidden_cells
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan
-from daibiao.papers.reports.queries import spans
+from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
+from daibiao.web.readers import current_reader, hide_cells
 
 
 def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
@@ -23,12 +26,19 @@ def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
         raise Http404
     if report.township is None:
         return get_county_desk(desk, report), report
-    if report.township_id == desk.town.pk:
-        return desk, report
-    if report.township_id not in {town.pk for town in desk.towns}:
-        raise PermissionDenied(OTHER_TOWN)
-    request.session["town"] = report.township.code
-    return _desk_for_a_report(request), report
+    if report.township_id != desk.town.pk:
+        if report.township_id not in {town.pk for town in desk.towns}:
+            raise PermissionDenied(OTHER_TOWN)
+        request.session["town"] = report.township.code
+        desk = _desk_for_a_report(request)
+    if report.lists:
+        hide_list_cells(report, draft_of_report(report))
+    return desk, report
+
+
+def hide_list_cells(report: Report, draft: Draft) -> None:
+    """Mask in this answer what the draft's lists hold in columns that its reader may not see."""
+    hide_cells(hidden_cells(report, draft, current_reader()))
 
 
 def get_writable_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:

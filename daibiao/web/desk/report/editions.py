@@ -48,8 +48,9 @@ from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts, valid_citation
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
+from daibiao.text.documents.file_cleaning import clean_any_file
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, require_writer
+from daibiao.web.desk.report.access import get_desk_and_report, hide_list_cells, require_writer
 from daibiao.web.desk.report.citations import citation_context, table_cell_context
 from daibiao.web.desk.report.draft_html import render_copy
 from daibiao.web.desk.report.exports import (
@@ -86,6 +87,8 @@ def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, 
     if stored is None:
         raise Http404
     stored.report = row
+    if row.lists:
+        hide_list_cells(row, from_stored(stored.paragraphs))
     return desk, stored
 
 
@@ -218,6 +221,7 @@ def export_edition(
     if wants_own_file(request, row, ending):
         try:
             if own := read_word_file(row):
+                own = clean_any_file(own).package  # an earlier release signed it uncleaned
                 return own_file_response(
                     request, row.report, own, row.name, f"（第{row.number}版）"
                 )

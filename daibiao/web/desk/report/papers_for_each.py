@@ -29,7 +29,7 @@ from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, dress_of
 from daibiao.text.documents import docx
 from daibiao.text.documents.reader_xlsx import is_workbook
-from daibiao.web.desk.report.access import get_writable_report, parse_number
+from daibiao.web.desk.report.access import get_writable_report, hide_list_cells, parse_number
 from daibiao.web.desk.report.draft_html import evidence_url_builder, render_copy
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.downloads import download_response
@@ -112,6 +112,7 @@ def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> Htt
 
 
 def _word_file(report: Report, paper: Report | Edition, draft: Draft) -> bytes:
+    hide_list_cells(report, draft)
     with suppress(Refused):
         if own := filled_file(report, draft):
             require_readable(own, current_reader())

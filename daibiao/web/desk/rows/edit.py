@@ -202,7 +202,7 @@ def save_new_row(
     pressed, spoken = posted.cleaned_data, _spoken_form(request, posted)
     form = replace(
         posted.submitted(),
-        texts=posted.texts | _composed_texts(posted, spoken),
+        texts=posted.texts | posted.taken | _composed_texts(posted, spoken),
         is_draft=pressed["draft"] and bool(register.draft_label),
     )
     shown = RowFormState(

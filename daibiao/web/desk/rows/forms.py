@@ -156,6 +156,7 @@ class RowForm(forms.Form):
     household = KeyField(required=False)  # picked for a visit or a plan
     decided_by = forms.CharField(required=False, max_length=MAX_DECIDER_LENGTH)
     use = forms.Field(required=False)  # a proposed correction, as "column=text"
+    take = forms.CharField(required=False)  # likewise, an answer that fills a blank and saves
     look = PresenceField()
     again = PresenceField()
     roll = PresenceField()
@@ -201,6 +202,12 @@ class RowForm(forms.Form):
             confirmed=frozenset(self.cleaned_data.get("confirmed", ())),
             compares_roll=self.cleaned_data["compare_roll"],
         )
+
+    @property
+    def taken(self) -> dict[str, str]:
+        """The text that the pressed answer gives a column, unless that has been typed since."""
+        name, _, text = self.cleaned_data.get("take", "").partition("=")
+        return {name: text} if name in self.columns and not self.texts.get(name) else {}
 
     def with_proposal(self, texts: Mapping[str, str]) -> dict[str, str]:
         """Return the texts with the proposed correction whose button was pressed."""

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.consents.actions import grant_consent, mark_reviewed, withdraw_consent
 from daibiao.core.consents.models import Consent, Part
 from daibiao.core.consents.queries import consents_of
+from daibiao.core.files.models import Attachment
 from daibiao.core.files.queries import files_of
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Home
@@ -24,7 +25,9 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.ops.erasure import erase_speakers
 from daibiao.ops.text_erasure import ReviewNeeded
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.records.events.models import Event
+from daibiao.records.matters.anonymization import anonymize_text
 from daibiao.records.matters.models import Opinion
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import ONLY_READ, Desk, get_desk
@@ -57,6 +60,13 @@ class PublishablePart:
     @property
     def picture(self) -> int:
         return self.row.pk if self.part == Part.PICTURE else 0
+
+    @property
+    def words(self) -> str:
+        """The text that is published with it, as it comes to the gate."""
+        if isinstance(self.row, Opinion):
+            return anonymize_text(self.row, self.row.content)
+        return self.row.words if isinstance(self.row, Attachment) else ""
 
 
 class ButtonForm(forms.Form):
@@ -149,6 +159,7 @@ def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "row": entry.row,
         "title": title_of(entry),
         "showables": parts,
+        "gate": PublicGate(desk.town),
         "form": ConsentForm(None, parts),
         "erasure_form": ErasureForm(None, SPEAKER),
         **rejected,

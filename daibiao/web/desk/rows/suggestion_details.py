@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from http import HTTPStatus
 
 from django import forms
@@ -21,6 +22,7 @@ from daibiao.papers.meetings.commendation import build_commendation
 from daibiao.papers.meetings.follow_up_letters import URGE
 from daibiao.papers.meetings.mandate_announcement import build_mandate_announcement, is_announced
 from daibiao.papers.meetings.opinion_letters import build_slip, opinion_letters, write_reminder
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.events.queries import CALLED
 from daibiao.records.matters.models import Commitment, Contact, Handling, Opinion, Suggestion
@@ -125,6 +127,15 @@ class SuggestionDetails:
     parts: Sequence[Handling]
     turns: Sequence[RoundRecord]
     promises: Sequence[Commitment]
+    row: Suggestion
+
+    @cached_property
+    def public_words(self) -> list[str]:
+        """The title and the last reply as a visitor reads them, where that is not as written."""
+        letters = [turn.letter for turn in self.turns if turn.letter]
+        texts = (self.row.title, letters[-1].words) if letters else ()
+        gate = PublicGate(self.row.township)
+        return [cleared for text in texts if (cleared := gate.clear(text)) != text]
 
 
 def suggestion_context(entry: RegisterRow) -> SuggestionDetails | None:
@@ -132,4 +143,6 @@ def suggestion_context(entry: RegisterRow) -> SuggestionDetails | None:
     row = entry.row
     if not isinstance(row, Suggestion):
         return None
-    return SuggestionDetails(load_handlings(row), load_rounds(row), list(row.commitments.all()))
+    return SuggestionDetails(
+        load_handlings(row), load_rounds(row), list(row.commitments.all()), row
+    )

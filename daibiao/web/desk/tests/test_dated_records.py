@@ -47,7 +47,7 @@ from tests.support.builders import (
     an_end,
 )
 from tests.support.file_texts import text_of
-from tests.support.forms import confirm_questions, forms_in, open_form
+from tests.support.forms import confirm_questions, form_having, forms_in, open_form
 from tests.support.html import unindented
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-06")]
@@ -118,6 +118,20 @@ def test_a_first_day_is_left_empty_while_setting_up_and_later_asked_for(
         assert "以前各年的统计也会算上它" in submit(clerk, page, title, **{title: "李乙"}).text
         submit(clerk, page, title, **{title: "李乙", first_day: "2026-01-02"})
         assert both_years(code) == [1, 2]
+
+
+@pytest.mark.parametrize(("answer", "counts"), [("今天新增", [1, 2]), ("以前就有", [2, 2])])
+def test_a_town_that_came_with_last_years_records_is_asked_at_once_with_two_buttons(
+    clerk: Client, answer: str, counts: list[int]
+) -> None:
+    page = "/registers/homes/new/"
+    submit(clerk, page, "name", name="张甲")
+    a_training(Township.objects.get())
+    asked = form_having(submit(clerk, page, "name", name="李乙"), page, "name")
+    assert both_years("homes.built") == [1, 1]
+    button = next(one for one in asked.controls if one.text == answer)
+    assert asked.send(clerk, **{button.get("name"): button.get("value")}).status_code == 302
+    assert both_years("homes.built") == counts
 
 
 @pytest.mark.slow

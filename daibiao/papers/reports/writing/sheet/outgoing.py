@@ -13,6 +13,7 @@ from daibiao.lib.name_finder import Span, replace_spans
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text, read_line
+from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
 from daibiao.papers.reports.writing.facts.citations import Citation
@@ -244,7 +245,9 @@ class OutgoingFilter:
     def _held_of_chips(self, pieces: Sequence[Piece]) -> Iterator[Span]:
         at = 0
         for piece in pieces:
-            if isinstance(piece, Chip):
+            if isinstance(piece, Chip) and is_list_code(piece.code) and piece.code != LIST_TOTAL:
+                yield at, at + len(piece.text)  # a record's cell, which nobody chose to send
+            elif isinstance(piece, Chip):
                 yield from ((at + start, at + end) for start, end in self._held_of_chip(piece))
             at += len(piece_text(piece))
 

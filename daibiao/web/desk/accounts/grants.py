@@ -1,0 +1,81 @@
+"""The one list of what opens the office in an account's name, and ends with its rights.
+
+Each kind is checked again whenever it is used. `tests/test_grants.py` tries every one of them.
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from django.utils import timezone
+
+from daibiao.api.models import Token
+from daibiao.core.model_service.models import ModelRequest, State
+from daibiao.core.people.account_permissions import still_manages
+from daibiao.core.people.logins import open_logins
+from daibiao.core.people.models import User
+from daibiao.core.people.models.logins import EntryCode
+from daibiao.lib.date_text import format_day
+from daibiao.ops.packing import waiting_jobs
+from daibiao.records.plans.calendar_links import can_read
+from daibiao.records.plans.models.links import CalendarLink
+
+
+@dataclass(frozen=True)
+class GrantKind:
+    """`describe` returns a phrase for each of an account's grants that is in force."""
+
+    code: str
+    label: str
+    describe: Callable[[User], Iterable[str]]
+
+
+def _tokens(user: User) -> Iterable[str]:
+    tokens = Token.objects.filter(maker=user.pk, revoked_on=None, ends_on__gte=timezone.localdate())
+    return (f"{one}（至{format_day(one.ends_on)}）" for one in tokens if one.has_issuer())
+
+
+def _calendars(user: User) -> Iterable[str]:
+    links = CalendarLink.objects.filter(user=user, revoked_on=None).select_related("township")
+    return (str(one.township) for one in links if can_read(user, one.township_id))
+
+
+def _entry_codes(user: User) -> Iterable[str]:
+    codes = EntryCode.objects.filter(issuer=user, used_at=None, ends_at__gt=timezone.now())
+    holders = (one.user for one in codes.select_related("user"))
+    return (str(holder) for holder in holders if still_manages(user.pk, holder))
+
+
+def _first_passwords(user: User) -> Iterable[str]:
+    holders = User.objects.filter(password_giver=user, is_active=True).order_by("pk")
+    return (str(holder) for holder in holders if still_manages(user.pk, holder))
+
+
+def _sessions(user: User) -> Iterable[str]:
+    count = open_logins(user).count()
+    return [f"{count}处"] if count else []
+
+
+def _exports(user: User) -> Iterable[str]:
+    count = len(waiting_jobs(user.pk))
+    return [f"{count}份"] if count else []
+
+
+def _model_requests(user: User) -> Iterable[str]:
+    return map(str, ModelRequest.objects.filter(user=user.pk, state=State.WAITING))
+
+
+GRANT_KINDS = (
+    GrantKind("token", "接口令牌", _tokens),
+    GrantKind("calendar", "日历订阅", _calendars),
+    GrantKind("entry_code", "还没有用的登录小条", _entry_codes),
+    GrantKind("first_password", "还没有改的首次密码", _first_passwords),
+    GrantKind("session", "没有退出的登录", _sessions),
+    GrantKind("export", "排队中的存档和迎检资料", _exports),
+    GrantKind("model_request", "等待发给大模型的文字", _model_requests),
+)
+
+
+def list_grants(user: User) -> list[tuple[str, list[str]]]:
+    """Return the label and the phrases of each kind that the account has in force."""
+    kinds = GRANT_KINDS if user.is_active else ()
+    return [(kind.label, phrases) for kind in kinds if (phrases := [*kind.describe(user)])]

@@ -1,0 +1,19 @@
+"""Pass a text through the gate for the public."""
+
+from django import template
+
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
+
+register = template.Library()
+
+
+@register.filter
+def through(text: object, gate: PublicGate) -> str:
+    """Return the text as a visitor reads it."""
+    return gate.clear(str(text or ""))
+
+
+@register.filter
+def through_with_phones(text: str, gate: PublicGate) -> str:
+    """Like `through`, for the office's own words on whom to call."""
+    return gate.clear(text, keeps_mobiles=True)
