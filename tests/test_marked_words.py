@@ -212,11 +212,11 @@ def test_a_lists_cell_is_hidden_by_its_column(offices: Offices, ending: str) -> 
 def test_a_request_to_a_model_holds_no_row_of_a_list(offices: Offices) -> None:
     village = a_village(offices.town)
     a_deputy(offices.town, "王建国")
-    for head in ("王建国", NAME):
+    for head in (NAME, "王建国"):
         row = Household(township=offices.town, village=village, head=head)
         record(row=row, by=OPERATOR)
     rows = spare_rows(1, 4, is_numbered=True)
-    sketch = f"2025年联系户花名册\n序号|户主姓名|所在村|备注\n{rows}\n全年走访12次。"
+    sketch = f"2025年联系户花名册\n序号|户主姓名|所在村|联系电话\n{rows}\n全年走访12次。"
     upload = SimpleUploadedFile("花名册.docx", build_form(sketch, "docx"))
     page = PaperPage.start(offices["clerk"], file=upload)
     assert NAME in page.text

@@ -121,6 +121,17 @@ def pick(items: Any, number: int) -> Any:
     return listed[number % len(listed)]
 
 
+@dataclass
+class Sent:
+    """One deputy's sum in the list of this position, and the payments that it is made of."""
+
+    position: int
+    name: str
+    amount: Decimal
+    payments: set[int]
+    has_bounced: bool = False
+
+
 class Office(RuleBasedStateMachine):
     def __init__(self, town: Township) -> None:
         super().__init__()
@@ -134,6 +145,7 @@ class Office(RuleBasedStateMachine):
         self.papers: dict[int, Paper] = {}
         self.payments: dict[int, tuple[str, int, Decimal]] = {}  # deputy, event and amount
         self.bounced: set[int] = set()
+        self.transfers: list[Sent] = []
         self.printed: list[list[tuple[str, str, Decimal]]] = []
         self.session, self.session_day = a_session(town, SESSION).pk, SESSION
 
@@ -213,25 +225,33 @@ class Office(RuleBasedStateMachine):
         owed = draw_up_period(self.town, period)
         if owed.lines:
             pay_period(town=self.town, period=period, shown=owed.digest, on=TODAY, by=OPERATOR)
+            new = {key: row for key, row in self.stored().items() if key not in self.payments}
+            self.payments |= new
+            for one in owed.deputies:
+                keys = {key for key, (name, _, _) in new.items() if name == one.person.name}
+                self.transfers.append(Sent(len(self.printed), one.person.name, one.amount, keys))
             self.printed.append(
-                sorted((one.person.name, one.words, one.amount) for one in owed.lines)
+                [
+                    (one.person.name, "、".join(line.words for line in one.lines), one.amount)
+                    for one in owed.deputies
+                ]
             )
-            self.payments |= {
-                key: row for key, row in self.stored().items() if key not in self.payments
-            }
 
     @precondition(lambda self: self.paid_out())
     @rule(number=PICKS)
     def bounce(self, number: int) -> None:
-        key = pick(self.paid_out(), number)
-        record_bounce(row=Subsidy.objects.get(pk=key), why="卡号有误", by=OPERATOR)
-        self.bounced.add(key)
+        sent = pick(self.paid_out(), number)
+        paid = find_paid_lists(self.town, YEAR, [])[sent.position]
+        deputy = Person.objects.get(name=sent.name).pk
+        record_bounce(paid=paid, deputy=deputy, why="卡号有误", by=OPERATOR)
+        sent.has_bounced = True
+        self.bounced |= sent.payments
 
     def standing_payments(self) -> dict[int, tuple[str, int, Decimal]]:
         return {key: row for key, row in self.payments.items() if key not in self.bounced}
 
-    def paid_out(self) -> list[int]:
-        return [key for key, (_, _, amount) in self.standing_payments().items() if amount > 0]
+    def paid_out(self) -> list[Sent]:
+        return [one for one in self.transfers if one.amount > 0 and not one.has_bounced]
 
     def stored(self) -> dict[int, Any]:
         rows = Subsidy.objects.counted().values_list("pk", "deputy__name", "event", "amount")
@@ -302,11 +322,24 @@ class Office(RuleBasedStateMachine):
         assert {name: balances[name] for name in NAMES} == {
             name: self.earned(name) for name in NAMES
         }
-        reprints = [
-            sorted((one.person.name, one.words, one.amount) for one in paid.lines)
-            for paid in find_paid_lists(self.town.pk, YEAR, owed.payments)
+
+    @invariant()
+    def what_was_sent_less_what_came_back_is_what_is_owed_and_no_list_changes(self) -> None:
+        lists = find_paid_lists(self.town, YEAR, [])
+        assert self.printed == [
+            [(one.record.name, one.record.dates, one.record.amount) for one in paid.transfers]
+            for paid in lists
         ]
-        assert sorted(reprints) == sorted(self.printed)
+        balances = Counter[str]()
+        for transfer in (one for paid in lists for one in paid.transfers):
+            returned = sum(bounce.amount for bounce in transfer.bounces) + transfer.came_back
+            balances[transfer.record.name] += int(transfer.record.amount - returned)
+        for name in NAMES:
+            own = (one for one in self.transfers if one.name == name and not one.has_bounced)
+            assert balances[name] == sum(one.amount for one in own)
+        for line in draw_up_period(self.town, YEAR).lines:
+            balances[line.person.name] += int(line.amount)
+        assert [balances[name] for name in NAMES] == [*map(self.earned, NAMES)]
 
     @invariant()
     def each_round_has_its_reply_and_the_deadline_follows(self) -> None:

@@ -2,6 +2,7 @@
 
 from daibiao.core.registers.author import Author
 from daibiao.county.table_requests import clean_stored_tables
+from daibiao.office.entries.period_subsidies import store_logged_lists
 from daibiao.office.importing.write.interrupted_batches import revert_interrupted
 from daibiao.ops.stored_files import clear_stored_files
 from daibiao.ops.stray_keys import mend_joined_towns
@@ -15,3 +16,4 @@ def repair_after_migrating() -> None:
     clear_stored_files()
     clean_stored_tables()
     hide_speakers_in_answers(by=Author.operator())
+    store_logged_lists(by=Author.operator())

@@ -121,7 +121,6 @@ MEETINGS: dict[str, Who] = {
     },
     f"{HERE}sheet/<slug:kind>/": replace(SEEN, examples={**PARTS, "<slug:kind>": "cards"}),
     f"{HERE}money/": replace(SEEN, answer=302),
-    f"{HERE}money/<int:row>/": WRITTEN,
     f"{HERE}agenda/": replace(SEEN, writes=WRITERS),
     f"{HERE}papers/": replace(SEEN, writes=WRITERS),
     f"{HERE}called/": replace(SEEN, writes=WRITERS),

@@ -255,6 +255,7 @@ WHO: dict[str, Who] = {
     "registers/stale/decide/": WRITTEN_BY_POST,
     "registers/subsidies/period/": DESK,
     "registers/subsidies/period/sheet/": Who(answer=302),  # nothing is owed
+    "registers/subsidies/period/bounce/": replace(WRITTEN, answer=302),  # nothing was paid
     **{
         f"registers/subsidies/period/{press}/": WRITTEN_BY_POST
         for press in ("lengths", "paid", "wages", "cards", "bank")

@@ -203,7 +203,7 @@ NO_PAGE = frozenset(
         "meeting-sheet",
         "meeting-folder",
         "meeting-money",
-        "meeting-money-back",
+        "period-pay-bounce",
         "period-pay-sheet",
         "meeting-hall",  # of one size and one look: test_one_session.py
         "public-photo",

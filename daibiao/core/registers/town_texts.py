@@ -16,6 +16,7 @@ from daibiao.lib.personal_numbers import fold_digits
 # What was signed, issued or printed. A new version replaces it; its words are never rewritten.
 FROZEN = frozenset(
     {"congress.IssuedPaper", "elections.Done", "homes.BoardPrint", "reports.Edition"}
+    | {"money.PayList", "money.Transfer"}
 )
 
 

@@ -14,19 +14,22 @@ from django.utils import timezone
 
 from daibiao.core.people.models import Person
 from daibiao.core.people.queries import voided_persons
+from daibiao.core.places.models import Township
 from daibiao.core.places.queries import Setting, parameters_of_each, values_of_place
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.query_helpers import Keys
 from daibiao.core.registers.standing import Standing
+from daibiao.lib.refusal import Refused
 from daibiao.office.entries.attended_days import duration, halves_attended, with_timetables
 from daibiao.office.entries.roll import deputies_marked_at
 from daibiao.records.events.models import Allowance, Event, EventKind
 from daibiao.records.events.presence import halves
-from daibiao.records.money.actions import replace_returned_payment
+from daibiao.records.money.actions import note_bounce, replace_returned_payment, store_paid_list
 from daibiao.records.money.half_days import Claim, Share, share_half_days
 from daibiao.records.money.models import Subsidy
 from daibiao.records.money.models.subsidies import amount_due
+from daibiao.records.money.paid_lists import PaidList
 from daibiao.records.money.payments import (
     CALLED_OFF,
     HALF,
@@ -317,16 +320,33 @@ def describe_differences(event: Event, rows: Sequence[Subsidy]) -> str:
 
 
 @transaction.atomic
-def record_bounce(*, row: Subsidy, why: str, by: Author) -> Subsidy | None:
-    """Record that the bank bounced a payment, and list again as much of it as the roll gives.
+def record_bounce(*, paid: PaidList, deputy: int, why: str, by: Author) -> Decimal:
+    """Record that the bank bounced a deputy's transfer, and list again what the rolls give.
 
-    Returns the new line, or None if nothing is owed. Raises NeedsReason, NotAllowed.
+    All its lines go back, also one that was set off. Returns the sum that is listed again.
+    Raises Refused if nothing of it is left, NeedsReason, NotAllowed.
     """
-    excess = 0
-    if row.event and row.deputy_id:
-        book = PayBook(Event.objects.filter(pk=row.event.pk))
-        excess = max(-book.share_out(book.events)[row.event.pk, row.deputy_id].owed, 0)
-    return replace_returned_payment(row=row, why=why, excess=excess * HALF, by=by)
+    by.must_write(paid.record.township_id)
+    Township.objects.select_for_update().get(pk=paid.record.township_id)
+    transfer = next(one for one in paid.transfers if one.record.deputy_id == deputy)
+    keys = [row.pk for row in transfer.standing_payments]
+    # Those set off first, so that each line after them is compared with the roll rightly.
+    rows = [*Subsidy.objects.counted().filter(pk__in=keys).order_by("amount", "pk")]
+    if transfer.kept <= 0 or len(rows) < len(keys):
+        raise Refused("这笔补贴已经登记过退票或退回。")
+    if not paid.record.pk:
+        store_paid_list(paid=paid, by=by)
+    again = [replace_returned_payment(row=r, why=why, excess=_excess(r), by=by) for r in rows]
+    note_bounce(transfer=transfer, why=why, on=timezone.localdate(), by=by)
+    return sum((row.paid or Decimal() for row in again if row), Decimal())
+
+
+def _excess(row: Subsidy) -> Decimal:
+    """Return the days by which its deputy is paid beyond the roll of a payment's event."""
+    if not (row.event_id and row.deputy_id) or (row.days or 0) < 0:
+        return Decimal()
+    book = PayBook(Event.objects.filter(pk=row.event_id))
+    return max(-book.share_out(book.events)[row.event_id, row.deputy_id].owed, 0) * HALF
 
 
 @transaction.atomic

@@ -13,6 +13,7 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.query_helpers import Keys
+from daibiao.core.registers.rules import Question, require_confirmation
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -26,12 +27,14 @@ from daibiao.records.money.actions import (
     NothingToPay,
     pay_lines,
     refuse_while_stranded,
+    store_paid_list,
     store_unpaid_line,
     take_off_list,
 )
 from daibiao.records.money.models import Subsidy
 from daibiao.records.money.models.subsidies import Payer
-from daibiao.records.money.pay_sheets import PaySheet, log_sheet
+from daibiao.records.money.paid_lists import by_event, draw_list
+from daibiao.records.money.pay_sheets import PaySheet, log_sheet, logged_sheets
 from daibiao.records.money.payments import OwedLine, describe_lines, lines_of
 
 LOOK_BACK = timedelta(days=366)  # for corrections of events that earlier lists have paid
@@ -159,6 +162,15 @@ class PeriodPayList:
     @property
     def unsettled(self) -> list[EventDues]:
         return [one for one in self.events if one.needs_length]
+
+    @property
+    def question(self) -> Question | None:
+        """The one question on paying, if money depends on lengths that were only assumed."""
+        guessed = [one for one in self.unsettled if one.owed]
+        lengths = Counter(str(one.length.label) if one.length else "整天" for one in guessed)
+        kinds = "，".join(f"{length}{count}次" for length, count in lengths.items())
+        message = f"{len(guessed)}次活动的误工时长还没有确认，按暂定的（{kinds}）发放"
+        return Question("assumed_lengths", message, "confirmed") if guessed else None
 
     @property
     def roll_gaps(self) -> str:
@@ -318,7 +330,7 @@ def pay_period(
 ) -> PeriodPayList:
     """Record the list whose digest was `shown` as paid, one payment for each deputy and event.
 
-    Raises Refused if the list is another by now, or NotAllowed.
+    Raises Refused if the list is another by now, ConfirmationNeeded or NotAllowed.
     """
     by.must_write(town.pk)
     Township.objects.select_for_update().get(pk=town.pk)
@@ -330,7 +342,10 @@ def pay_period(
     if on < max(line.event.held_on or on for line in pay_list.lines):
         raise Refused("发放日期早于其中的活动，请核对。")
     refuse_while_stranded(town.pk, {line.person.pk for line in pay_list.lines})
+    require_confirmation(filter(None, [pay_list.question]), by)
     rows = pay_lines(lines=pay_list.lines, on=on, by=by)
+    lines = [replace(line, row=row) for line, row in zip(pay_list.lines, rows, strict=True)]
+    store_paid_list(paid=draw_list(town, period, lines, on), by=by)
     events = Keys([one.event.pk for one in (*pay_list.events, *pay_list.earlier)])
     lapsed = Subsidy.objects.filter(event__in=events, standing=Standing.PLANNED)
     for row in lapsed.exclude(deputy=None):  # the roll no longer gives anything for them
@@ -339,3 +354,19 @@ def pay_period(
     sheet = PaySheet(period, pay_list.digest, pay_list.words, [row.pk for row in rows], days)
     log_sheet(township=town.pk, sheet=sheet, by=by)
     return pay_list
+
+
+def store_logged_lists(*, by: Author) -> None:
+    """Store the lists that an earlier release only logged, with their rows as they are now."""
+    unlisted = Subsidy.objects.filter(transfer_line=None).exclude(standing=Standing.VOID)
+    unlisted = unlisted.exclude(deputy=None).select_related("deputy__village", "event")
+    for town in Township.objects.all():
+        for sheet in reversed([*logged_sheets(town.pk)]):
+            rows = [*unlisted.filter(township=town, pk__in=Keys(sheet.payments)).order_by("pk")]
+            days = dict(zip(sheet.payments, sheet.event_days, strict=False))
+            lines = [
+                replace(line, printed_day=days.get(row.pk, ""))
+                for row, line in zip(rows, lines_of(rows), strict=True)
+            ]
+            if paid_on := next((row.paid_on for row in rows if row.paid_on), None):
+                store_paid_list(paid=draw_list(town, sheet.period, by_event(lines), paid_on), by=by)

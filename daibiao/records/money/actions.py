@@ -16,9 +16,11 @@ from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.refusal import Refused
 from daibiao.records.events.models import Event
-from daibiao.records.money.models import BankCard, Subsidy
+from daibiao.records.money.models import BankCard, Bounce, Subsidy, Transfer, TransferLine
 from daibiao.records.money.models.subsidies import Payer, PayLine
+from daibiao.records.money.paid_lists import PaidList, PaidTransfer, cards_of
 from daibiao.records.money.payments import (
+    REPAID,
     STANDS,
     OwedLine,
     describe_payments,
@@ -46,6 +48,49 @@ def pay_lines(*, lines: Sequence[OwedLine], on: date, by: Author) -> list[Subsid
     if new := [row for row in rows if not row.pk]:
         save_new(rows=new, township=new[0].township_id, by=by)
     return rows
+
+
+@transaction.atomic
+def store_paid_list(*, paid: PaidList, by: Author) -> None:
+    """Store a list whose payments are stored, with the cards that they went to.
+
+    A card that has changed since a payment is not taken. Raises NotAllowed.
+    """
+    township = paid.record.township_id
+    cards = cards_of([one.record.deputy_id for one in paid.transfers])
+    for one in paid.transfers:
+        card = cards.get(one.record.deputy_id, "")
+        ends = {row.bank_last4 for row in one.payments} - {""}
+        is_same = isinstance(card, ClosedNumber) or ends <= {card[-VISIBLE_DIGITS:]}
+        one.record.card = card if is_same else ""
+    save_new(rows=[paid.record], township=township, by=by)
+    save_new(rows=[one.record for one in paid.transfers], township=township, by=by)
+    TransferLine.objects.bulk_create(
+        TransferLine(transfer=one.record, payment=row)
+        for one in paid.transfers
+        for row in one.payments
+    )
+
+
+def fix_cards(*, paid: PaidList, by: Author) -> None:
+    """Keep the cards of the first bank file of a list that was paid before any was entered.
+
+    Raises NotAllowed.
+    """
+    by.must_write(paid.record.township_id)
+    records = [one.record for one in paid.transfers if one.record.pk]
+    if records and not any(record.card for record in records):
+        cards = cards_of([record.deputy_id for record in records])
+        for record in records:
+            record.card = cards.get(record.deputy_id, "")
+            record.save(update_fields=["card"])
+
+
+def note_bounce(*, transfer: PaidTransfer, why: str, on: date, by: Author) -> None:
+    """Add a bounce of what is left of a stored transfer. Raises NotAllowed, ValidationError."""
+    record = transfer.record
+    bounce = Bounce(transfer=record, noted_on=on, amount=transfer.kept, why=why.strip())
+    save_new(rows=[bounce], township=record.pay_list.township_id, by=by)
 
 
 def store_unpaid_line(*, line: OwedLine, standing: Standing, by: Author) -> None:
@@ -166,7 +211,7 @@ def replace_returned_payment(
         deducted=row.deducted,
         line=row.line,
         standing=Standing.PLANNED,
-        remark=f"退票重发：{why.strip()}",
+        remark=f"{REPAID}：{why.strip()}",
     )
     if excess and row.days:
         again.days, again.amount = shortened(row, excess)
@@ -193,9 +238,10 @@ def save_card(*, person: Person, number: str, by: Author) -> BankCard:
 
 @transaction.atomic
 def delete_card(*, card: BankCard, reason: str, by: Author) -> None:
-    """Delete a card; payments keep its last digits. Raises NotAllowed."""
+    """Delete a card, also from the paid lists; payments keep its last digits. Raises NotAllowed."""
     by.must_write(card.person.township_id)
     _audit_card(card, "forget", card.person.township_id, by, why=reason)
+    Transfer.objects.filter(deputy=card.person_id).update(card="")
     card.delete()
 
 

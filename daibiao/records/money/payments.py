@@ -1,7 +1,7 @@
 """The lines of a pay list (误工补贴): who is paid, for how many days, and why not."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -21,6 +21,7 @@ STANDS = (Standing.PLANNED, Standing.CONFIRMED)
 CALLED_OFF = (Standing.VOID, Standing.CANCELLED)
 HALF = Decimal("0.5")
 SUBSIDY = "补贴"  # names the line of the budget
+REPAID = "退票重发"  # begins the remark of a line that replaces a bounced one
 WAGE = "has_fixed_wage"
 WITH_WAGE = "有固定工资收入"
 VOIDED = "名册里已作废"
@@ -95,9 +96,14 @@ def describe_lines(lines: Sequence[OwedLine]) -> str:
     balances: dict[int, Decimal] = defaultdict(Decimal)
     for line in lines:
         balances[line.person.pk] += line.amount
+    return describe_balances([*balances.values()])
+
+
+def describe_balances(balances: Sequence[Decimal]) -> str:
+    """Like `describe_lines`, for the sum of each deputy."""
     sides = {
-        "发放": [amount for amount in balances.values() if amount >= 0],
-        "退回": [-amount for amount in balances.values() if amount < 0],
+        "发放": [amount for amount in balances if amount >= 0],
+        "退回": [-amount for amount in balances if amount < 0],
     }
     return "；".join(
         f"{side}{len(own)}人，共{sum(own):,.2f}元" for side, own in sides.items() if own
@@ -219,10 +225,15 @@ def list_payments(event: Event) -> list[Subsidy]:
 
 def shared_cards(persons: Collection[int]) -> list[str]:
     """For each account that several of the persons have, their names."""
-    holders: dict[str, list[str]] = {}
     cards = BankCard.objects.filter(person__in=persons).select_related("person")
-    for card in cards.order_by("person"):
-        holders.setdefault(card.number, []).append(card.person.name)
+    return sharing((card.person.name, card.number) for card in cards.order_by("person"))
+
+
+def sharing(cards: Iterable[tuple[str, str]]) -> list[str]:
+    """Like `shared_cards`, for pairs of a name and a number."""
+    holders: dict[str, list[str]] = {}
+    for name, number in cards:
+        holders.setdefault(number, []).append(name)
     return ["、".join(names) for names in holders.values() if len(names) > 1]
 
 

@@ -175,6 +175,11 @@ urlpatterns = [
     path("registers/stale/decide/", decide_stale_rows, name="stale-values-decide"),
     path("registers/subsidies/period/", period_payments.show_pay_page, name="period-pay"),
     path("registers/subsidies/period/paid/", period_payments.record_paid, name="period-pay-paid"),
+    path(
+        "registers/subsidies/period/bounce/",
+        period_payments.record_bounced,
+        name="period-pay-bounce",
+    ),
     path("registers/subsidies/period/wages/", period_payments.save_wages, name="period-pay-wages"),
     path(
         "registers/subsidies/period/cards/",

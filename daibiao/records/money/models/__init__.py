@@ -3,6 +3,16 @@
 from daibiao.records.money.models.budgets import BudgetLine
 from daibiao.records.money.models.cards import BankCard
 from daibiao.records.money.models.funds import FundEntry
+from daibiao.records.money.models.ledger import Bounce, PayList, Transfer, TransferLine
 from daibiao.records.money.models.subsidies import Subsidy
 
-__all__ = ["BankCard", "BudgetLine", "FundEntry", "Subsidy"]
+__all__ = [
+    "BankCard",
+    "Bounce",
+    "BudgetLine",
+    "FundEntry",
+    "PayList",
+    "Subsidy",
+    "Transfer",
+    "TransferLine",
+]

@@ -24,25 +24,27 @@ MAX_YEAR = 2200
 class ChoiceForm(forms.Form):
     of = forms.IntegerField(min_value=MIN_YEAR, max_value=MAX_YEAR, required=False)
     months = forms.CharField(max_length=5, required=False)
-    payment = KeyField(required=False)
+    payment = forms.CharField(max_length=20, required=False)
+    deputy = KeyField(required=False)
 
 
 @dataclass(frozen=True)
 class ListChoice:
     """The address says which list it is, so that the sheet and the payment are of the same.
 
-    `payment` asks for the paid list that begins with it.
+    `payment` is the key of a paid list, and `deputy` asks for one transfer in it.
     """
 
     year: int
     months: str
-    payment: int | None = None
+    payment: str = ""
+    deputy: int | None = None
 
     @classmethod
     def of(cls, request: HttpRequest, desk: Desk) -> ListChoice:
         asked = cleaned_or_refused(ChoiceForm(request.GET))
         months = asked["months"] if is_range_of_months(asked["months"]) else WHOLE_YEAR
-        return cls(asked["of"] or desk.year, months, asked["payment"])
+        return cls(asked["of"] or desk.year, months, asked["payment"], asked["deputy"])
 
     @property
     def period(self) -> Period:
@@ -68,6 +70,7 @@ class PaidForm(forms.Form):
         widget=text_input("发放日期", "pay-day", placeholder="如：今天"),
     )
     shown = forms.CharField(max_length=40, required=False, widget=forms.HiddenInput)
+    confirmed = forms.CharField(label="误工时长", max_length=40, required=False)
 
 
 class LineForm(forms.Form):

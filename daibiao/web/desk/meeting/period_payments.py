@@ -17,7 +17,6 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.core.places.queries import parameter
 from daibiao.core.registers.query_helpers import Keys
-from daibiao.core.registers.standing import Standing
 from daibiao.figures.subperiods import Stretch
 from daibiao.office.entries.attendance_counts import main_register_slug
 from daibiao.office.entries.meeting_subsidies import record_bounce, state_length
@@ -30,11 +29,10 @@ from daibiao.office.entries.period_subsidies import (
 from daibiao.records.catalogue import EVENT_REGISTERS
 from daibiao.records.events.models import Event, Length
 from daibiao.records.money.actions import record_wages, save_card, set_allowance
-from daibiao.records.money.models import BankCard, Subsidy
+from daibiao.records.money.models import BankCard
 from daibiao.records.money.paid_lists import find_paid_lists
 from daibiao.records.money.pay_sheets import outdated_print
 from daibiao.records.money.payments import (
-    describe_payments,
     parse_card_list,
     shared_cards,
     stranded_payments,
@@ -42,6 +40,7 @@ from daibiao.records.money.payments import (
     total_spent,
 )
 from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_write
+from daibiao.web.desk.meeting.pay_downloads import chosen_list
 from daibiao.web.desk.meeting.payment_forms import (
     WHOLE_YEAR,
     AllowanceForm,
@@ -103,7 +102,8 @@ def record_paid(request: HttpRequest) -> HttpResponse:
     def record(cleaned: dict[str, Any]) -> None:
         shown, on = cleaned["shown"], cleaned["paid_on"]
         printed = outdated_print(desk.town.pk, choice.period, shown)
-        paid = pay_period(town=desk.town, period=choice.period, shown=shown, on=on, by=desk.author)
+        by = desk.author.confirming([cleaned["confirmed"]])
+        paid = pay_period(town=desk.town, period=choice.period, shown=shown, on=on, by=by)
         messages.success(request, f"已登记：{paid.words}。")
         if printed:
             messages.warning(
@@ -132,22 +132,26 @@ def save_line_decision(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def record_bounced(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """Ask why the bank bounced a payment, and record it."""
-    desk, event = _writable_event(request, pk)
-    payment = get_object_or_404(Subsidy, event=event, pk=row)
-    back, form = ListChoice.of(request, desk).address, BounceForm(posted_data(request))
-    if payment.standing != Standing.CONFIRMED or (payment.amount or 0) < 0:
-        return redirect(back)
+def record_bounced(request: HttpRequest) -> HttpResponse:
+    """Ask why the bank bounced one deputy's transfer in one list, and record it."""
+    desk, choice = _writable_list(request)
+    owed = draw_up_period(desk.town, choice.period)
+    paid = chosen_list(desk, choice, owed) if choice.payment else None
+    own = (one for one in paid.transfers if one.record.deputy_id == choice.deputy) if paid else ()
+    transfer = next(iter(own), None)
+    if paid is None or transfer is None or transfer.kept <= 0:
+        return redirect(choice.address)
 
     def record(cleaned: dict[str, Any]) -> None:
-        again = record_bounce(row=payment, **cleaned, by=desk.author)
-        outcome = f"{describe_payments([again])}重新列入发放表" if again else "按点名不用再发"
-        messages.success(request, f"已登记银行退票，{outcome}。")
+        deputy = transfer.record.deputy_id
+        again = record_bounce(paid=paid, deputy=deputy, **cleaned, by=desk.author)
+        outcome = f"{again:,.2f}元重新列入发放表" if again > 0 else "按点名不用再发"
+        messages.success(request, f"已登记{transfer.record.name}的银行退票，{outcome}。")
 
+    form = BounceForm(posted_data(request))
     if write_if_valid(form, record):
-        return redirect(back)
-    return render_rejected(request, form, f"银行退票：{describe_payments([payment])}", back)
+        return redirect(choice.address)
+    return render_rejected(request, form, f"银行退票：{transfer.record}", choice.address)
 
 
 @require_POST
@@ -258,6 +262,7 @@ def _render(
     records = _records_of([one.event for one in pay_list.events])
     cards = {one.person_id: one for one in BankCard.objects.filter(person__township=desk.town)}
     unknown = [{"value": one.pk, "name": known.called(one)} for one in pay_list.wage_unknown]
+    paid_lists = find_paid_lists(desk.town, choice.period, pay_list.payments)
     context = {
         "desk": desk,
         "choice": choice,
@@ -266,7 +271,8 @@ def _render(
         "other_years": [ListChoice(choice.year + step, WHOLE_YEAR) for step in (-1, 1)],
         "pay_list": pay_list,
         "printed": outdated_print(desk.town.pk, choice.period, pay_list.digest),
-        "paid_lists": find_paid_lists(desk.town.pk, choice.period, pay_list.payments),
+        "paid_lists": paid_lists,
+        "paid_total": sum(one.kept for one in paid_lists),
         "events": [(one, records.get(one.event.pk)) for one in pay_list.events],
         "deputies": [
             (one, known.called(one.person), cards.get(one.person.pk)) for one in pay_list.deputies

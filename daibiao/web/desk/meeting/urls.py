@@ -80,5 +80,4 @@ urlpatterns = [
         period_payments.settle_stranded_payments,
         name="meeting-money-stranded",
     ),
-    path("<int:pk>/money/<int:row>/", period_payments.record_bounced, name="meeting-money-back"),
 ]

@@ -8,9 +8,11 @@ from html import unescape
 from pathlib import Path
 
 import pytest
+from django.apps import apps
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from lxml import html
 
 from daibiao.core.people.models import Mandate, Person, Role
 from daibiao.core.places.models import LocalValue, Township
@@ -20,6 +22,7 @@ from daibiao.office.entries.period_subsidies import draw_up_period
 from daibiao.office.entries.roll_gaps import find_roll_gaps
 from daibiao.office.exports.sheet import export
 from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.ops.repairs import repair_after_migrating
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.actions import Mark, call_roll
@@ -35,6 +38,7 @@ from tests.support.builders import (
     a_session,
     a_township,
     a_training,
+    a_village,
     an_account,
 )
 from tests.support.file_texts import text_of
@@ -67,8 +71,10 @@ class Office:
         pay_list = draw_up_period(self.town, Period(date(2025, 4, 1), date(2025, 6, 30)))
         return {one.person.name: (one.days, one.amount) for one in pay_list.deputies}
 
-    def pay(self) -> int:
-        return int(open_form(self.clerk, QUARTER, "shown").send(self.clerk).status_code)
+    def pay(self, page: str = QUARTER, **typed: str) -> int:
+        form = open_form(self.clerk, page, "shown")
+        marks = [one.get("value") for one in form.controls if one.get("name") == "confirmed"]
+        return int(form.send(self.clerk, confirmed=marks, **typed).status_code)
 
     def reprints(self) -> list[str]:
         links = re.findall(r'href="([^"]+payment=\d+)"', self.clerk.get(QUARTER).text)
@@ -82,8 +88,13 @@ class Office:
             self.clerk.post(f"/meetings/{event.pk}/money/line/?of=2025&months=4-6", {word: person})
 
     def bounce(self, name: str) -> None:
-        row = Subsidy.objects.counted().get(deputy=self.deputies[name])
-        self.clerk.post(f"/meetings/{row.event_id}/money/{row.pk}/", {"why": "卡号有误"})
+        """Press the last 银行退票 of this deputy."""
+        page = html.fromstring(self.clerk.get(QUARTER).text)
+        links = page.xpath(
+            "//a[@aria-label=$label]/@href", label=f"银行退票：{self.deputies[name]}"
+        )
+        for _ in range(2):  # sent twice, stored once
+            self.clerk.post(links[-1], {"why": "卡号有误"})
 
 
 @pytest.fixture
@@ -149,7 +160,7 @@ def test_each_list_of_one_day_is_printed_again_as_it_was_paid(office: Office) ->
     office.came(event, "李")
     office.held(date(2025, 7, 1), "王", hours="上午")
     third = QUARTER.replace("4-6", "7-9")
-    open_form(office.clerk, third, "shown").send(office.clerk)
+    office.pay(third)
     totals = [re.findall(r"发放\d人，共[\d.]+元", one) for one in office.reprints()]
     assert totals == [["发放1人，共80.00元"], ["发放2人，共120.00元"]]
 
@@ -364,11 +375,11 @@ def test_a_correction_is_a_line_of_the_next_list(
     office: Office, correction: dict[str, object], words: str, amount: int
 ) -> None:
     event = office.held(date(2025, 4, 1), "王")
-    open_form(office.clerk, QUARTER, "shown").send(office.clerk, paid_on="2025-07-01")
+    office.pay(QUARTER, paid_on="2025-07-01")
     Event.objects.filter(pk=event.pk).update(**correction)
     following = QUARTER.replace("4-6", "7-9")
     assert f"4月1日（{words}）" in office.clerk.get(following).text
-    open_form(office.clerk, following, "shown").send(office.clerk)
+    office.pay(following)
     paid = [(date(2025, 7, 1), 80), (date(2025, 7, 3), amount)]
     assert [*Subsidy.objects.counted().values_list("paid_on", "amount")] == paid
     assert office.owed() == {}
@@ -396,6 +407,14 @@ def test_an_unpaid_event_of_a_paid_quarter_is_named_in_the_next(office: Office) 
     assert "此前还有1次活动没有发放" in office.clerk.get(QUARTER.replace("4-6", "7-9")).text
 
 
+def paid_lists(office: Office) -> list[str]:
+    """Return the part of an address that names each paid list."""
+    return [
+        f"&{one}"
+        for one in re.findall(r'href="[^"]+(payment=[\d-]+)"', office.clerk.get(QUARTER).text)
+    ]
+
+
 def bank_list(office: Office, query: str = "", **sent: str) -> list[tuple[str, Decimal]]:
     rows = read_bytes(office.clerk.post(BANK + query, sent).getvalue()).sheets[0].rows
     return [(row[1], Decimal(str(row[3]))) for row in rows if "误工补贴" in row]
@@ -416,7 +435,7 @@ def test_the_bank_is_sent_each_payment_once_and_no_refund(office: Office) -> Non
     assert bank_list(office, shared="1") == [("王建国", 80), ("李二梅", 80)]
     office.pay()
     office.bounce("李")
-    assert bank_list(office, f"&payment={Subsidy.objects.earliest('pk').pk}") == [("王建国", 80)]
+    assert bank_list(office, paid_lists(office)[0], shared="1") == [("王建国", 80), ("李二梅", 80)]
     Event.objects.update(hours="上午")
     assert bank_list(office) == [("李二梅", 40)]
 
@@ -424,7 +443,7 @@ def test_the_bank_is_sent_each_payment_once_and_no_refund(office: Office) -> Non
 @pytest.mark.slow
 def test_a_refund_survives_an_export_and_its_import(office: Office, tmp_path: Path) -> None:
     office.held(date(2025, 4, 1), "王")
-    open_form(office.clerk, QUARTER, "shown").send(office.clerk, paid_on="2025-07-01")
+    office.pay(QUARTER, paid_on="2025-07-01")
     Event.objects.update(hours="上午")
     office.pay()
     file, elsewhere = tmp_path / "误工补贴.xlsx", a_township("elsewhere")
@@ -519,3 +538,72 @@ def test_a_reprint_is_the_list_that_was_paid_whatever_has_changed_since(office: 
     Event.objects.update(standing="void")
     assert office.reprints() == [printed]
     assert "发放2人，共240.00元" in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_what_bounces_is_one_deputys_sum_in_one_list(office: Office) -> None:
+    first = office.held(date(2025, 4, 1), "王", "李")
+    office.pay()
+    office.held(date(2025, 4, 8), "王")
+    Event.objects.filter(pk=first.pk).update(hours="上午")
+    office.say("decline", first, "李")
+    assert office.owed() == {"王建国": (0.5, 40)}
+    office.pay()
+    office.bounce("王")
+    assert office.owed() == {"王建国": (0.5, 40)}
+    office.pay()
+    page = "".join(office.clerk.get(QUARTER).text.split())
+    assert page.count("登记银行退票：王建国40.00元（卡号有误）") == 1
+    assert "其中退票重发：王建国40.00元" in page
+    assert "实发200.00元" in page
+
+
+@pytest.mark.slow
+def test_a_paid_list_and_its_two_files_never_change(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王", "李")
+    office.clerk.post(CARDS, {"cards": "王建国 6228480000000000017\n李二梅 6228480000000000025"})
+
+    def bank_file(query: str) -> list[list[object]]:
+        return [*map(list, read_bytes(office.clerk.post(BANK + query).getvalue()).sheets[0].rows)]
+
+    sent = bank_file("")
+    office.pay()
+    sheets = office.reprints()
+    office.bounce("李")
+    office.clerk.post(CARDS, {"cards": "李二梅 6228480000000000033"})
+    Person.objects.filter(name="王建国").update(
+        name="王建军", village=a_village(office.town, "上堡村")
+    )
+    Subsidy.objects.filter(deputy=office.deputies["王"]).update(amount=70)
+    assert (office.reprints(), bank_file(paid_lists(office)[0])) == (sheets, sent)
+    assert "此后在台账里退回或更正：王建国10.00元" in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_a_payment_that_was_on_no_list_can_bounce(office: Office) -> None:
+    a_payment(office.held(date(2025, 4, 1), "王"), office.deputies["王"], date(2025, 4, 2))
+    office.bounce("王")
+    assert office.owed() == {"王建国": (1, 80)}
+    assert "登记银行退票：王建国80.00元" in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_a_list_that_was_only_logged_is_stored_with_its_totals(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王", "李")
+    office.pay()
+    office.bounce("李")
+    sheets = office.reprints()
+    apps.get_model("money.PayList").objects.all().delete()
+    for _ in range(2):
+        repair_after_migrating()
+    assert office.reprints() == sheets
+    assert "实发80.00元" in office.clerk.get(QUARTER).text
+
+
+def test_paying_on_assumed_lengths_is_asked_once(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王")
+    office.held(date(2025, 4, 2), "王")
+    refusal = open_form(office.clerk, QUARTER, "shown").send(office.clerk)
+    assert not Subsidy.objects.exists()
+    assert "2次活动的误工时长还没有确认，按暂定的（全天2次）发放" in refusal.text
+    assert (office.pay(), Subsidy.objects.count()) == (302, 2)
