@@ -110,11 +110,21 @@ def atomic_schema_change() -> Iterator[None]:
 
 
 def compact_database() -> None:
-    """Rewrite an SQLite file, so that no free page or log keeps a text that a migration sealed."""
-    if connection.vendor == "sqlite" and not connection.in_atomic_block:
-        with connection.cursor() as cursor:
+    """Rewrite the tables, so that no free page or dead row keeps a text that a migration sealed.
+
+    Citus is left to its operator.
+    """
+    if connection.in_atomic_block:
+        return
+    with connection.cursor() as cursor:
+        if connection.vendor == "sqlite":
             cursor.execute("VACUUM")
             cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+            return
+        cursor.execute("SELECT 1 FROM pg_extension WHERE extname = 'citus'")
+        if not cursor.fetchone():
+            tables = sorted(own_table_names(apps) & {*connection.introspection.table_names()})
+            cursor.execute(f"VACUUM FULL {', '.join(map(connection.ops.quote_name, tables))}")
 
 
 def own_table_names(state: Apps) -> set[str]:

@@ -40,7 +40,9 @@ class BackupSourceForm(forms.Form):
     """
 
     file = forms.FileField(
-        label="备份文件", required=False, widget=forms.FileInput(attrs={"accept": ".backup"})
+        label="备份文件",
+        required=False,
+        widget=forms.FileInput(attrs={"accept": ".backup", "data-kept-by-view": True}),
     )
     kept = forms.RegexField(r"^[0-9a-f]{32}\Z", required=False, widget=forms.HiddenInput)
     folder = forms.CharField(

@@ -12,7 +12,14 @@ from daibiao.ops.network import Reach
 
 NO_ADDRESS = "现在手机扫码打不开，所以没有印二维码。请先在“设置 › 访问范围”里让手机能打开。"
 CLOSED = "本系统没有向这个网络开放。"
-PROXY_HEADERS = ("X-Forwarded-For", "X-Forwarded-Proto", "X-Real-IP", "Forwarded")
+PROXY_HEADERS = (
+    "X-Forwarded-For",
+    "X-Forwarded-Proto",
+    "X-Forwarded-Host",
+    "X-Real-IP",
+    "Forwarded",
+    "Via",
+)
 HSTS = "max-age=31536000"
 
 
@@ -21,12 +28,25 @@ def origin_of(request: HttpRequest) -> str:
 
 
 def is_from_this_computer(request: HttpRequest) -> bool:
-    """Whether the browser runs here; a proxy on this computer speaks for somebody else."""
-    is_forwarded = any(name in request.headers for name in PROXY_HEADERS)
+    """Whether the browser runs here; a proxy on this computer speaks for somebody else.
+
+    A proxy need not say that it is one. So where one is known to run here, nobody is local.
+    """
+    has_proxy = settings.CONFIGURATION.https or has_local_proxy(network.load_setting())
+    # No browser speaks HTTP/1.0, and a proxy that nobody has set up further does.
+    is_old_protocol = request.META.get("SERVER_PROTOCOL") in {"HTTP/1", "HTTP/1.0"}
     peer = request.META.get("REMOTE_ADDR") or network.LOOPBACK_HOST
-    if is_forwarded or not ip_address(peer).is_loopback:
+    if has_proxy or is_old_protocol or _is_forwarded(request) or not ip_address(peer).is_loopback:
         return False
     return network.reach_of(origin_of(request)) is not Reach.PUBLIC
+
+
+def has_local_proxy(setting: network.NetworkSetting) -> bool:
+    return setting.reach == Reach.PUBLIC and not setting.proxy
+
+
+def _is_forwarded(request: HttpRequest) -> bool:
+    return any(name in request.headers for name in PROXY_HEADERS)
 
 
 def site_url(request: HttpRequest) -> str:
@@ -59,7 +79,7 @@ class NetworkGate:
         if setting.reach == Reach.PUBLIC and is_proxy and scheme == "https":
             return self._forwarded(request)
         host = request.headers.get("Host", "").partition(":")[0].lower()
-        is_direct = scheme is None and not (host and host == setting.hostname)
+        is_direct = not _is_forwarded(request) and not (host and host == setting.hostname)
         if setting.reach == Reach.OFFICE or (is_here and is_direct):
             return self.get_response(request)
         return HttpResponse(

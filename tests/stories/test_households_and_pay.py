@@ -62,6 +62,8 @@ def test_thirty_are_paid_from_a_roster_without_wages(desk: Desk) -> None:
     for place in range(WITH_WAGE):
         page.locator(".names label").nth(place).click()
     desk.submit("保存", exact=True)
+    for question in desk.page.get_by_label("误工时长还没有确认").all():
+        question.check()
     desk.submit("登记已发放")
     assert Subsidy.objects.filter(event=training.event, standing="confirmed").count() == PAID
     assert desk.complaints == []

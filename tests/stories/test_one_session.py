@@ -168,6 +168,8 @@ def write_up(desk: Desk, here: str) -> None:
     desk.submit("保存卡号")
     desk.reads(f"已保存{len(names)}张银行卡")
     page.get_by_label("发放日期").fill("今天")
+    for question in desk.page.get_by_label("误工时长还没有确认").all():
+        question.check()
     desk.submit("登记已发放")
     with page.expect_download() as coming:
         page.get_by_role("button", name="银行代发表").last.click()

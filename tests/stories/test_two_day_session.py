@@ -166,6 +166,8 @@ def close_and_correct(desk: Desk, here: str) -> None:
     expect(desk.page.get_by_role("link", name="整理会议记录")).to_be_visible()
     desk.open(f"{here}money/")
     desk.page.get_by_label("发放日期").fill("今天")
+    for question in desk.page.get_by_label("误工时长还没有确认").all():
+        question.check()
     desk.submit("登记已发放")
     sign_and_announce(desk, here)
     respell(desk, here)

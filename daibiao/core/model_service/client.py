@@ -43,6 +43,8 @@ def check_sendable(service: ModelService, prompt: str) -> None:
     """Raise ModelFailed if the request would fail before anything is sent."""
     if service.is_key_closed:
         raise ModelFailed(Failure.KEY_CLOSED)
+    if service.is_exposed:
+        raise ModelFailed(Failure.EXPOSED)
     if len(prompt) > MAX_PROMPT_CHARS:
         raise ModelFailed(Failure.PROMPT_TOO_LONG)
 

@@ -10,6 +10,7 @@ from daibiao.lib.refusal import Refused
 class Failure(Enum):
     NOT_SET = "管理员没有开通大模型服务。可以把文字复制给本单位允许使用的大模型，再把答复粘贴回来。"
     SENDER_HAS_LEFT = "发送的账号已没有这项权限，没有发出。"
+    EXPOSED = "http:// 地址只能是本机或内网的 IP，否则密钥和文字会明文外传。请改用 https://。"
     KEY_CLOSED = "大模型服务的密钥在这台电脑上打不开。请管理员录入恢复码，或者重新填写密钥。"
     PROMPT_TOO_LONG = "要发送的文字太长，大模型不能处理。请少选一些内容再试。"
     UNREACHABLE = "连不上大模型服务。请稍后再试；仍然连不上的，请管理员检查地址和网络。"

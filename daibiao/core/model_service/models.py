@@ -12,6 +12,7 @@ from django.db.models import TextChoices
 from django.utils import timezone
 
 from daibiao.configuration import POLISH_SECONDS, POLISH_SECONDS_RANGE
+from daibiao.core.model_service.failures import Failure
 from daibiao.core.places.models import Township
 from daibiao.core.registers.sealed import ClosedNumber, SealedSecret
 from daibiao.core.registers.sealing_model import SealingModel
@@ -19,6 +20,7 @@ from daibiao.lib.chat_replies import clean_reply
 
 # No login in the address: it would be shown and logged.
 _ADDRESS = re.compile(r"https?://[A-Za-z0-9.:\[\]_-]+(/[^\s?#]*)?")
+_PRIVATE_NAMES = (".localhost", ".local", ".lan", ".internal", ".home.arpa")
 _KEY = re.compile(r"[!-~]*")
 
 
@@ -59,6 +61,17 @@ class ModelService(models.Model):
             return name == "localhost"
 
     @property
+    def is_exposed(self) -> bool:
+        """Whether the key and the texts would cross a public network unencrypted."""
+        parts = urlsplit(self.url)
+        name = parts.hostname or ""
+        try:
+            is_public = ip_address(name).is_global
+        except ValueError:
+            is_public = "." in name and not name.endswith(_PRIVATE_NAMES)
+        return parts.scheme == "http" and is_public
+
+    @property
     def proxy(self) -> str:
         """The machine's proxy for this address; empty if the service is reached directly."""
         if self.is_local or proxy_bypass(self.host):
@@ -82,6 +95,8 @@ class ModelService(models.Model):
         wrong = {}
         if self.url and not is_address(self.url):
             wrong["url"] = "请写完整的地址，如 https://llm.example.cn/v1。"
+        elif self.is_exposed:
+            wrong["url"] = Failure.EXPOSED.value
         if not self.is_key_closed and not _KEY.fullmatch(self.secret):
             wrong["secret"] = "密钥里有汉字、空格或全角字符，请重新复制。"  # noqa: S105
         extra: object = self.extra

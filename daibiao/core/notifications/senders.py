@@ -24,7 +24,7 @@ from django.core.mail import EmailMessage
 from django.core.mail.backends.smtp import EmailBackend
 
 from daibiao.core.notifications.addresses import is_internal_address
-from daibiao.core.notifications.models.channels import INSIDE, Call, Channel, Means
+from daibiao.core.notifications.models.channels import CLOSED, INSIDE, Call, Channel, Means
 from daibiao.lib.refusal import Refused
 
 UNKNOWN_CODE_MESSAGE = "对方的代码是 {code}，请按代码查服务商的说明"
@@ -128,6 +128,8 @@ class DeliveryUncertain(NotSent):
 
 def send(channel: Channel, text: str, receiver: str = "") -> None:
     """Send the text, or raise NotSent. `receiver` limits an SMS to one number."""
+    if channel.is_closed:
+        raise NotSent(CLOSED)
     if channel.must_be_outside and is_internal_address(channel.address):
         raise NotSent(INSIDE)
     if Means(channel.means) is Means.SMS:

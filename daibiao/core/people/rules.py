@@ -17,7 +17,7 @@ TOWN_ROLES = frozenset({CLERK, PRESIDIUM, DEPUTY, UNIT})
 GRANTABLE_ROLES: Mapping[str, frozenset[str]] = {
     # the system administrator: every role, everywhere
     SYSTEM: frozenset({SYSTEM, COUNTY}) | TOWN_ROLES,
-    # the county guides its towns' congresses (选举法 9(2)) and admits their staff and its own
+    # the county admits its own staff, and that of its towns' congresses
     COUNTY: frozenset({COUNTY, CLERK, PRESIDIUM}),
     # the clerk knows who is a deputy, on the presidium, in a handling unit of the own town
     CLERK: TOWN_ROLES,

@@ -14,7 +14,7 @@ from daibiao.core.registers.import_hints import RegisterImportHints, Stage
 from daibiao.core.registers.joined_fields import JoinedFields
 from daibiao.core.registers.past_view import PastView
 from daibiao.core.registers.personal_data import PersonalData
-from daibiao.core.registers.rules import Rule
+from daibiao.core.registers.rules import Rule, order_checks
 from daibiao.core.registers.standing import Standing
 
 NO_HINTS = RegisterImportHints()
@@ -70,6 +70,8 @@ class Register:
 
     Writing:
         rules: validation; see `rules.py`.
+        day_order: days in the order in which they happen. Every way in asks about any other order,
+            unless one of the `rules` is about that pair.
         refuse_conflicts: raises ValidationError if rows that are being saved exclude each other
             or stored ones; a changed row comes with its former values.
         guard_change: takes a changed row, its former values and the author. It raises
@@ -132,6 +134,7 @@ class Register:
     followed_by: tuple[str, ...] = ()
 
     rules: tuple[Rule, ...] = ()
+    day_order: tuple[str, ...] = ()
     refuse_conflicts: Callable[[Any, Any], None] | None = None
     guard_change: Callable[[Any, Any, Any], None] | None = None
     guard_own_undo: Callable[[Any, Any, Any], None] | None = None
@@ -161,6 +164,11 @@ class Register:
                 for column in self.columns
             )
             object.__setattr__(self, "columns", columns)
+        headings = {column.field: column.heading for column in self.columns}
+        checks = order_checks({name: headings[name] for name in self.day_order})
+        ruled = {rule.fields for rule in self.rules}
+        rules = (*self.rules, *(check for check in checks if check.fields not in ruled))
+        object.__setattr__(self, "rules", rules)
 
     @property
     def dated_columns(self) -> tuple[str, ...]:

@@ -4,15 +4,18 @@ A rule reads any object that has the columns as attributes: a model instance or 
 """
 
 import hashlib
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
+from functools import partial
+from itertools import combinations
 from typing import Any
 
 from django.core.exceptions import ValidationError
 
 from daibiao.core.registers.author import Author
+from daibiao.lib.date_ranges import is_before
 
 LEFT_EMPTY = "留空"  # as a rule's `advice`, an import offers to leave out the first of its fields
 MIN_ROSTER = 7  # fewer names are a roster that is only begun, and bound nothing
@@ -52,6 +55,30 @@ class Check(Rule):
 
     holds: Callable[[Any], bool]
     in_imports: bool = True
+
+
+def are_in_order(first: str, later: str, row: Any) -> bool:
+    """Return whether the row's day `later` may follow its day `first`; an empty one may.
+
+    The first day of the same month passes, because that is how a bare month is stored.
+    """
+    ended = getattr(row, later)
+    if not ended or not (begun := getattr(row, first)) or not is_before(ended, begun):
+        return True
+    return bool(ended.day == 1 and (ended.year, ended.month) == (begun.year, begun.month))
+
+
+def order_checks(headings: Mapping[str, str]) -> Iterator[Check]:
+    """Yield a question for each pair of these days, given by field in their usual order."""
+    for first, later in combinations(headings, 2):
+        yield Check(
+            level=Level.ASK,
+            code=f"{later.removesuffix('_on')}_before_{first.removesuffix('_on')}",
+            fields=(later, first),
+            holds=partial(are_in_order, first, later),
+            message=f"“{headings[later]}”早于“{headings[first]}”，请核对这两个日期",
+            advice="照写的登记",
+        )
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -19,6 +19,7 @@ from daibiao.figures.needs import (
     filled,
     listed,
     no_row,
+    some_row,
     zero_confirms,
 )
 from daibiao.figures.source import register_source
@@ -66,14 +67,17 @@ projects = partial(
     kind=Kind.FLOW,
 )
 
-CANDIDATES_MARKED = listed(PROJECTS, PROJECTS, "candidate", has(candidate=True)) + empty_means_none(
-    "listed_on", "voted_on", "votes"
+CANDIDATES_MARKED = (
+    listed(PROJECTS, PROJECTS, "candidate", has(candidate=True))
+    + empty_means_none("listed_on", "voted_on", "votes")
+    + some_row(PROJECTS, "这段时间没有登记候选项目，只有留待以后票决的", CANDIDATE)
 )
 # A blank 是否票决确定 is stored as 否, which is doubtful of a project that is being built.
 IS_UNDER_WAY = has(progress__gt=0) | has(completed_on__isnull=False)
 CHOICE_MARKED = (
     CANDIDATES_MARKED
     + listed(PROJECTS, PROJECTS, "chosen", has(chosen=True))
+    + some_row(PROJECTS, "这段时间没有登记票决，项目是以后才票决的", CHOSEN)
     + no_row(
         "有{rows}个项目已经开工，却没有记为票决确定",
         Probe(PROJECTS, has(chosen=False) & IS_UNDER_WAY),

@@ -80,6 +80,7 @@ from daibiao.office.entries.row_writer import (
     write_parts,
 )
 from daibiao.office.entries.sealed_numbers import fill_items, unsealed_texts
+from daibiao.office.entries.session_links import ask_about_moved_session
 from daibiao.office.entries.step_columns import check_row, disagreements_in, follow_row
 from daibiao.office.entries.term_start import ask_about_moving, find_term_opened_by, move_term
 from daibiao.records.catalogue import BY_SLUG
@@ -520,6 +521,7 @@ def _confirm_consequences(entry: RegisterRow, by: Author) -> None:
     for ask, row in (
         (ask_about_second_end, entry.row),
         (ask_about_year, entry.shared),
+        (ask_about_moved_session, entry.shared),
         (ask_about_leaves, entry.shared),
         (ask_about_planned_events, entry.row),
         (ask_about_records, entry.row),

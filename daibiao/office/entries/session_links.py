@@ -14,17 +14,20 @@ from django.db.models import Q
 
 from daibiao.core.audit.actions import Note, note
 from daibiao.core.places.models import Township
+from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.derived_columns import (
     Derived,
     apply_rules,
+    fill,
     is_filled,
     note_filled,
     typed_value,
 )
 from daibiao.core.registers.query_helpers import Keys
+from daibiao.core.registers.rules import Question
 from daibiao.core.registers.standing import Standing
-from daibiao.lib.date_ranges import YearOnly, is_before, is_month_only, is_year_only
+from daibiao.lib.date_ranges import YearOnly, is_before, is_month_only, is_year_only, known_day
 from daibiao.lib.numerals import NUMERAL, to_number
 from daibiao.office.parsing.lookups.events import session_number
 from daibiao.records.congress.models import Session
@@ -81,9 +84,33 @@ def _day_of_session(row: Suggestion) -> date | None:
     stated, session = _stated_day(row), row.session
     if not (stated and session and session.held_on) or session.month_only:
         return stated
-    steps = (row.handed_over_on, row.consulted_on, row.replied_on, row.concluded_on)
-    is_contradicted = any(day and is_before(day, session.held_on) for day in steps)
+    is_contradicted = _has_step_before(row, session.held_on)
     return stated if is_contradicted or session.held_on.year != stated.year else session.held_on
+
+
+def _has_step_before(row: Suggestion, day: date) -> bool:
+    steps = (row.handed_over_on, row.consulted_on, row.replied_on, row.concluded_on)
+    return any(step and is_before(step, day) for step in steps)
+
+
+def ask_about_moved_session(event: object) -> list[Question]:
+    """Return a question if a session is moved past its suggestions' steps, or to another year."""
+    if not isinstance(event, Event) or event.kind != EventKind.SESSION or not event.pk:
+        return []
+    day = event.held_on
+    former = Event.objects.filter(pk=event.pk).values_list("held_on", flat=True).first()
+    if day is None or former is None or day == former:
+        return []
+    papers = [*Suggestion.objects.counted().filter(session=event)]
+    is_other_year = day.year != former.year
+    if late := sum(_has_step_before(paper, day) for paper in papers):
+        message = f"这次会议的{late}件建议在新的日期以前已经交办或答复，请核对日期"
+        message += "；照此保存，它们不再算作这次会议的" if is_other_year else ""
+    elif papers and is_other_year:
+        message = f"会议改到{day.year}年，会上提出的{len(papers)}件建议随之计入那一年，请核对年份"
+    else:
+        return []
+    return [Question("session_moved", message, "event__held_on")]
 
 
 def _from_session(sessions_of: Callable[[int], Sequence[Event]]) -> tuple[Derived, ...]:
@@ -143,13 +170,34 @@ def follow_suggestion(row: Suggestion, before: Mapping[str, Any], _: Author) -> 
         _store_links([row], row.township_id)
 
 
-def follow_session(row: Event, before: Mapping[str, Any], _: Author) -> None:
+def follow_session(row: Event, before: Mapping[str, Any], by: Author) -> None:
     """A new, renamed or voided session takes or gives up suggestions; a moved one keeps its own."""
     is_changed = any(before.get(name) != getattr(row, name) for name in EVENT_COLUMNS)
     if row.kind == EventKind.SESSION and is_changed:
         if before and row.standing in ACTIVE_STANDINGS:
+            _move_suggestions(row, before, by)
             _keep_suggestions(row)
         _link_around([row], row.township_id)
+
+
+def _move_suggestions(session: Event, before: Mapping[str, Any], by: Author) -> None:
+    """Give the session's new day to those received on its former days, unless a step is earlier."""
+    first, day = before["held_on"], session.held_on
+    if not (first and day) or first == day or session.month_only:
+        return
+    papers = Suggestion.objects.filter(
+        session=session, received_on__range=(first, before["ended_on"] or first)
+    )
+    last = session.ended_on or day
+    for paper in papers.exclude(received_on__range=(day, last)).order_by("pk"):
+        received = known_day(paper.received_on)
+        if received is None or is_month_only(received):
+            continue
+        moved = min(day + (received - first), last)
+        if not _has_step_before(paper, moved):
+            change = fill if is_filled(paper, "received_on") else setattr
+            change(paper, "received_on", moved)
+            save(row=paper, township=session.township_id, by=by.asked_already())
 
 
 def _keep_suggestions(session: Event) -> None:

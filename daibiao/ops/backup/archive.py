@@ -246,16 +246,16 @@ def _open_zip(stream: IO[bytes], path: Path) -> zipfile.ZipFile:
     try:
         return zipfile.ZipFile(stream)
     except ZIP_ERRORS as error:
-        raise NotABackup(f"{path} 不是本系统的备份，或者已经损坏。请换一份备份。") from error
+        raise NotABackup("所选的文件不是本系统的备份，或者已经损坏。请换一份备份。") from error
 
 
 def _parse_manifest(zipped: zipfile.ZipFile, path: Path) -> Manifest:
     try:
         manifest = Manifest(**json.loads(zipped.read(MANIFEST)))
     except ZIP_ERRORS as error:
-        raise NotABackup(f"{path} 不是本系统的备份，请核对文件。") from error
+        raise NotABackup("所选的文件不是本系统的备份，请核对文件。") from error
     if manifest.kind != KIND:
-        raise NotABackup(f"{path} 不是本系统的备份，请核对文件。")
+        raise NotABackup("所选的文件不是本系统的备份，请核对文件。")
     if manifest.format > LISTING_FORMAT:
         raise NotABackup("这份备份是更新的版本做的，请先升级程序再恢复。")
     return manifest

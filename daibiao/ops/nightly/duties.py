@@ -74,7 +74,8 @@ def delete_expired_data(today: date) -> str:
 
 
 def _delete_old_request_files() -> None:
-    for file in (*settings.CONFIGURATION.sent_forms.glob("*.answer"), *manual.list_uploads()):
+    forms = settings.CONFIGURATION.sent_forms
+    for file in (*forms.glob("*.answer"), *forms.glob("*.files"), *manual.list_uploads()):
         if file.stat().st_mtime < time.time() - ANSWER_RETENTION_SECONDS:
             file.unlink(missing_ok=True)
 

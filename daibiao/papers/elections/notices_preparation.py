@@ -43,7 +43,7 @@ def build_committee_notice(occasion: PaperContext) -> Paper:
         "关于选举委员会组成人员的公告",
         (
             body(
-                f"根据{LAW}第九条的规定，经{county}任命（",
+                f"根据{LAW}第九条、第十条的规定，经{county}任命（",
                 Run(document) if document else placeholder("任命文件"),
                 f"），{occasion.committee}由下列人员组成，主持{occasion.congress}代表的选举工作：",
             ),

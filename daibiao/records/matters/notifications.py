@@ -208,6 +208,16 @@ def notify_of_withdrawn_reply(matter: Opinion | Suggestion, unit: HandlingUnit) 
         _notify_deputies(town, [deputy], words, link_for(Party.DEPUTY, slug, matter.pk))
 
 
+@contextmanager
+def marking_correction(unit: HandlingUnit) -> Iterator[None]:
+    """Say in the messages of the enclosed reply that it is a correction. Use a transaction."""
+    stored = Notice.objects.filter(township=unit.township_id)
+    last = stored.order_by("-pk").values_list("pk", flat=True).first() or 0
+    yield
+    for notice in stored.filter(pk__gt=last):
+        reword(notice=notice, words=f"{unit}更正了答复。{notice.words}")
+
+
 def notify_of_addition(opinion: Opinion) -> None:
     """Tell of an addition: the office, and the holder unless the opinion is confidential."""
     town = opinion.township

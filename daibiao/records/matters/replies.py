@@ -126,7 +126,7 @@ def _settle_earlier_promises(paper: Suggestion, reply: Reply, number: int, by: A
     for promise in paper.commitments.filter(pk__in=reply.earlier_promises):
         fate = reply.earlier_promises[promise.pk]
         if fate == PromiseFate.STANDS:
-            promise.round = number
+            promise.first_round, promise.round = promise.first_round or promise.round, number
         elif fate == PromiseFate.DONE:
             promise.done_on, promise.result = reply.on, f"见第{number}次答复"
         else:

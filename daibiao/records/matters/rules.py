@@ -3,10 +3,9 @@
 import re
 from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from functools import partial
 
-from daibiao.core.registers.rules import Check, Level
-from daibiao.lib.date_ranges import is_before
+from daibiao.core.registers.rules import Check, Level, are_in_order
 from daibiao.lib.laws import article
 
 FIFTH = 5
@@ -51,17 +50,8 @@ def warn_of_several_matters(title: str, content: str) -> str:
 
 
 def not_before(code: str, first: str, later: str, message: str) -> Check:
-    """Return a rule that the date `later` does not precede `first`.
-
-    The first day of the same month passes, because that is how a bare month is stored.
-    """
-
-    def holds(row: Any) -> bool:
-        ended = getattr(row, later)
-        if not ended or not (begun := getattr(row, first)) or not is_before(ended, begun):
-            return True
-        return bool(ended.day == 1 and (ended.year, ended.month) == (begun.year, begun.month))
-
+    """Return a rule that refuses a date `later` which precedes `first`."""
+    holds = partial(are_in_order, first, later)
     return Check(level=Level.REFUSE, code=code, fields=(later, first), holds=holds, message=message)
 
 

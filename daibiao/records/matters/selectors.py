@@ -80,7 +80,7 @@ def load_rounds(
             row=rounds.get(n, paper),
             result_class=ResultClass(classes[n]).label if classes.get(n) else "",
             outcome_line=lines.get(n, ""),
-            promises=[one for one in promised if one.round == n],
+            promises=[one for one in promised if (one.first_round or one.round) <= n <= one.round],
             files=[one for one in results if one.round == n],
         )
         for n in sorted(numbers)

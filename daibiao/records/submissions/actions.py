@@ -41,6 +41,7 @@ from daibiao.records.submissions.rules import (
 
 SALT = "daibiao.slips.actions"  # stored digests and printed slips depend on it: never change it
 FILES_ONLY_CONTENT = "（没有写字，请看照片、听录音）"
+UNUSABLE_FILE = "不是照片或录音，或者这种格式打不开。请重新拍一张、录一段，也可以只写字"
 ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 
 
@@ -141,9 +142,12 @@ def _validate(submission: Submission) -> None:
     if len(submission.speaker) > MAX_NAME_LENGTH:
         raise InvalidSubmission(NAME_TOO_LONG)
     for file in submission.files:
-        kind = kind_of(file.content)
+        try:
+            kind = kind_of(file.content)
+        except FileRejected as error:  # its advice is for the office, which takes documents too
+            raise FileRejected(UNUSABLE_FILE) from error
         if kind not in ACCEPTED_FILE_KINDS:
-            raise FileRejected("不是照片或录音，请重新选")
+            raise FileRejected(UNUSABLE_FILE)
         if kind is FileKind.VOICE and len(file.content) > MAX_VOICE_BYTES:
             raise FileRejected("录音太长了，请录短一点，或者分几次说")
 

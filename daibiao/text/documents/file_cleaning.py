@@ -1,5 +1,6 @@
 """Clean a Word or Excel file, whichever it is, before it is stored for others or leaves."""
 
+from collections.abc import Iterable
 from contextlib import suppress
 
 from daibiao.text.documents.errors import UnreadableDocument
@@ -22,14 +23,13 @@ def clean_any_file(content: bytes) -> CleanedFile:
     return CleanedFile(content, ())
 
 
-def describe_cleaning(cleaned: CleanedFile, outcome: str) -> str:
-    """Return sentences on what was removed, ending in `outcome`, and on what stays hidden."""
-    sentences = []
-    if cleaned.removed:
-        sentences.append(f"原文件里的{'、'.join(cleaned.removed)}和作者姓名{outcome}。")
-    if cleaned.kept:
-        sheets = "".join(f"“{name}”" for name in cleaned.kept)
-        sentences.append(
-            f"工作表{sheets}里有隐藏的内容被公式或下拉列表用到，仍在文件里，收到的人能看到，请核对。"
-        )
-    return "".join(sentences)
+def describe_cleaning(cleaned: CleanedFile) -> str:
+    """Return sentences on what a filled copy lacks, and on what stays hidden in it."""
+    removed = "、".join(cleaned.removed)
+    sentence = f"原文件里的{removed}和作者姓名不带进填好的文件。" if removed else ""
+    return sentence + (describe_kept(cleaned.kept) if cleaned.kept else "")
+
+
+def describe_kept(sheets: Iterable[str]) -> str:
+    names = "".join(f"“{name}”" for name in dict.fromkeys(sheets))
+    return f"工作表{names}里有隐藏的内容被公式或下拉列表用到，仍在文件里，收到的人能看到，请核对。"

@@ -191,7 +191,7 @@ def pick_form(forms: Iterable[HtmlForm], action: str, sent: Values) -> HtmlForm 
 
 def insert_after_tags(page: str, additions: Iterable[tuple[HtmlForm, str]]) -> str:
     """Return the page with each piece of HTML placed at the start of its form."""
-    return _splice(page, ((form.tag_end, form.tag_end, html) for form, html in additions))
+    return splice(page, ((form.tag_end, form.tag_end, html) for form, html in additions))
 
 
 def fill_form(page: str, form: HtmlForm, typed: Values) -> str | None:
@@ -212,7 +212,7 @@ def fill_form(page: str, form: HtmlForm, typed: Values) -> str | None:
         if element.tag != "button"
     )
     marker = (form.tag_end - 1, form.tag_end - 1, " data-came-back")
-    return _splice(page, sorted([marker, *controls]))
+    return splice(page, sorted([marker, *controls]))
 
 
 def _fill_field(found: Field, typed: Sequence[str]) -> list[str]:
@@ -253,7 +253,7 @@ def _printable(text: str) -> str:
     return re.sub(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]", " ", text.replace("\r\n", "\n"))
 
 
-def _splice(page: str, edits: Iterable[tuple[int, int, str]]) -> str:
+def splice(page: str, edits: Iterable[tuple[int, int, str]]) -> str:
     """Return the page with each span, given in order, replaced by its text."""
 
     def pieces() -> Iterator[str]:

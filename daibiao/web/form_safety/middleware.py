@@ -5,6 +5,7 @@ from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -15,6 +16,7 @@ from daibiao.core.audit.queries import has_writes_after, newest_entry
 from daibiao.core.people.queries import scope_of
 from daibiao.lib.file_lock import LockTimeout
 from daibiao.web.form_safety import repeats
+from daibiao.web.form_safety.chosen_files import has_files, offer_files_again, restore_files
 from daibiao.web.form_safety.html_forms import (
     HtmlForm,
     find_post_forms,
@@ -82,6 +84,7 @@ class FormSafety:
         send = state.send
         if send is None or not repeats.is_accepted(request, response, wrote=send.writes.wrote):
             _add_hidden_fields(request, response, state)
+            _keep_files(request, response)
             return response
         state.version = None
         _add_hidden_fields(request, response, state)
@@ -99,7 +102,10 @@ class FormSafety:
         is_unread_upload = getattr(view, "csrf_exempt", False) and (
             request.content_type == "multipart/form-data"
         )
-        if request.method != "POST" or is_unread_upload or TICKET_FIELD not in request.POST:
+        if request.method != "POST" or is_unread_upload:
+            return None
+        restore_files(request)
+        if TICKET_FIELD not in request.POST:
             return None
         state: RequestState = request.META[STATE]
         ticket = Ticket(request.POST[TICKET_FIELD], request.user.pk)
@@ -168,6 +174,12 @@ def _add_hidden_fields(
     for number, version in _versions_of(request, forms, state).items():
         hidden[number] += _hidden_input(VERSION_FIELD, version.encode())
     response.content = insert_after_tags(page, zip(forms, hidden, strict=True))
+
+
+def _keep_files(request: HttpRequest, response: HttpResponseBase) -> None:
+    page = html_of(response) if response.status_code >= HTTPStatus.BAD_REQUEST else None
+    if page and has_files(request) and isinstance(response, HttpResponse):
+        response.content = offer_files_again(request, page, find_post_forms(page, request.path))
 
 
 def _versions_of(

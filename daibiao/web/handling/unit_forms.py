@@ -140,6 +140,8 @@ class ReplyForm(StepForm):
             self.fields["result_class"].initial = here.like
         for name in ("met_on", "words", "signer", "contact"):
             self.fields[name].required = here.unit is not None
+        for name in ("promise", "promise_due") if here.unit else ():
+            self.fields[name].one_of_two = True  # type: ignore[attr-defined]  # not marked 可不填
         promises = here.suggestion.commitments.filter(done_on=None, withdrawn_on=None)
         self.earlier = [promise for promise in promises if promise != own_promise]
         for promise in self.earlier:

@@ -50,6 +50,7 @@ from daibiao.records.submissions.queries import slip_of
 from daibiao.records.submissions.rules import MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import cleaned_or_refused
+from daibiao.web.form_safety.chosen_files import restore_files
 from daibiao.web.office_wording import activate_wording
 from daibiao.web.public.forms import AdditionForm, RatingForm, SlipActionForm, error_text
 from daibiao.web.public.qr_codes import public_phone_of
@@ -273,6 +274,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
             form = AdditionForm(request.POST, auto_id="%s")
             _add(slip, form)
         else:
+            restore_files(request)
             form = RatingForm(request.POST, request.FILES, auto_id="%s")
             _rate(slip, form)
     except Refused as error:

@@ -17,6 +17,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.records.submissions.actions import RateLimitReached, RequestInfo, store_submission
 from daibiao.records.submissions.proof import create_challenge, verify_solution
 from daibiao.web.account.client_ip import rate_limit_key
+from daibiao.web.form_safety.chosen_files import restore_files
 from daibiao.web.negotiation import wants_json
 from daibiao.web.public.forms import SubmissionForm, error_text
 from daibiao.web.public.qr_codes import is_closed, public_phone_of, resolve_code
@@ -48,6 +49,7 @@ def submit_opinion(request: HttpRequest, token: str) -> HttpResponse:
         return _render_form(request, token, form)
     try:
         _check_request_size(request)  # first, because binding the form reads the body
+        restore_files(request)
         form = SubmissionForm(target, request.POST, request.FILES)
         if not form.is_valid():
             return _refuse(request, token, form, error_text(form), HTTPStatus.UNPROCESSABLE_ENTITY)

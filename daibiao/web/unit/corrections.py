@@ -17,7 +17,11 @@ from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.unit_replies import TOO_LATE, is_correctable, take_back_reply
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.models.rounds import FIRST_ROUND
-from daibiao.records.matters.notifications import link_for, notify_of_withdrawn_reply
+from daibiao.records.matters.notifications import (
+    link_for,
+    marking_correction,
+    notify_of_withdrawn_reply,
+)
 from daibiao.records.matters.selectors import opinions_of_unit, suggestions_of_unit
 from daibiao.records.matters.steps import WORKFLOWS
 from daibiao.web.handling.suggestion_forms import StepContext
@@ -68,7 +72,8 @@ def correct_reply(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
             take_back_reply(
                 matter=matter, unit=unit_context.unit, by=unit_context.author, keeps_photos=True
             )
-            response = reply_again(request)
+            with marking_correction(unit_context.unit):
+                response = reply_again(request)
             is_replied = is_correctable(_get_matter(unit_context, kind, pk), unit_context.unit)
             transaction.set_rollback(not is_replied)  # a refused form leaves the first reply
     except CannotUndo as error:
@@ -120,7 +125,7 @@ def _render_letter(
     if letter := paper.letters.filter(round=number).first():
         names = ("words", "signer", "contact", "number", "obstacle")
         initial |= {name: getattr(letter, name) for name in names}
-    if promise := paper.commitments.filter(round=number).last():
+    if promise := paper.commitments.filter(round=number, first_round=None).last():
         initial |= {"promise": promise.content, "promise_due": promise.due_on}
     known = TownLookups(unit_context.town, unit_context.today.year)
     here = StepContext(

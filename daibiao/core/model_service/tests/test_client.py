@@ -61,7 +61,7 @@ def test_a_failure_names_the_proxy_without_its_login(
     server.queue(error_reply(502))
     monkeypatch.setenv("http_proxy", f"{scheme}://ma:secret@{host}")
     monkeypatch.setenv("no_proxy", "")
-    error = failure_of(server, url="http://model.invalid/v1")
+    error = failure_of(server, url="http://model.localhost/v1")
     assert (error.failure, error.detail.split()[-1]) == (Failure.PROXY, host)
 
 

@@ -9,12 +9,14 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.core.places.models import Township
+from daibiao.core.registers.sealed import ClosedNumber, SealedSecret
 from daibiao.core.registers.sealing_model import SealingModel
 
 HOUR = [MaxValueValidator(23, "小时写 0 到 23")]
 PHONE = re.compile(r"\+?[0-9][0-9-]{4,18}")
 MAIL_SERVER = re.compile(r"[A-Za-z0-9.-]+(:[0-9]{1,5})?")
 WEB = re.compile(r"https?://[^\s/?#]+\S*")
+CLOSED = "渠道的地址和密码在这台电脑上打不开，请录入恢复码，或者重新填写这两栏"
 INSIDE = "这个地址在单位内部，不能用。确实要用的，请维护人员设置 DAIBIAO_INNER_CHANNELS。"
 
 
@@ -34,7 +36,7 @@ class Call(TextChoices):
 
 
 class Channel(SealingModel):
-    """`address` and `secret` are credentials, and are never displayed or logged.
+    """`address` and `secret` are credentials: encrypted, and never displayed or logged.
 
     `receivers` holds mail addresses or phone numbers, one a line. `good_answer` is the success mark
     in an SMS gateway's reply. `must_be_outside` is False for addresses that the operator set or
@@ -44,8 +46,8 @@ class Channel(SealingModel):
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     means = models.CharField("方式", max_length=10, choices=Means)
     name = models.CharField("名称", max_length=40)
-    address = models.CharField("地址", max_length=500)
-    secret = models.CharField("密码或签名密钥", max_length=200, blank=True)
+    address = SealedSecret("地址", max_length=500)
+    secret = SealedSecret("密码或签名密钥", max_length=200, blank=True)
     sender = models.CharField("发件邮箱", max_length=100, blank=True)
     receivers = models.TextField("接收人", blank=True)
     good_answer = models.CharField("发送成功标识", max_length=60, blank=True)
@@ -74,12 +76,20 @@ class Channel(SealingModel):
     def everybody(self) -> list[str]:
         return [line.strip() for line in self.receivers.splitlines() if line.strip()]
 
+    @property
+    def is_closed(self) -> bool:
+        """Whether it was sealed on another machine, whose recovery code is not entered."""
+        return isinstance(self.address, ClosedNumber) or isinstance(self.secret, ClosedNumber)
+
     def clean(self) -> None:
         """Raise ValidationError for a malformed address, secret, sender or receiver."""
         if wrong := dict(self._find_errors()):
             raise ValidationError(wrong)
 
     def _find_errors(self) -> Iterator[tuple[str, str]]:
+        if self.is_closed:
+            yield "address", f"{CLOSED}。"
+            return
         is_mail = self.means == Means.MAIL
         if is_mail and not MAIL_SERVER.fullmatch(self.address):
             yield "address", "写邮件服务器和端口，如 smtp.163.com:465。"

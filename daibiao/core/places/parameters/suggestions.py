@@ -60,7 +60,7 @@ PARAMETERS = (
         elsewhere=(
             OtherRegionRule(words="10个工作日", source=HENAN),
             OtherRegionRule(words="10个工作日", source=CHONGQING),
-            OtherRegionRule(words="10日", source=ZHEJIANG),
+            OtherRegionRule(words="5个工作日", source="浙江省关于办理代表建议的规定（2023年）"),
         ),
     ),
     Parameter(

@@ -58,7 +58,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
 def hidden_content_notice(package: bytes) -> str:
     """Return a sentence on what filled copies of the file leave out; "" if it hides nothing."""
-    return describe_cleaning(clean_any_file(package), "不带进填好的文件")
+    return describe_cleaning(clean_any_file(package))
 
 
 @dataclass(frozen=True)

@@ -136,6 +136,7 @@ REGISTER = Register(
             warn=too_few_signers,
         ),
     ),
+    day_order=("received_on", "decided_on"),
     columns=(
         Column(field="number", heading="议案号", aliases=("议案编号",)),
         Column(

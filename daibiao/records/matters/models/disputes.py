@@ -213,6 +213,7 @@ REGISTER = Register(
     rules=(
         not_before("settled_before_found", "found_on", "settled_on", "化解时间不能早于排查时间"),
     ),
+    day_order=("found_on", "started_on", "settled_on", "followed_up_on"),
     columns=(
         Column(
             field="found_on",

@@ -481,6 +481,7 @@ REGISTER = Register(
             message="{row.speaker}这一天的这句话已经登记过，再登记就是两条",
         ),
     ),
+    day_order=("handed_over_on", "resulted_on", "told_on"),
     columns=(
         Column(
             field="received_on",

@@ -122,6 +122,7 @@ class Commitment(SealingModel):
     """What a unit promised in a reply, until it is done, however many years that takes.
 
     `round` is that of the latest reply that makes it. A later reply may withdraw it.
+    `first_round` is that of the reply which first made it, once a later one has upheld it.
     """
 
     suggestion = models.ForeignKey(
@@ -132,6 +133,7 @@ class Commitment(SealingModel):
     done_on = models.DateField("办成日期", null=True, blank=True)
     result = models.CharField("办成的情况", max_length=200, blank=True)
     round = models.PositiveSmallIntegerField("第几次办理", default=FIRST_ROUND)
+    first_round = models.PositiveSmallIntegerField("最初在第几次办理", null=True, blank=True)
     withdrawn_on = models.DateField("不再保留的日期", null=True, blank=True)
 
     class Meta:

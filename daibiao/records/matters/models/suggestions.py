@@ -363,6 +363,7 @@ REGISTER = Register(
             message="台账里已有同一天收到的“{row.title}”，再登记就是两件",
         ),
     ),
+    day_order=("handed_over_on", "replied_on", "concluded_on"),
     columns=(
         Column(field="number", heading="建议号", aliases=("建议编号", "编号"), example="1"),
         Column(

@@ -62,6 +62,7 @@ REGISTER = Register(
         day="closed_on", state="state", done=FindingState.DONE, open=FindingState.OPEN
     ),
     volume_view=PastView(dated_facts=(("closed_on", "state", "checker"),)),
+    day_order=("found_on", "closed_on"),
     columns=(
         Column(
             field="found_on",

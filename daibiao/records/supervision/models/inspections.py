@@ -97,6 +97,7 @@ REGISTER = Register(
     ),
     rules=(no_more_than_in_office("deputies"),),
     plan_keywords=("视察", "调研", "执法检查"),
+    day_order=("forwarded_on", "fed_back_on"),
     columns=(
         Column(
             field="event__held_on",

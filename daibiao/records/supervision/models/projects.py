@@ -51,6 +51,7 @@ REGISTER = Register(
     model=SupervisedProject,
     day="supervised_on",
     title="name",
+    day_order=("supervised_on", "fed_back_on"),
     columns=(
         Column(
             field="supervised_on",

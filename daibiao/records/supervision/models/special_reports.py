@@ -44,6 +44,7 @@ REGISTER = Register(
     title="topic",
     listable_by_title=True,
     plan_keywords=("专项工作报告",),
+    day_order=("heard_on", "forwarded_on", "followed_up_on"),
     columns=(
         Column(
             field="topic",

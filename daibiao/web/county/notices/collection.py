@@ -104,7 +104,6 @@ def start_collection(request: HttpRequest) -> HttpResponse:
     form = CollectionForm(office, posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid() and try_send(form, office):
         return redirect(f"{reverse('county')}?notice={form.instance.pk}")
-    form.report_lost_files()
     items = asked_items(office.collections[0]) if office.collections else []
     if group := request.GET.get("of"):
         items = [*map(SheetItem.of_figure, find_group(group).figures)]

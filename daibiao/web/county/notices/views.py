@@ -33,6 +33,7 @@ from daibiao.web.county.workbooks import fill_form, write_sheet
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
 from daibiao.web.form_input import posted_data, status_of
+from daibiao.web.hidden_cells import confirm_hidden_cells
 from daibiao.web.lenient_fields import FilesField
 from daibiao.web.masking import shows_given_phones
 from daibiao.web.paging import requested_page
@@ -48,7 +49,7 @@ class NoticeForm(forms.ModelForm[Circular]):
     enclosed = FilesField(
         label="附件",
         most=MAX_FILES,
-        help_text="可以一次选几个，每个不超过10 MB",
+        help_text="可以一次选几个，每个不超过10 MB。Word、Excel 里的批注、修订和隐藏的内容不会发出",
     )
     table = forms.FileField(
         label="或者用自己的表",
@@ -99,13 +100,6 @@ class NoticeForm(forms.ModelForm[Circular]):
             cleaned |= {"first": period.first, "last": period.last}
         return cleaned
 
-    def report_lost_files(self) -> None:
-        """A browser forgets the files of a form that comes back."""
-        for name in ("enclosed", "table"):
-            sent = self[name].data or []
-            if names := "、".join(one.name for one in (sent if isinstance(sent, list) else [sent])):
-                self.add_error(name, f"通知未发出，文件没有保留，请重新选择：{names}")
-
 
 def _proposed_period(title: str, office: CountyContext) -> Period:
     return period_in_title(title, office.year) or office.period
@@ -148,7 +142,6 @@ def create_notice(request: HttpRequest) -> HttpResponse:
     if request.method == "POST" and form.is_valid() and try_send(form, office):
         messages.success(request, f"《{form.instance}》已发出。各乡镇阅知情况见本页。")
         return redirect("county-notice", pk=form.instance.pk)
-    form.report_lost_files()
     reached = can_read_here(office.county)
     unreachable = [town for town in office.towns if town.pk not in reached]
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
@@ -159,12 +152,15 @@ def create_notice(request: HttpRequest) -> HttpResponse:
 def try_send(form: NoticeForm, office: CountyContext) -> bool:
     towns = form.cleaned_data["towns"]
     files = [_read_upload(file) for file in form.cleaned_data["enclosed"]]
+    table = _table_to_fill(form)
+    if not confirm_hidden_cells(form, (file.content for file in (*files, table) if file)):
+        return False
     try:
         send_circular(
             circular=form.instance,
             towns=towns,
             files=files,
-            form=_table_to_fill(form),
+            form=table,
             by=office.author,
         )
     except ValidationError as error:

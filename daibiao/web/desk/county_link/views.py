@@ -31,6 +31,7 @@ from daibiao.web.desk.access import Desk, get_desk, get_reporting_desk, must_wri
 from daibiao.web.desk.county_link.item_form import ItemForm, PeriodForm
 from daibiao.web.downloads import download_response
 from daibiao.web.form_input import posted_data, status_of
+from daibiao.web.hidden_cells import confirm_hidden_cells
 from daibiao.web.paging import requested_page
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
@@ -257,8 +258,13 @@ def return_table(request: HttpRequest, pk: int) -> HttpResponse:
         return _return_typed_items(request, desk, receipt)
     if filled.is_valid():
         upload = filled.cleaned_data["table"]
+        table = UploadedTable(upload.name, upload.read())
+        asked = receipt.circular.enclosures.filter(is_form=True).first()
         try:
-            return _send_table(request, desk, receipt, UploadedTable(upload.name, upload.read()))
+            if confirm_hidden_cells(
+                filled, [table.content], bytes(asked.content if asked else b"")
+            ):
+                return _send_table(request, desk, receipt, table)
         except (EnclosureRejected, UnreadableFile) as error:
             filled.add_error("table", str(error))
     return _render_notice(request, desk, receipt, filled)

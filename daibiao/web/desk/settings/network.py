@@ -24,7 +24,8 @@ from daibiao.web.form_input import (
     describe_errors,
     status_of,
 )
-from daibiao.web.site import origin_of, public_url, site_url
+from daibiao.web.identity import BY_PUBLISHED_PASSWORD
+from daibiao.web.site import has_local_proxy, origin_of, public_url, site_url
 
 REACH_NAMES = {
     Reach.COMPUTER: "只有这台电脑",
@@ -152,6 +153,10 @@ def edit_network(request: HttpRequest) -> HttpResponse:
     if form is not None and form.is_valid():
         if _locks_out(request, form.setting):
             form.add_error(None, "这样改以后，您现在用的网址就打不开了。请到装着系统的电脑上改。")
+        elif _ends_demo_login(request, form.setting):
+            form.add_error(
+                None, "经公网网址开放以后，演示密码在本机也不能用。请先改密码，或者共用演示。"
+            )
         else:
             address_change.change_network(form.setting, desk.author)
             messages.success(request, "访问范围已保存。")
@@ -162,6 +167,11 @@ def edit_network(request: HttpRequest) -> HttpResponse:
         context["sharing"] = sharing
         context["demo_form"] = SharedDemoForm(initial={"is_shared": sharing.by_choice})
     return render(request, "desk/settings/network.html", context, status=status_of(form))
+
+
+def _ends_demo_login(request: HttpRequest, setting: NetworkSetting) -> bool:
+    is_demo = request.session.get(BY_PUBLISHED_PASSWORD) and not shared_demo.load().is_on
+    return bool(is_demo) and has_local_proxy(setting)
 
 
 def _locks_out(request: HttpRequest, setting: NetworkSetting) -> bool:

@@ -66,6 +66,8 @@ class HandOverForm(FormWithUnits):
         )
         self.fields["texts"].required = not (self.hands_over and waiting)
         self.fields["unit"] = UnitField(known=known, label="承办单位", required=self.hands_over)
+        if not (self.initial.get("on") or likely_today()):
+            self.fields["on"].one_of_two = True  # type: ignore[attr-defined]  # not marked 可不填
         if waiting:
             self.fields["chosen"] = forms.TypedMultipleChoiceField(
                 label="待交办的事项",

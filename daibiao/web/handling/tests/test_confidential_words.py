@@ -205,14 +205,14 @@ def test_handlers_learn_neither_the_village_nor_a_name_that_only_the_words_have(
     roles = Roles()
     key = hand_over_and_answer(roles, "已复核，并告知尚德福。")
     page, of_county = f"/registers/opinions/{key}/", f"/county/matters/{key}/"
-    assert "已复核，并告知尚德福。" in read(roles.clerk, page)
+    assert "已复核，并告知本人。" in read(roles.clerk, page)
     assert_unseen("尚德福", pages=[(roles.county, page), (roles.chair, page)])
     village = a_village(roles.town).name
     open_form(roles.clerk, f"{page}edit/", "village").send(roles.clerk, village=village)
     Opinion.objects.update(deputy=roles.person)
     pages = [(roles.unit, f"/unit/opinions/{key}/"), (roles.deputy, f"/m/words/{key}/")]
     assert_unseen("尚德福", "柳湾村", pages=pages)
-    assert all("告知尚**" in read(*one) for one in pages)
+    assert all("告知本人" in read(*one) for one in pages)
     Opinion.objects.update(route="county", result="open", resulted_on=None)
     pages = [(roles.county, of_county), (roles.county, "/county/matters/"), pages[1]]
     assert_unseen("柳湾村", pages=pages)

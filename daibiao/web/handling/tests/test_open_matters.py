@@ -343,11 +343,11 @@ def test_the_public_page_names_referrals_and_published_letters(roles: Roles) -> 
     assert opinion.content in page
 
 
-def test_a_refused_notice_names_the_files_to_choose_again(roles: Roles) -> None:
+def test_a_refused_notice_keeps_its_files(roles: Roles) -> None:
     response = roles.county.post(
         "/county/notices/new/", {"title": "通知", "enclosed": SimpleUploadedFile("方案.txt", b"a")}
     )
-    assert "请重新选择：方案.txt" in response.content.decode()
+    assert "已选：方案.txt" in response.content.decode()
 
 
 def test_an_ended_mandate_shows_its_ground(roles: Roles) -> None:

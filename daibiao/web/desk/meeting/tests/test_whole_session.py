@@ -34,7 +34,7 @@ from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.web.desk.meeting.tests.meeting_day import MORNING, MeetingDay, response_bytes
 from tests.support.builders import OPERATOR, a_payment
 from tests.support.first_session import hold_session, prepare_session
-from tests.support.forms import open_form
+from tests.support.forms import confirm_questions, open_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIRST = date(2026, 1, 20)
@@ -488,9 +488,8 @@ def test_only_the_difference_to_the_countys_payment_is_paid(clerk: Clerk) -> Non
     page = clerk.client.get(f"/meetings/{clerk.event.pk}/money/", follow=True)
     assert "已扣除上级发的50元" in page.text
     assert "应发放1人，共30.00元" in page.text
-    open_form(clerk.client, page.redirect_chain[-1][0], "shown").send(
-        clerk.client, paid_on=str(FIRST)
-    )
+    form = open_form(clerk.client, page.redirect_chain[-1][0], "shown")
+    confirm_questions(clerk.client, form, paid_on=str(FIRST))
     assert "代表01：补差，扣除已领50元。" in clerk.paper("subsidies")
 
 
