@@ -106,7 +106,8 @@ def test_every_text_field_is_protected_or_named_as_an_identifier() -> None:
                 is_short = field.choices or (field.max_length or len(FIRST)) < len("6" * 15)
                 if not (is_short or isinstance(field, SEALED)):
                     open_fields.add(f"{table._meta.label}.{field.name}")
-    assert open_fields == IDENTIFIERS | {
+    sealed_since = {"notices.Channel.address", "notices.Channel.secret"}
+    assert open_fields == (IDENTIFIERS - sealed_since) | {
         # Unique, and made by the program or chosen as a login.
         "api.Token.digest",
         "congress.Vote.key",

@@ -23,6 +23,7 @@ SKIPPED_APPS = frozenset(
     }
 )
 # Values that other systems or lookups need unchanged. So do all unique fields.
+# A channel's address and secret are encrypted now, but earlier migrations see them as plain.
 IDENTIFIERS = frozenset(
     {
         "api.Received.reference",

@@ -14,6 +14,6 @@ def through(text: object, gate: PublicGate) -> str:
 
 
 @register.filter
-def through_with_phones(text: str, gate: PublicGate) -> str:
-    """Like `through`, for the office's own words on whom to call."""
-    return gate.clear(text, keeps_mobiles=True)
+def notice_through(text: object, gate: PublicGate) -> str:
+    """Like `through`, for what an office or a deputy wrote."""
+    return gate.clear_notice(str(text or ""))

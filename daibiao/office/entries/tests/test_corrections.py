@@ -118,16 +118,15 @@ def test_a_suggestion_takes_its_day_and_its_mark_from_its_session(clerk: Clerk) 
         in_session=True,
     )
     save_new(rows=[listed], township=clerk.town.pk, by=OPERATOR)
-    typed = clerk.enter("suggestions", {"title": "修路", "received_on": "3月20日"})
+    clerk.enter("suggestions", {"title": "修路", "received_on": "3月20日"})
     stored = Suggestion.objects.order_by("title").values_list(
         "received_on", "in_session", "year_only"
     )
     assert [*stored.all()] == [(date(2025, 3, 20), True, None)] * 2
     session.held_on = session.ended_on = date(2025, 3, 25)
     save(row=session, township=clerk.town.pk, by=OPERATOR)
-    assert [*stored.all()] == [(date(2025, 3, 25), True, None), (date(2025, 3, 20), True, None)]
+    assert [*stored.all()] == [(date(2025, 3, 25), True, None)] * 2
     clerk.edit("suggestions", {"in_session": "no"}, listed.pk)
-    clerk.edit("suggestions", {"received_on": "3月25日"}, typed)
     assert [*stored.all()] == [(date(2025, 1, 1), False, True), (date(2025, 3, 25), True, None)]
 
 

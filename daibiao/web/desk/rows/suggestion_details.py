@@ -135,7 +135,7 @@ class SuggestionDetails:
         letters = [turn.letter for turn in self.turns if turn.letter]
         texts = (self.row.title, letters[-1].words) if letters else ()
         gate = PublicGate(self.row.township)
-        return [cleared for text in texts if (cleared := gate.clear(text)) != text]
+        return [cleared for text in texts if (cleared := gate.clear_notice(text)) != text]
 
 
 def suggestion_context(entry: RegisterRow) -> SuggestionDetails | None:

@@ -1,5 +1,7 @@
 """The one gate for the words that a visitor reads behind a QR code, and for their preview."""
 
+from collections.abc import Collection
+from dataclasses import replace
 from functools import cached_property
 
 from daibiao.core.places.models import Township
@@ -9,12 +11,21 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.personal_numbers import NumberKind
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
+from daibiao.papers.reports.writing.sheet.cleared_news import NewsPassage
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 _CLAUSE = lazy_re(r"[\w.%、*]+")
+
+
+class _NoticeText(PublicText):
+    """A name beside a post stays, and so does a guess that reads as an ordinary word."""
+
+    def _name(self, name: str, doubt: str) -> NewsPassage:
+        passage = super()._name(name, doubt)
+        return replace(passage, is_held=passage.is_preselected)
 
 
 class PublicGate:
@@ -31,16 +42,20 @@ class PublicGate:
     def _reader(self) -> Reader:
         return Reader(OUTSIDER, [self._town.pk])
 
-    def clear(self, text: str, *, keeps_mobiles: bool = False) -> str:
-        """Return the text without residents, likely names, numbers and private matters.
+    def clear(self, text: str) -> str:
+        """Return a resident's words without anybody's name, mobile numbers and private matters."""
+        return self._clear(text, PublicText, {NumberKind.MOBILE})
 
-        A landline stays, being an office's as a rule. While names cannot be recognised, all of the
-        text is left out.
-        """
+    def clear_notice(self, text: str) -> str:
+        """Like `clear`, for an office's text, which may name an official and say whom to call."""
+        return self._clear(text, _NoticeText, ())
+
+    def _clear(self, text: str, reading: type[PublicText], phones: Collection[NumberKind]) -> str:
+        """While names cannot be recognised, all of the text is left out."""
         if not text.strip():
             return text
         if not is_tagger_available():
             return LEFT_OUT
-        masked = self._reader.star(text, () if keeps_mobiles else {NumberKind.MOBILE})
-        masked = PublicText(text, self._residents).star(mask_id_numbers(masked, is_public))
+        masked = mask_id_numbers(self._reader.star(text, phones), is_public)
+        masked = reading(text, self._residents).star(masked)
         return _CLAUSE.sub(lambda one: LEFT_OUT if is_private_matter(one[0]) else one[0], masked)
