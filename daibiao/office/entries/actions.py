@@ -80,6 +80,7 @@ from daibiao.office.entries.row_writer import (
     write_parts,
 )
 from daibiao.office.entries.sealed_numbers import fill_items, unsealed_texts
+from daibiao.office.entries.session_links import ask_about_moved_session
 from daibiao.office.entries.step_columns import check_row, disagreements_in, follow_row
 from daibiao.office.entries.term_start import ask_about_moving, find_term_opened_by, move_term
 from daibiao.records.catalogue import BY_SLUG
@@ -155,7 +156,9 @@ def register_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> Regi
     fill_implied_values(BY_SLUG[form.slug].columns, typed.values)
     if not form.is_imported:
         check_plaque_day(BY_SLUG[form.slug], typed)
-        typed.questions += ask_about_first_day(BY_SLUG[form.slug], typed.values, known.township.pk)
+        typed.questions += ask_about_first_day(
+            BY_SLUG[form.slug], typed.values, known.township.pk, form.today
+        )
     _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
         _check_presidium_fields(
@@ -518,6 +521,7 @@ def _confirm_consequences(entry: RegisterRow, by: Author) -> None:
     for ask, row in (
         (ask_about_second_end, entry.row),
         (ask_about_year, entry.shared),
+        (ask_about_moved_session, entry.shared),
         (ask_about_leaves, entry.shared),
         (ask_about_planned_events, entry.row),
         (ask_about_records, entry.row),

@@ -5,7 +5,9 @@ from daibiao.papers.reports.export.file_plan import CannotCarry, FilePlan
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable, ReadsOtherwise, Replacement, Spans
+from daibiao.text.documents.file_cleaning import clean_any_file, describe_cleaning
 from daibiao.text.documents.reader_xlsx import is_workbook
+from daibiao.text.documents.sheet_cleaning import clean_workbook
 from daibiao.text.documents.sheet_filling import fill_workbook
 from daibiao.text.documents.word_cleaning import without_hidden_content
 from daibiao.text.documents.word_filling import replace_words
@@ -25,7 +27,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
         plan = FilePlan(given.text, draft, highlighted, can_move=not is_workbook(package))
         replacements, rows, added = plan.replacements(), plan.list_rows(), plan.added_lines()
         if is_workbook(package):
-            return fill_workbook(package, replacements, rows, added)
+            return clean_workbook(fill_workbook(package, replacements, rows, added)).package
         if rows and read_template(cleaned := without_hidden_content(package).package) == given:
             return replace_words(cleaned, replacements, rows, added)  # cleaned while it is small
         return without_hidden_content(replace_words(package, replacements, rows, added)).package
@@ -37,13 +39,7 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
 def hidden_content_notice(package: bytes) -> str:
     """Return a sentence on what filled copies of the file leave out; "" if it hides nothing."""
-    if is_workbook(package):
-        return ""
-    try:
-        removed = without_hidden_content(package).removed
-    except NotFillable, UnreadableDocument:
-        return ""  # nothing is filled into such a file
-    return f"原文件里的{'、'.join(removed)}和作者姓名不带进填好的文件。" if removed else ""
+    return describe_cleaning(clean_any_file(package))
 
 
 def with_hidden_words(package: bytes, text: str, hidden: str) -> bytes:

@@ -365,6 +365,7 @@ class Opinion(Row, NotesFilled):
             self.content, self.hidden_content = self.own_words, ""
         elif self.content and self.content != NO_SUMMARY and not self.hidden_content:
             self.content, self.hidden_content = NO_SUMMARY, self.content
+            hide_speaker_in(self, self)  # by a name that only these words have
 
     def follow(self, main: Opinion) -> None:
         """Copy the shared fields from `main`, without saving; dates start at the merge."""
@@ -480,6 +481,7 @@ REGISTER = Register(
             message="{row.speaker}这一天的这句话已经登记过，再登记就是两条",
         ),
     ),
+    day_order=("handed_over_on", "resulted_on", "told_on"),
     columns=(
         Column(
             field="received_on",

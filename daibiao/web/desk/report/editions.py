@@ -53,8 +53,14 @@ from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts, valid_citation
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
+from daibiao.text.documents.file_cleaning import clean_any_file
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, readable_text, require_writer
+from daibiao.web.desk.report.access import (
+    get_desk_and_report,
+    hide_list_cells,
+    readable_text,
+    require_writer,
+)
 from daibiao.web.desk.report.citations import citation_context, table_cell_context
 from daibiao.web.desk.report.draft_html import render_copy
 from daibiao.web.desk.report.exports import (
@@ -91,6 +97,8 @@ def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, 
     if stored is None:
         raise Http404
     stored.report = row
+    if row.lists:
+        hide_list_cells(row, from_stored(stored.paragraphs))
     return desk, stored
 
 
@@ -244,6 +252,7 @@ def export_edition(
             if own and draft != from_stored(row.paragraphs):
                 own = filled_file(row.report, draft)  # the signed file has the withheld words
             if own:
+                own = clean_any_file(own).package  # an earlier release signed it uncleaned
                 return own_file_response(
                     request, row.report, own, row.name, f"（第{row.number}版）"
                 )
