@@ -183,7 +183,6 @@ def _bound_json(value: object) -> dict[str, Any] | None:
         "figure": figure.code,
         "value": as_json(Decimal(value.text) * dict(MULTIPLES).get(value.per, 1)),
         "unit": figure.unit,
-        "sure": 1.0,
         "claim": figure.name,
         "filter": {one.column.field: one.value for one in filters_of(figure.code)},
         "beside": [],

@@ -90,7 +90,9 @@ def check(document: ParsedDocument, facts: Facts, args: argparse.Namespace) -> i
 def _with_options(style: HouseStyle, args: argparse.Namespace) -> HouseStyle:
     codes = {code.upper() for code in args.ignore}
     if unknown := codes - CODES - {CODE}:
-        raise Refused(f"没有这条规则：{'、'.join(sorted(unknown))}。请查看使用说明里的校对规则。")
+        progress(
+            f"没有这条规则：{'、'.join(sorted(unknown))}，照常校对。代码见使用说明里的校对规则。"
+        )
     return replace(
         style,
         disabled_rules=style.disabled_rules | codes,

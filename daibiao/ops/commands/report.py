@@ -296,7 +296,6 @@ def _with_linked(document: dict[str, Any], linked: LinkedRenewal | None) -> dict
                 "figure": value.value.fact.key if is_total else None,
                 "value": as_json(amount.value) if amount else value.value.mention.words,
                 "unit": amount.unit if amount else "",
-                "sure": 1.0,
                 "claim": value.value.name,
                 "filter": {},
                 "beside": [],
@@ -337,7 +336,6 @@ def _bound(binding: NumberBinding, context: ReportContext) -> dict[str, Any]:
         "figure": binding.figure,
         "value": as_json(counted.value),
         "unit": counted.unit if is_multiple else binding.slot.unit or counted.unit,
-        "sure": 1.0,
         "claim": binding.words or counted.name,
         "filter": {
             condition.column.field: condition.value for condition in filters_of(str(binding.figure))

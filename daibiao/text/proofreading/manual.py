@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from daibiao.lib.markdown import code, table
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Level, Rule
-from daibiao.text.proofreading.rules import RETIRED, RULES
+from daibiao.text.proofreading.rules import RULES
 
 LEVELS = {Level.ERROR: "错误", Level.WARNING: "警告", Level.HINT: "提示"}
 GROUPS = {
@@ -36,8 +36,6 @@ def _lines() -> Iterator[str]:
         yield from table(HEADINGS, map(_cells, group))
         for rule in group:
             yield from _rule(rule)
-    yield from ("", "## 已撤销的规则", "", "这些代码不再出现在校对结果里，也不会改作他用。", "")
-    yield from table(("代码", "相近的规则"), RETIRED.items())
 
 
 def _cells(rule: Rule) -> tuple[str, ...]:

@@ -15,41 +15,6 @@ from daibiao.text.proofreading.checks.wordlists import wordlist_check
 from daibiao.text.proofreading.rule import Check, Level, Rule
 
 GROUP_ORDER = "DTPNLRSCWY"
-# Codes that no rule reports any more, and the nearest rule that remains. They are still
-# accepted wherever a code is, and are never given another meaning.
-RETIRED = {
-    "C104": "C101",
-    "C105": "C103",
-    "C106": "C103",
-    "D106": "D104",
-    "D108": "D101",
-    "D109": "D102",
-    "D110": "D103",
-    "L105": "R102",
-    "L106": "L101",
-    "N112": "N105",
-    "N114": "N105",
-    "N115": "N103",
-    "N120": "N105",
-    "N126": "N103",
-    "N127": "N103",
-    "N130": "N103",
-    "N131": "N104",
-    "N132": "N103",
-    "N133": "N103",
-    "P104": "P102",
-    "S102": "S104",
-    "S105": "S104",
-    "S106": "S103",
-    "S107": "S104",
-    "T104": "T102",
-    "T105": "T103",
-    "W112": "W102",
-    "W113": "W101",
-    "Y109": "Y103",
-    "Y115": "Y102",
-    "Y116": "Y102",
-}
 
 
 def _load() -> Iterator[Rule]:
@@ -77,4 +42,4 @@ def _check(code: str, fields: dict[str, Any]) -> Check:
 
 
 RULES = tuple(sorted(_load(), key=lambda rule: (GROUP_ORDER.index(rule.code[0]), rule.code)))
-CODES = frozenset(rule.code for rule in RULES) | frozenset(RETIRED)
+CODES = frozenset(rule.code for rule in RULES)

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Finding, Rule
-from daibiao.text.proofreading.rules import RETIRED, RULES
+from daibiao.text.proofreading.rules import RULES
 
 
 def _page(example: str | Page) -> Page:
@@ -62,9 +62,3 @@ class TestRule:
 
 def test_no_two_rules_share_a_code() -> None:
     assert len({rule.code for rule in RULES}) == len(RULES)
-
-
-def test_a_retired_code_is_not_reused_and_names_a_living_rule() -> None:
-    codes = {rule.code for rule in RULES}
-    assert codes.isdisjoint(RETIRED)
-    assert codes >= set(RETIRED.values())

@@ -78,7 +78,7 @@ def edit_proofreading(request: HttpRequest) -> HttpResponse:
         (
             name,
             [rule for rule in OPTIONAL_RULES if rule.code[0] == letter],
-            sum(code[:1] == letter for code in disabled),
+            sum(rule.code[0] == letter and rule.code in disabled for rule in OPTIONAL_RULES),
         )
         for letter, name in GROUPS.items()
     ]
