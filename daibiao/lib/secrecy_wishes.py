@@ -14,6 +14,14 @@ _FEAR_OF_BEING_NAMED = re.compile(
     r"|(?:请|希望|[替为给帮][我其他她]|(?:本人|反映人|来访人|当事人)要求)[^，。；不无]{0,4}(?:保密|匿名)"
     r"|(?:不[要得可能宜]?|勿|别|禁止|严禁)(?:外传|外泄|对外(?:说|讲|透露))"
 )
+_WAIVER = re.compile(
+    r"(?:[不无][需须用必]?要?求?(?:保密|匿名)|(?:可以?|同意|愿意)(?:公开|实名)(?:姓名)?)。?"
+)
+
+
+def waives_secrecy(remark: str) -> bool:
+    """Return whether a remark says nothing but that the name may be shown: 无需匿名."""
+    return bool(_WAIVER.fullmatch(remark))
 
 
 def asks_for_secrecy(remark: str) -> bool:

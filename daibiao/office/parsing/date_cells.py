@@ -99,6 +99,8 @@ class DateCellReader:
     def _parse_uncached(
         self, line: ImportLine, column: ImportField, raw: Any, section: dict[str, Any]
     ) -> ValueFlaw | None:
+        if flaw := self._day_or_year_flaw(column.name, raw):
+            return flaw
         written = self._parse_cell(column.name, raw, section)
         if not written.days or written.days[0].month is None:
             return self._handle_non_date(line, column, raw, written)
@@ -120,6 +122,17 @@ class DateCellReader:
             elif not section and not written.unclear:
                 self.bare[raw] = written.days[0]
         return flaw
+
+    def _day_or_year_flaw(self, name: str, raw: Any) -> ValueFlaw | None:
+        """Return a flaw for Nov-25, which is 25 November or, as Excel saves it, November 2025."""
+        saved = _MONTH_AND_YEAR.fullmatch(raw.strip()) if isinstance(raw, str) else None
+        if saved is None or is_historic_field(name):
+            return None
+        year, month = 2000 + int(saved[2]), dates.read_text(f"1-{saved[1]}").days[0].month
+        is_near = abs(year - self.guide.year) <= 1
+        return ValueFlaw(
+            name, "day_or_year", raw, Month(year, month) if month and is_near else None
+        )
 
     def _is_near(self, year: int) -> bool:
         """Whether any field may have a date of that year."""
@@ -150,7 +163,7 @@ class DateCellReader:
 
     def learn(self, name: str, raw: Any) -> None:
         """Cache a cell in advance if it holds one unambiguous day."""
-        if raw in self.whole or raw in self.bare:
+        if raw in self.whole or raw in self.bare or self._day_or_year_flaw(name, raw):
             return
         written = self._parse_cell(name, raw, {})
         if len(written.days) != 1 or written.impossible or written.turned or written.unclear:

@@ -30,6 +30,8 @@ from daibiao.records.catalogue import BY_CODE
 # These do not block a default, so one may build on another.
 _NOTICE_CODES = ("read_as", "usual", FILLED_DOWN)
 MAX_QUOTED_LENGTH = 40
+_CLAUSE_END = re.compile(r"[，,；;。（()）\s]+")
+_DATE = re.compile(r"^\d[\d年月日号./-]*")
 _NEGATION = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
 
 
@@ -80,6 +82,15 @@ class LineView:
             known[w] for w in mentioned if not any(w != other and w in other for other in mentioned)
         }
         return codes.pop() if len(codes) == 1 else None
+
+    def unread_clauses(self, field: str, choices: Sequence[type[TextChoices]]) -> list[str]:
+        clauses = (_DATE.sub("", clause) for clause in _CLAUSE_END.split(self.text(field)))
+        known = [choice_words(one.__name__) for one in choices]
+        return [
+            clause
+            for clause in map(plain_cell, clauses)
+            if clause and not any(clause in words for words in known)
+        ]
 
     def first_mentioned(self, choices: Sequence[TextChoices], field: str) -> str | None:
         # The venue is no evidence of the topic.

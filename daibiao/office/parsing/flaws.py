@@ -33,6 +33,7 @@ MESSAGES = {
     "unclear_picture": "“{name}”在照片上看不太清，读成了“{note}”",
     "broken_formula": "“{name}”的公式出了错，显示的是“{note}”",
     "day_or_month": "“{name}”写的是“{note}”，分不清哪个是月、哪个是日",
+    "day_or_year": "“{name}”写的是“{note}”，分不清后面的数是日还是年",
     "date_as_number": "“{name}”写的是“{note}”，末尾可能丢了一个0",
 }
 
@@ -56,6 +57,7 @@ DATE_FLAWS = frozenset(
         "year_typo",
         "date_as_number",
         "day_or_month",
+        "day_or_year",
     }
 )
 

@@ -11,6 +11,8 @@ from daibiao.records.catalogue import BY_CODE
 DENIED_STEPS = "denied_steps"  # line fact: the fields whose own cell says 否 or 未答复
 AWAITS_LATER_STEP = "awaits_later_step"  # line fact: a cell says 未答复 or 未面商
 STATES_ITS_STAGE = "states_its_stage"  # line fact: a column of states has a word for the row
+NAMED_STAGE = "named_stage"  # line fact: the step that this word names as the last one done
+_RATING = "satisfaction"
 
 
 def mark_step_done(
@@ -54,12 +56,16 @@ def imply_earlier_steps(line: ImportLine, year: int) -> bool:
     Returns whether there was any.
     """
     values, filled = line.values, len(line.values)
-    for step in reversed(BY_CODE[line.register].import_hints.steps):
+    steps = BY_CODE[line.register].import_hints.steps
+    is_in_hand = bool(steps) and line.facts.get(NAMED_STAGE) == steps[0].field
+    for step in reversed(steps):
         if step.field in values or values.origin(step.field) is FROM_ANSWER:
             continue
         if step.field in line.facts.get(DENIED_STEPS, ()):
             continue
         later = [name for name in step.implied_by if name in values]
+        if is_in_hand:  # beside 正在办理, a rating is of the work so far, not of a reply
+            later = [name for name in later if name != _RATING]
         # A blank under the step's own heading may mean that the unit is only proposed.
         is_with_unit = step.addressee in values and step.field not in line.columns
         is_implied = later or (is_with_unit and AWAITS_LATER_STEP in line.facts)

@@ -3,7 +3,7 @@
 import datetime as dt
 import itertools
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from operator import itemgetter
@@ -159,6 +159,26 @@ def with_turn_of_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[
         return before + _in_year(after, year + 1)
     is_last_year = all(day.month >= FIRST_AUTUMN_MONTH for _, day in before)
     return (_in_year(before, year - 1) if is_last_year else before) + after
+
+
+def with_written_autumn(
+    days: list[tuple[int, dt.date]], bare_rows: Collection[int], year: int
+) -> list[tuple[int, dt.date]]:
+    """Return the days with last year's for those that lead from its written autumn to New Year.
+
+    In 2025年11月20日, 12月18日, 1月9日 the second day is in 2025. `bare_rows` have no written year.
+    """
+    opening: list[tuple[int, dt.date]] = []
+    for row, day in days:
+        if day.month < FIRST_AUTUMN_MONTH:
+            return opening + days[len(opening) :] if day.year == year else days
+        if row in bare_rows and opening:
+            opening += _in_year([(row, day)], year - 1)
+        elif day.year == year - 1:
+            opening.append((row, day))
+        else:
+            break
+    return days
 
 
 def _may_open_table(date: dt.date, below: dt.date) -> bool:

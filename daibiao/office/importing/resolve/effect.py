@@ -59,13 +59,16 @@ class ChangeEffect:
     def add(self, drafts: Sequence[RowDraft]) -> None:
         """Count the changes of one line's settled drafts."""
         for change in list_changes(drafts):
-            if change.replaces:
-                self.replaced += 1
-            else:
-                self.filled += 1
-            listed = self.replacements if change.replaces else self.fillings
-            if len(listed) < MAX_LISTED_CHANGES:
-                listed.append(change)
+            self.add_change(change)
+
+    def add_change(self, change: ValueChange) -> None:
+        if change.replaces:
+            self.replaced += 1
+        else:
+            self.filled += 1
+        listed = self.replacements if change.replaces else self.fillings
+        if len(listed) < MAX_LISTED_CHANGES:
+            listed.append(change)
 
 
 def name_addition(drafts: Sequence[RowDraft], model: type[Model]) -> str:

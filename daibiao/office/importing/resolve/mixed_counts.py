@@ -2,6 +2,8 @@
 
 import re
 
+from daibiao.core.registers.register import Register
+from daibiao.lib.names import split_names
 from daibiao.office.importing.layouts.parsers.event_rows import OTHERS, PARTICIPANTS, RESIDENTS
 from daibiao.office.importing.layouts.parsers.written_texts import ATTENDEES, ON_LEAVE
 from daibiao.office.importing.resolve.contrary_words import SORTED_OUT, notes_of
@@ -13,6 +15,9 @@ from daibiao.records.catalogue import BY_CODE
 _CLAUSE_END = re.compile(r"[，,；;、。和及与（()）\s]+")
 _DEPUTIES = re.compile(r"(?:其中)?本?[镇乡]?(?:人大)?代表(\d+)[人名]")
 _COUNTED_OTHERS = re.compile(rf"(其中|含|包括)?[^\d不未另]{{0,3}}?(?:{OTHERS})(?:人员)?(\d+)[人名]")
+_ON_LEAVE = re.compile(
+    r"(?:^|[，,；;。：:（(\s])([一-鿿·、]{2,}?)(?:代表)?(?:因.)?(?<![未没不])请[病事]?假"
+)
 _COUNTED = re.compile(r"\d[余多]?[人名]")
 _RECEPTION_COUNTS = {
     "visitors": re.compile(
@@ -40,17 +45,21 @@ def sort_out_deputies(line: ImportLine) -> None:
     total = line.values.get(name)
     if not register.event_kind:
         return
+    present = _move_to_leaves(line, register)
     if any(column.field == RESIDENTS for column in register.columns):
         _divide_total(line)
         return
     if not isinstance(total, int) or line.standing is not LineStanding.CONFIRMED:
         return
-    if SORTED_OUT in line.facts or any(problem.field == name for problem in line.problems):
+    doubts = (one for one in line.problems if one.field == name and one.code != "counted_names")
+    if SORTED_OUT in line.facts or any(doubts):
         return
     remark = as_text(line.values.get("remark") or line.values.get("event__remark"))
-    deputies = _stated_deputies(total, line.facts.get(PARTICIPANTS, ""), remark)
+    is_counted = any(one.field == name for one in line.problems)  # from the names in its cell
+    participants = line.facts.get(PARTICIPANTS, "")
+    deputies = None if is_counted else _stated_deputies(total, participants, remark)
     if deputies is None:
-        deputies = _without_absentees(line, total, remark)
+        deputies = present
     else:
         line.facts[RESIDENTS] = total - deputies or None
     if deputies is None:
@@ -95,12 +104,18 @@ def _stated_deputies(total: int, participants: str, remark: str) -> int | None:
     return total - sum(within) if is_clear else None
 
 
-def _without_absentees(line: ImportLine, total: int, remark: str) -> int | None:
-    """Move those of a whole roll whom the remark excuses to the leaves; return how many stay."""
+def _move_to_leaves(line: ImportLine, register: Register) -> int | None:
+    """Put those whom the remark excuses on the line's roll as on leave, if it has a roll.
+
+    Returns how many stay, if the line's count was that of a list which named one of them.
+    """
     names = line.facts.get(ATTENDEES, ())
-    away = [one for one in names if re.search(rf"{re.escape(one)}(?:因.)?请[病事]?假", remark)]
-    if not away:
+    remark = as_text(line.values.get("remark") or line.values.get("event__remark"))
+    excused = [name for listed in _ON_LEAVE.findall(remark) for name in split_names(listed)]
+    if not (names and excused):
         return None
-    line.facts[ATTENDEES] = tuple(one for one in names if one not in away)
-    line.facts[ON_LEAVE] = (*line.facts.get(ON_LEAVE, ()), *away)
-    return total - len(away) if total == len(names) else None
+    stayed = tuple(name for name in names if name not in excused)
+    line.facts[ATTENDEES] = stayed
+    line.facts[ON_LEAVE] = tuple(dict.fromkeys((*line.facts.get(ON_LEAVE, ()), *excused)))
+    is_of_list = line.values.get(register.head_count_field) == len(names)
+    return len(stayed) if is_of_list and len(stayed) < len(names) else None

@@ -62,6 +62,7 @@ from daibiao.office.importing.resolve.verdicts import (
     SheetVerdict,
 )
 from daibiao.office.importing.resolve.waiting_lines import MAY_WAIT, WaitingTracker
+from daibiao.office.importing.write.corrected_rolls import CorrectedRolls
 from daibiao.office.importing.write.first_pass import find_pairings, settle_pairings
 from daibiao.office.importing.write.guess_answers import settle_guesses
 from daibiao.office.importing.write.removed_rows import Withdrawals
@@ -111,12 +112,14 @@ class ImportRun:
     detector: Detector = detect
     merge: MergeState = field(init=False)
     withdrawals: Withdrawals = field(init=False)
+    rolls: CorrectedRolls = field(init=False)
     near: NearMatters = field(init=False)
     shared: SharedRecords = field(init=False)
 
     def __post_init__(self) -> None:
         self.merge = MergeState(Baseline(self.context.township.pk), self.decisions.choice)
         self.withdrawals = Withdrawals(self.merge, self.decisions)
+        self.rolls = CorrectedRolls(self.merge)
         self.near = NearMatters(self.context, self.merge, self.decisions)
 
     def run(self, files: Iterable[tuple[str, Path]]) -> ImportVerdict:
@@ -180,8 +183,10 @@ class ImportRun:
             for name, verdicts in groupby(file.sheets, key=lambda verdict: verdict.sheet):
                 sheet = (file.path, name)
                 self.withdrawals.check_sheet(sheet, list(verdicts), rereads.get(sheet))
+        removed = list(self.rolls.find_removed())
         if self.prepared is not None:
             self.prepared.withdrawn = self.withdrawals.records
+            self.prepared.removed = removed
 
     def _read(self, files: Iterable[tuple[str, Path]]) -> list[PageState]:
         workbook_context, wanted = build_workbook_context(self.context), list(files)
@@ -349,6 +354,7 @@ class ImportRun:
                     piece.verdict.effect.add_record(examined.drafts)
                 if state is not RowState.NEW or len(examined.drafts) > 1:
                     piece.verdict.effect.add(examined.drafts)
+                self.rolls.note(examined, piece)
                 note_uncounted(piece.verdict, slug, examined.line.row, examined.drafts)
             if examined.problems or examined.lost or slug in MAY_WAIT:
                 self.waiting.note(slug, examined, state, piece.workbook_id)

@@ -103,6 +103,7 @@ REGISTER = Register(
     ),
     import_hints=RegisterImportHints(
         shares_sheet=True,
+        attendees_field="present",
         similar_register="sessions",
         aliases=("主席团会议登记", "主席团会议台账"),
         stage=Stage.EVENTS,

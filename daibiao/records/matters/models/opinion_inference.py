@@ -7,8 +7,8 @@ from daibiao.core.registers.import_hints import ChoiceEvidence
 from daibiao.core.registers.masking import ANONYMOUS
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.date_ranges import YearOnly
-from daibiao.lib.secrecy_wishes import asks_for_secrecy, fears_being_named
-from daibiao.records.matters.models.opinion_choices import Channel, Result, Route
+from daibiao.lib.secrecy_wishes import asks_for_secrecy, fears_being_named, waives_secrecy
+from daibiao.records.matters.models.opinion_choices import Channel, Result, Route, Told
 
 ROUTE_EVIDENCE = ChoiceEvidence(
     indicating_fields=("unit", "result"),
@@ -50,6 +50,18 @@ def _infer_secrecy(line: ParsedLineView) -> bool | None:
     return None
 
 
+def _infer_secrecy_from_unread_remark(line: ParsedLineView) -> bool | None:
+    """Return True if a clause of the remark is not understood: it may ask for secrecy.
+
+    No list has all the words for that wish, and a name that was shown cannot be taken back.
+    """
+    remark = line.text("remark")
+    if is_nothing(remark) or waives_secrecy(remark):
+        return None
+    choices = (Channel, Route, Result, Told)
+    return True if line.unread_clauses("remark", choices) else None
+
+
 def _infer_result(line: ParsedLineView) -> str | None:
     """Return a final result if the row has a result or feedback date but no result."""
     written = line.text("result")
@@ -87,6 +99,12 @@ def _infer_channel(line: ParsedLineView) -> str | None:
 
 IMPORT_DEFAULTS = (
     ImportDefault("secret", _infer_secrecy, "备注、姓名旁或内容里写了要保密的，按要求保密登记"),
+    ImportDefault(
+        "secret",
+        _infer_secrecy_from_unread_remark,
+        "备注里有程序读不懂的话，可能是要求保密，先按保密登记；不用保密的，请在那一条里取消",
+        basis=Basis.CELL,
+    ),
     ImportDefault("channel", _infer_channel, "没有写收集渠道的，按收集地点认定", basis=Basis.CELL),
     ImportDefault(
         "result", _infer_result, "写了办结或反馈时间、没有写结果的，按办结登记", basis=Basis.CELL

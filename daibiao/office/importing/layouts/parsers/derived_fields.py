@@ -121,17 +121,20 @@ class SessionNumberRule:
             line.values.set(IN_SESSION, at_session, WHOLE_CELL)
 
 
-class ReceptionHoursRule:
-    """Reads the slot beside a reception's date: 6月10日上午.
+class HoursBesideDayRule:
+    """Reads the slot beside an event's date: 6月10日上午.
 
-    A slot identifies a reception. A moment, such as a visitor's 9:15, goes to the remark.
+    A slot identifies a reception, and says for how long any event is paid. A moment, such as a
+    visitor's 9:15, goes to a reception's remark.
     """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
+        self.is_reception = match.kind.slug == "receptions"
+        self.field = "hours" if self.is_reception else "event__hours"
         self.column = match.columns.get(match.kind.day, -1)
         self.above: tuple[Any, str] = (None, "")  # the last day that was written, and its time
         self.applies = (
-            match.kind.slug == "receptions"
+            match.kind.field(self.field) is not None
             and self.column >= 0
             and any(hours_after_day(str(cell)) for cell in body.column(self.column))
         )
@@ -142,9 +145,9 @@ class ReceptionHoursRule:
         if not (hours or any(map(str.isdigit, cell))) and day == self.above[0]:
             hours = self.above[1]  # a merged cell, or 同上
         self.above = (day, hours)
-        if parse_slot(hours) and "hours" not in line.values:
-            line.values.set("hours", hours, WHOLE_CELL)
-        elif hours and hours not in as_text(line.values.get("hours")):
+        if parse_slot(hours) and self.field not in line.values:
+            line.values.set(self.field, hours, WHOLE_CELL)
+        elif self.is_reception and hours and hours not in as_text(line.values.get(self.field)):
             line.unmapped_cells += (f"时段：{hours}",)
 
 

@@ -14,6 +14,7 @@ from daibiao.office.parsing.origins import part_of
 from daibiao.office.parsing.undated_steps import (
     AWAITS_LATER_STEP,
     DENIED_STEPS,
+    NAMED_STAGE,
     STATES_ITS_STAGE,
     step_named,
 )
@@ -58,6 +59,8 @@ class NamedSteps:
             if step := step_named(line.register, word.strip()):
                 flaws[:] = [f for f in flaws if f.field != field or f.code not in _SETTLED_BY_STEP]
                 self._tick(line, step, field, flaws)
+                if field in {"", self.state}:
+                    line.facts |= {STATES_ITS_STAGE: True, NAMED_STAGE: step}
             elif _DENIAL.match(word):
                 line.facts[DENIED_STEPS] = (*line.facts.get(DENIED_STEPS, ()), field)
                 denied = step_named(line.register, _DENIAL.sub("已", word.strip())) or field

@@ -20,10 +20,10 @@ from daibiao.office.importing.layouts.parsers.cancellations import (
 from daibiao.office.importing.layouts.parsers.dated_choices import DatedWordsRule
 from daibiao.office.importing.layouts.parsers.dated_steps import DatedStepRule
 from daibiao.office.importing.layouts.parsers.derived_fields import (
+    HoursBesideDayRule,
     MediatorRule,
     MemberRoleRule,
     PlaceInTitleRule,
-    ReceptionHoursRule,
     SessionNumberRule,
     UnitRoleRule,
 )
@@ -168,7 +168,7 @@ class RowRules:
             "event_kinds": EventKindRule(match),
             "participants": self.participants,
             "place_in_title": PlaceInTitleRule(match),
-            "reception_hours": ReceptionHoursRule(match, body),
+            "reception_hours": HoursBesideDayRule(match, body),
             "member_roles": MemberRoleRule(match),
             "unit_roles": UnitRoleRule(match),
             "mediating_deputies": MediatorRule(match),

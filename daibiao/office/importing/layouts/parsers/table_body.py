@@ -15,7 +15,12 @@ from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.tables.headers import TableHeader
 from daibiao.office.importing.layouts.tables.row_kinds import RowClassifier, is_column_numbering
 from daibiao.office.parsing.lines import RowKind
-from daibiao.office.parsing.years import YearGuide, to_calendar_date, with_turn_of_year
+from daibiao.office.parsing.years import (
+    YearGuide,
+    to_calendar_date,
+    with_turn_of_year,
+    with_written_autumn,
+)
 
 MAX_STRAY_BLANKS = 3
 MIN_SUMS = 2
@@ -244,6 +249,7 @@ class TableBody:
                 if day:
                     bucket.append((at, day))
         all_dates = sorted(written + (bare if written else with_turn_of_year(bare, year)))
+        all_dates = with_written_autumn(all_dates, dict(bare), year)
         if len(bare) > 2 * sum(day.year == year for _, day in written):
             written = all_dates
         return YearGuide.of(year, written, all_dates)

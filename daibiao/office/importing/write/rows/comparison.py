@@ -50,6 +50,7 @@ from daibiao.office.importing.merge.titles import NAMED_ONCE_A_YEAR, title_core
 from daibiao.office.importing.models import Did
 from daibiao.office.importing.write.rows.related_rows import diff_related
 from daibiao.records.catalogue import REGISTERS
+from daibiao.records.events.models import Attendance
 from daibiao.records.matters.models import Suggestion
 
 PATHS: dict[type[Model], str] = {register.model: register.township for register in REGISTERS}
@@ -113,6 +114,8 @@ class RowMatcher:
             unsealer.unseal(draft.target)
             draft.did = Did.SAME
             self._merge.seen[table].add(draft.target.pk)
+            if table is Attendance and self._corrects_presence(draft):
+                draft.fills = False
         self._replies.split_off(group)
         lists = [difference for difference in diff_related(table, matched) if difference]
         for difference in lists:
@@ -128,6 +131,11 @@ class RowMatcher:
         for difference in lists:
             if difference.name in (*difference.draft.many, *difference.draft.parts):
                 difference.draft.did = Did.CHANGED
+
+    def _corrects_presence(self, draft: RowDraft) -> bool:
+        """Whether a sheet that alone put a deputy on a roll now says otherwise: he was on leave."""
+        differs = vars(draft.row)["presence"] != vars(draft.target)["presence"]
+        return differs and self._merge.owns(draft.source[:2], draft.target)
 
     def _look_up(self, table: type[Model], group: list[RowDraft]) -> None:
         stored, seen = self._stored_keys(table), self._seen[table]

@@ -19,10 +19,14 @@ from daibiao.office.importing.write.rows.writer import BatchWriter
 
 @dataclass(slots=True)
 class PendingWrites:
-    """Compared drafts, in the groups in which they were evaluated."""
+    """Compared drafts, in the groups in which they were evaluated.
+
+    The `withdrawn` records are voided, and the `removed` rows deleted.
+    """
 
     groups: deque[list[RowDraft]] = field(default_factory=deque)
     withdrawn: list[tuple[Model, LineAddress]] = field(default_factory=list)
+    removed: Sequence[tuple[Model, LineAddress]] = ()
 
     @property
     def rows(self) -> int:
@@ -37,6 +41,9 @@ class PendingWrites:
         """Write the next group, or return False if none is left. Call within a transaction."""
         while self.withdrawn:  # first: their numbers and names become free
             writer.withdraw(*self.withdrawn.pop())
+        for row, source in self.removed:
+            writer.remove(row, source)
+        self.removed = ()
         if not self.groups:
             return False
         writer.write(self.groups.popleft())
@@ -51,7 +58,8 @@ class PendingWrites:
 
     def changes(self, table: type[Model], rows: Collection[int]) -> bool:
         """Whether one of these stored rows is to be written anew."""
-        withdrawn = any(type(row) is table and row.pk in rows for row, _ in self.withdrawn)
+        leaving = (*self.withdrawn, *self.removed)
+        withdrawn = any(type(row) is table and row.pk in rows for row, _ in leaving)
         return withdrawn or any(
             draft.did is Did.CHANGED and type(draft.row) is table and draft.target.pk in rows
             for draft in self._drafts()

@@ -147,6 +147,11 @@ class BatchWriter:
             self._remove([row], source)
         self._flush_notes()
 
+    def remove(self, row: Model, source: LineAddress) -> None:
+        """Delete a row. Undoing the batch restores it."""
+        self._remove(list(type(row)._default_manager.filter(pk=row.pk)), source)
+        self._flush_notes()
+
     def _flush_notes(self) -> None:
         notes = (dict(zip(NOTE_COLUMNS, one, strict=True)) for one in self._pending_notes)
         ImportedRow.objects.bulk_create([ImportedRow(**one) for one in notes], BATCH_SIZE)
