@@ -37,7 +37,7 @@ from daibiao.figures.conditions import PeriodCondition, has, held, linked_to
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import forms_of, list_figure
 from daibiao.figures.needs import Needs, column_in_use, none_blank, or_unknown, somebody_named
-from daibiao.figures.register_queries.query import is_query, query_figure
+from daibiao.figures.register_queries.query import is_query, parse_code, query_figure
 from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
 from daibiao.figures.subjects import OF, Narrowing, Subject, SubjectKind, narrowing_of
 from daibiao.figures.subperiods import (
@@ -365,6 +365,22 @@ def require_figure(code: str) -> Figure:
 def base_of(code: str) -> str:
     """The code of the whole figure."""
     return code if is_query(code) else code.partition("@")[0]
+
+
+def measure_of(code: str) -> str:
+    """Return the code without any condition on its rows; "" if nothing is counted without them."""
+    counted, sign, other = without_subject(code).partition(AGAINST)
+    if query := parse_code(counted) if is_query(counted) else None:
+        measure = replace(query, conditions={}).code
+    else:
+        number, is_list, form = counted.partition(AS)
+        measure = AND.join(dict.fromkeys(map(base_of, parts_of(number)))) + is_list + form
+    if other.startswith(SHARE_OF):
+        whole = measure_of(other.removeprefix(SHARE_OF))
+        if whole == measure:
+            return ""
+        other = SHARE_OF + whole
+    return measure + sign + other if figure_of(measure + sign + other) else ""
 
 
 def as_number(code: str) -> str:

@@ -367,6 +367,7 @@ WHO: dict[str, Who] = {
     ),
     "settings/town/": Who(writes=WRITERS),
     "settings/proofreading/": Who(writes=WRITERS),
+    "settings/wordings/": Who(writes=WRITERS),
     **{
         address: entry
         for word, make in OF_SETTINGS.items()

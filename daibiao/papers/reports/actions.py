@@ -66,12 +66,10 @@ from daibiao.papers.reports.queries import (
     wanted,
     wanted_of,
 )
-from daibiao.papers.reports.reader.phrases import phrase_at
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue, format_for_slot
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.writing.facts.queries import confirmed
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -160,20 +158,16 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
         end += len(UNCHECKED)
     changed = draft.changed(place.start, end, pieces)
     pressed = UndoableAction(words=f"这里改用“{figure.name}”")
-    phrase = phrase_at(draft.text, place.start)
     links = _link_of_choice(report, changed, place.start, code)
     with transaction.atomic():
         write_draft(report, place.version, changed, by, pressed, is_verified=True)
         if links:
             store_links(report, links, by, pressed.words)
-        remember_figure(township=report.township, phrase=phrase, code=code, by=by)
     return next(piece for piece in pieces if isinstance(piece, Chip))
 
 
 def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Links:
-    """Return the clerk's link for the value at `start`, where a model's might overrule the chip."""
-    if not (report.links or own_spans(draft_of_report(report), stored_notes(report.paragraphs))):
-        return {}
+    """Return the clerk's link for the value at `start`; none in a sentence of the program's."""
     places = reader_of(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     return {one.key: Link(LinkAuthor.CLERK, (Operand(code),)) for one in chosen}

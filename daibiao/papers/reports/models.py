@@ -92,11 +92,16 @@ class Template(SealingModel):
 
 
 class Meaning(SealingModel):
-    """The figure that an office chose for a phrase in a report."""
+    """What a phrase counts, as an office chose it: a figure without any condition on its rows.
+
+    Earlier releases also kept the choices of unsigned papers. One that is not known to come from
+    a paper that `is_signed` is only offered.
+    """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     phrase = models.CharField("说法", max_length=80)
     code = models.CharField("指标", max_length=200)
+    is_signed = models.BooleanField("出自定稿", default=False, db_default=False)
     said_by = models.CharField("谁选的", max_length=60, blank=True)
     said_at = models.DateTimeField("哪时选的", auto_now=True)
 

@@ -35,7 +35,6 @@ from daibiao.papers.reports.editing.storage import (
 from daibiao.papers.reports.links import Link, load_links, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_link
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
@@ -129,7 +128,6 @@ def choose_link(
             )
         chosen = {place.key: link, **filled.marked(links)}
         store_links(report, chosen, by, f"改了“{place.mention.words}”的依据")
-        remember_link(report, reader.draft.text, place.span_in(reader.draft)[0], link, by)
 
 
 def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book: FactBook) -> Draft:

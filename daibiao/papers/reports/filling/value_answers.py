@@ -29,7 +29,6 @@ from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_link
 from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 OPERAND = "="  # before a fact's key and its selector, in place of an offer's key
@@ -76,8 +75,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
         reader, rows = table.reader, [row for row in table.rows if row.span in named]
         if len(rows) != len(named):
             raise RowGone
-        chosen = [*_chosen_links(rows, answers, reader)]
-        new = {key: link for _, key, link in chosen}
+        new = dict(_chosen_links(rows, answers, reader))
         notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
         typed, places = _written_and_linked(table, rows, answers, by)
         named |= answers.linked.keys()
@@ -98,8 +96,6 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
             keep_typed_values(report, filled.draft.text, by, _typed_phrases(rows, answers, reader))
         if links:
             store_links(report, links, by, action.words)
-        for start, _, link in chosen:
-            remember_link(report, reader.draft.text, start, link, by)
     return len(named)
 
 
@@ -146,21 +142,21 @@ def _written_and_linked(
 
 def _chosen_links(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
-) -> Iterator[tuple[int, str, Link]]:
-    """Yield each chosen link with its row's offset and its place's key. Raises RowGone."""
+) -> Iterator[tuple[str, Link]]:
+    """Yield each chosen link after its place's key. Raises RowGone."""
     for row in rows:
         key = answers.chosen.get(row.span, SUGGESTED)
         if row.place is None or key == SUGGESTED:
             continue
         if not key.startswith(OPERAND):
             link = replace(row.chosen_link(key), is_in_bulk=row.span in answers.in_bulk)
-            yield row.start, row.place.key, link
+            yield row.place.key, link
             continue
         fact, _, selector = key.removeprefix(OPERAND).partition(" ")
         link = Link(LinkAuthor.CLERK, (Operand(fact, selector),))
         if resolve(link, row.place.mention, reader.period.records) is None:
             raise RowGone
-        yield row.start, row.place.key, link
+        yield row.place.key, link
 
 
 def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlace]:

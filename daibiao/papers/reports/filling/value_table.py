@@ -20,6 +20,7 @@ from daibiao.papers.reports.drafts.review import OpenPlace
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, Operand
+from daibiao.papers.reports.reader.phrases import ChoiceSource
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.papers.reports.writing.facts.queries import current_term
@@ -385,16 +386,29 @@ def _offers_for_blank(
     is_due = not reader.layout.is_plan(place.sentence)
     for offer in _offer(link, place, reader):
         yield replace(offer, is_likely=is_due)
-    for code, source in open_place.meant.items():
-        is_change = code.partition(AGAINST)[2] in YEAR_COMPARISONS
-        if is_change or not (figure.is_change or figure.selection.narrows):
-            for offer in _offer(Link(LinkAuthor.CLERK, (Operand(code),)), place, reader):
-                yield replace(offer, chosen_before=source, is_likely=is_due)
+    remembered = _remembered_offers(open_place, place, reader)
+    if not figure.is_likely:  # otherwise the reader has weighed them, and knows the text's rows
+        yield from remembered
     if reader.period.book.facts.typed:
         typed = Link(LinkAuthor.PROGRAM, (Operand(TYPED + reader.phrase_of(place)),))
         for offer in _offer(typed, place, reader):
             yield replace(offer, chosen_before=TYPED_BEFORE, is_likely=is_due)
-    yield from guesses
+    for offer in guesses:
+        yield replace(offer, chosen_before=open_place.meant.get(offer.fact.key, ""))
+    yield from remembered
+
+
+def _remembered_offers(
+    open_place: OpenPlace, place: ValueSpan, reader: PaperReader
+) -> Iterator[ValueOffer]:
+    """Yield what the same wording counted in other papers, unless the text narrows the rows."""
+    figure, is_due = reader.figure_at(place), not reader.layout.is_plan(place.sentence)
+    for code, source in open_place.meant.items():
+        is_change = code.partition(AGAINST)[2] in YEAR_COMPARISONS
+        is_likely = is_due and not figure.is_likely and source is not ChoiceSource.UNSIGNED
+        if is_change or not (figure.is_change or figure.selection.narrows):
+            for offer in _offer(Link(LinkAuthor.CLERK, (Operand(code),)), place, reader):
+                yield replace(offer, chosen_before=source, is_likely=is_likely)
 
 
 def _guessed_offers(

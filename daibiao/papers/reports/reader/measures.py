@@ -4,11 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.codes import AND, NOT, WITHIN, base_of, figure_of, subject_of, with_filter
+from daibiao.figures.codes import AND, NOT, WITHIN, base_of, figure_of, with_filter, without_subject
 from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.register_queries.query import is_query
-from daibiao.figures.subjects import SubjectKind
-from daibiao.figures.subperiods import TIME
 from daibiao.papers.reports.links import Link, Operand
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
 from daibiao.papers.reports.reader.clauses import NumberClause, is_declared
@@ -93,13 +91,14 @@ class MeasureReader:
             return derived
         blank = BlankContext(clause.written, clause.slot.unit, codes)
         guesses = [links_of_label(label, blank) for label, _ in self._labels]
-        confirmed, worded = self._confirmed(phrase), self._worded()
+        remembered, worded = self._remembered(phrase), self._worded()
+        confirmed = remembered or confirmed_figures(clause.written)
         links = self._in_order(confirmed[:1], worded, guesses)
         if not links:
             return replace(unread, why=selection.doubt)
         is_confirmed = bool(confirmed) and links[0] == link_to(confirmed[0])
         is_worded = len(worded) == 1 and links[0] == link_to(worded[0])
-        first = self._for_its_rows(links[0], is_confirmed=is_confirmed)
+        first = self._for_its_rows(links[0], is_confirmed=is_confirmed, is_measure=bool(remembered))
         why = doubt_of_rows(clause, first.code, first.not_narrowed_to)
         if not (why or is_confirmed or links[0] in map(link_to, worded)):
             why = doubt_of_words(clause, first.code, self._text)
@@ -120,7 +119,8 @@ class MeasureReader:
             return replace(offered, is_likely=False)
         if why or not first.is_exact:
             return offered
-        is_settled = (is_confirmed and not selection.narrows) or (
+        may_be_a_part = bool(remembered) and clause.follows_a_topic and not clause.begins_anew
+        is_settled = (is_confirmed and not (selection.narrows or may_be_a_part)) or (
             is_agreed and self._is_plain(worded[0])
         )
         also_true = self._also_true(first.code, confirmed[1:] if is_confirmed else ())
@@ -130,12 +130,20 @@ class MeasureReader:
     def _has_only_declared_words(self) -> bool:
         return all(map(is_declared, self._clause.own))
 
-    def _confirmed(self, phrase: str) -> Sequence[str]:
-        """Return the figure that the town, its county or the shipped table has for this wording."""
+    def _remembered(self, phrase: str) -> list[str]:
+        """Return the measure that the town's or its county's signed papers agree on, if any."""
         chosen = self._town.remembered.get(phrase, {})
-        codes = [code for code, source in chosen.items() if source is ChoiceSource.OWN] or [*chosen]
-        is_for_any_paper = len(codes) == 1 and not _has_own_time(codes[0])
-        return codes if is_for_any_paper else confirmed_figures(self._clause.written)
+        own, of_county = (
+            [without_subject(code) for code, source in chosen.items() if source is wanted]
+            for wanted in (ChoiceSource.OWN, ChoiceSource.COUNTY)
+        )
+        codes = own or of_county
+        if len(codes) != 1:
+            return []
+        # 已办结□件 names no register, and goes on with that of the numbers before it.
+        has_noun = any(word.role in {Role.THING, Role.UNKNOWN} for word in self._clause.own)
+        registers = {register_of(one.code) for one in self._earlier.numbers[-1:]}
+        return codes if has_noun or register_of(codes[0]) in registers else []
 
     def _worded(self) -> list[str]:
         """Return the figures whose wording the clause has. Between registers, the label decides."""
@@ -195,8 +203,13 @@ class MeasureReader:
         rest = with_filter(total_of(figure).code, WITHIN.field, NOT + figure.code)
         return [link_to(rest)] if rest else []
 
-    def _for_its_rows(self, link: Link, *, is_confirmed: bool = False) -> _Candidate:
-        """Narrow a link by its clause's words, its occasion, its total and the selection."""
+    def _for_its_rows(
+        self, link: Link, *, is_confirmed: bool = False, is_measure: bool = False
+    ) -> _Candidate:
+        """Narrow a link by its clause's words, its occasion, its total and the selection.
+
+        A confirmed wording has the rows that its clause names, unless it `is_measure` alone.
+        """
         selection, earlier = self._clause.selection, self._earlier
         if link.formula:
             parts = [selection.narrow(one.key, self._town) for one in link.operands]
@@ -204,7 +217,7 @@ class MeasureReader:
             return _Candidate(narrowed, not_narrowed_to=parts[0][1])
         code = said = link.operands[0].key
         if not (is_query(code) or AGAINST in code):
-            code = said = code if is_confirmed else self._as_said(code)
+            code = said = code if is_confirmed and not is_measure else self._as_said(code)
         if not (is_query(code) or AGAINST in code):
             code = earlier.as_part(self._on_occasion(code), self._clause)
         if rows := earlier.rows_of_rate(code, self._clause):
@@ -270,10 +283,3 @@ class MeasureReader:
         word, other = AS_TRUE.get(code, ("", ""))
         is_named = any(one.meaning == word for one in (*clause.lead_in, *clause.before))
         return other if is_named and not clause.says_whole else ""
-
-
-def _has_own_time(code: str) -> bool:
-    """Whether it is of some days or of one session, which another paper need not mean."""
-    subject = subject_of(code)
-    is_of_session = "@session=" in code or bool(subject and subject.kind is SubjectKind.SESSION)
-    return is_of_session or f"@{TIME.field}=" in code or (is_query(code) and "~" in code)

@@ -49,6 +49,7 @@ class ChoiceSource(StrEnum):
 
     OWN = "上次选的"
     COUNTY = "本县其他乡镇选过"
+    UNSIGNED = "以前选过"  # by either, in a paper that may never have been signed
 
 
 # phrase → figure → who chose it, the own office first

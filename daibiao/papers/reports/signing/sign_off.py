@@ -28,6 +28,7 @@ from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.own_file import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
+from daibiao.papers.reports.filling.learnt_wordings import learn_wordings
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
@@ -181,6 +182,7 @@ def _store(checked: _Checked, by: Author) -> Edition:
         link_attachment(
             attachment=checked.word_file, row=edition, township=report.township_id, by=by
         )
+    learn_wordings(report, checked.review.draft, by)
     log_report_event(report, "sign_off", by, {"edition": edition.number, "seal": edition.seal})
     return edition
 

@@ -171,7 +171,7 @@ def test_one_choice_mends_the_offers_behind_it_in_its_paragraph() -> None:
         ("", "suggestions.key", True),
         ("去年，", "suggestions.key", False),
         ("上半年，", "suggestions.key", False),
-        ("", "suggestions.key@in=1-6", False),
+        ("围绕道路交通，代表们想了办法。", "suggestions.key", False),
     ],
 )
 def test_a_remembered_wording_settles_unless_the_rows_are_narrowed(

@@ -145,6 +145,7 @@ def _system(desk: Desk, *, with_states: bool = True) -> list[SettingsPart]:
         ("并入一个乡镇", "house", "settings-join", "把它在自己电脑上的台账接到这里"),
         ("恢复码", "lock", "settings-id-key", _recovery_code_status() if with_states else ""),
         ("校对设置", "pen", "settings-proofreading", "停用校对规则，添加本地用词"),
+        ("记住的说法", "list", "settings-wordings", "定稿里选过的数，记错的可以删除"),
         ("语义校对", "search", "settings-second-look", "按上下文查找错别字，需要另外安装"),
         ("大模型服务", "send", "settings-model", "起草、修改时直接发给大模型，默认不开通"),
         ("起步", "flag", "first-day", "从空白到第一份报告的五步"),

@@ -20,6 +20,7 @@ from daibiao.web.desk.settings import (
     retention,
     standards,
     town_merge,
+    wordings,
 )
 from daibiao.web.desk.settings.sections import SECTIONS
 
@@ -56,6 +57,7 @@ urlpatterns = [
     path("settings/backups/restore/", backups.restore_backup, name="settings-restore"),
     path("settings/backups/<str:name>/", backups.download_backup, name="settings-backup"),
     path("settings/proofreading/", proofreading.edit_proofreading, name="settings-proofreading"),
+    path("settings/wordings/", wordings.list_wordings, name="settings-wordings"),
     path("settings/second-look/", language_model.manage_model, name="settings-second-look"),
     path(
         "settings/second-look/file/",

@@ -1,6 +1,6 @@
-"""Remember which figure users chose for a phrase. It settles that phrase in later papers.
+"""Store what signed papers have taught about a phrase. It settles that phrase in later papers.
 
-Choices are shared within a county, except filtered figures such as one village's.
+The townships of a county share what they have learnt.
 """
 
 from django.db.models import Q
@@ -8,15 +8,12 @@ from django.db.models import Q
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import delete, save
 from daibiao.core.registers.author import Author
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.codes import figure_of
+from daibiao.figures.codes import figure_of, measure_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.links import Link
-from daibiao.papers.reports.models import Meaning, Report
+from daibiao.papers.reports.models import Meaning
 from daibiao.papers.reports.reader.phrases import (
     ChoiceSource,
     RememberedFigures,
-    phrase_at,
     phrases_of,
 )
 from daibiao.text.prose.document import parse
@@ -28,39 +25,31 @@ def remembered_figures(township: Township) -> RememberedFigures:
     if township.county_id:
         scope |= Q(township__county=township.county_id)
     meanings = Meaning.objects.filter(scope).order_by("-said_at", "-pk")
-    rows = meanings.values_list("phrase", "code", "township")
+    rows = meanings.values_list("phrase", "code", "township", "is_signed")
     choices: dict[str, dict[str, ChoiceSource]] = {}
-    for phrase, code, town in sorted(rows, key=lambda row: row[2] != township.pk):
-        if code in BY_CODE or (town == township.pk and figure_of(code)):
+    for phrase, code, town, is_signed in sorted(rows, key=lambda row: row[2] != township.pk):
+        if figure_of(code):
             source = ChoiceSource.OWN if town == township.pk else ChoiceSource.COUNTY
-            choices.setdefault(phrase, {}).setdefault(code, source)
+            known = choices.setdefault(phrase, {})
+            if known.get(code, ChoiceSource.UNSIGNED) is ChoiceSource.UNSIGNED:
+                known[code] = source if is_signed else ChoiceSource.UNSIGNED
     return choices
 
 
-def remember_figure(*, township: Township | None, phrase: str, code: str, by: Author) -> None:
-    """Store the town's latest choice; a county's is not stored. Raises NotAllowed."""
-    if township is None or not phrase or figure_of(code) is None:
-        return
+def remember_figure(*, township: Township, phrase: str, code: str, by: Author) -> None:
+    """Store what a signed paper's phrase counts, in place of any other. Raises NotAllowed."""
     existing = Meaning.objects.filter(township=township, phrase=phrase).first()
-    if existing and existing.code == code:
+    if existing and existing.is_signed and existing.code == code:
         return
     row = existing or Meaning(township=township, phrase=phrase)
-    row.code, row.said_by = code, by.name
+    row.code, row.is_signed, row.said_by = code, True, by.name
     save(row=row, township=township.pk, by=by)
 
 
-def remember_link(report: Report, text: str, start: int, link: Link, by: Author) -> None:
-    """Remember a total that the clerk chose for the number at this offset.
-
-    Any other choice withdraws the total that was chosen earlier for these words.
-    """
-    if link.is_in_bulk:
-        return
-    phrase = phrase_at(text, start)
-    if len(link.operands) == 1 and not link.formula and figure_of(link.operands[0].key):
-        remember_figure(township=report.township, phrase=phrase, code=link.operands[0].key, by=by)
-    elif town := report.township:
-        delete(rows=Meaning.objects.filter(township=town, phrase=phrase), township=town.pk, by=by)
+def forget_phrase(*, township: Township, phrase: str, by: Author) -> None:
+    """Delete what the township has learnt about the phrase, if anything. Raises NotAllowed."""
+    rows = Meaning.objects.filter(township=township, phrase=phrase)
+    delete(rows=rows, township=township.pk, by=by)
 
 
 def guessed_chips(draft: Draft, township: Township | None) -> set[int]:
@@ -71,5 +60,5 @@ def guessed_chips(draft: Draft, township: Township | None) -> set[int]:
         placed.start
         for placed in draft.chips
         if placed.chip.is_number
-        and placed.chip.code not in chosen.get(phrases.get(placed.start, ""), {})
+        and measure_of(placed.chip.code) not in chosen.get(phrases.get(placed.start, ""), {})
     }

@@ -6,7 +6,7 @@ from django.db.models import Q, QuerySet
 
 from daibiao.core.people.term_change import terms_until
 from daibiao.core.places.models import Township
-from daibiao.figures.codes import of_subject, without_subject
+from daibiao.figures.codes import of_subject
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
@@ -64,7 +64,7 @@ def _remembered_for(town: Township, subject: Subject | None) -> RememberedFigure
         phrase: {
             narrowed: source
             for code, source in chosen.items()
-            if (narrowed := of_subject(code, subject) if subject else without_subject(code))
+            if (narrowed := of_subject(code, subject) if subject else code)
         }
         for phrase, chosen in remembered_figures(town).items()
     }

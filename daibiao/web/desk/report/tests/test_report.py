@@ -10,11 +10,19 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township, Village
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from daibiao.records.activities.models import Training
 from daibiao.records.matters.models import Opinion
 from daibiao.text.proofreading.run import proofread
 from daibiao.web.tests.reporting import PAST, TIMES
-from tests.support.builders import a_report, a_township, a_training, an_account, some_opinions
+from tests.support.builders import (
+    OPERATOR,
+    a_report,
+    a_township,
+    a_training,
+    an_account,
+    some_opinions,
+)
 from tests.support.html import unindented
 from tests.support.paper_page import PaperPage
 
@@ -242,11 +250,7 @@ def test_figure_chosen_by_another_town_is_offered_and_labelled(
     clerk: Client, report: Report, town: Township
 ) -> None:
     neighbour = a_township("bieshan", "别山镇", town.county)
-    theirs = a_report(neighbour)
-    other = Client()
-    other.force_login(an_account(Role.CLERK, neighbour))
-    start = text(theirs).index("XX期")
-    press(other, theirs, "bind", start=start, end=start + 3, code="training.sessions")
+    remember_figure(township=neighbour, phrase="编发简报□期", code="training.sessions", by=OPERATOR)
     assert "编发简报XX期" in text(report)
     paper = PaperPage(clerk, report)
     offer = paper.row("XX期").offers[0]

@@ -1,0 +1,98 @@
+"""Learn from a signed paper what its wordings count. The rows are left to each later text."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from daibiao.core.registers.author import Author
+from daibiao.figures.codes import base_of, figure_of, measure_of, without_subject
+from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.checking.linked_values import compare_linked
+from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.links import LinkAuthor, Links, load_links
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.reader.binding import register_of
+from daibiao.papers.reports.reader.earlier_numbers import is_total
+from daibiao.papers.reports.reader.paper import name_figures
+from daibiao.papers.reports.reader.phrases import ChoiceSource, phrases_of
+from daibiao.papers.reports.reader.wordings import OCCASIONS, SUBSETS
+from daibiao.papers.reports.writing.facts.phrase_meanings import forget_phrase, remember_figure
+from daibiao.papers.reports.writing.facts.recent import recent_facts
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.facts.town_setting import town_setting
+from daibiao.text.prose.document import parse
+
+
+def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
+    """Remember the measure of each total that the clerk chose in the text that is being signed.
+
+    A wording is forgotten instead if its measure would not give her choice back in this very text:
+    its rows then came from what she knows, and the measure alone would fill a wrong number.
+    """
+    if report.township is None or not report.links:
+        return
+    text, facts = draft.text, recent_facts(ReportScope.of_report(report))
+    slots = parse(text).slots
+    chosen = {
+        slot.start: code
+        for start, end, code in _choices(reader_of(draft, facts), load_links(report.links))
+        for slot in slots
+        if slot.start < end and start < slot.end
+    }
+    worded = zip(slots, phrases_of(text, slots), strict=True)
+    phrases = {slot.start: phrase for slot, phrase in worded if phrase and slot.start in chosen}
+    if not phrases:
+        return
+    measures = {phrase: _measure_for(phrase, chosen[start]) for start, phrase in phrases.items()}
+    missed = {phrases[at] for at in _not_read_back(facts, text, chosen, measures) if at in phrases}
+    for phrase, measure in measures.items():
+        if measure and phrase not in missed:
+            remember_figure(township=report.township, phrase=phrase, code=measure, by=by)
+        else:
+            forget_phrase(township=report.township, phrase=phrase, by=by)
+
+
+def _choices(reader: PaperReader, links: Links) -> Iterator[tuple[int, int, str]]:
+    """Yield the span of each value that the clerk linked by itself, and its total's code.
+
+    The code is "" for a calculation, a record's value, and a number that differs from its link.
+    """
+    for key, link in links.items():
+        place = reader.places.get(key)
+        if place is None or place.is_blank or link.linker is not LinkAuthor.CLERK:
+            continue
+        if link.is_in_bulk:
+            continue
+        code = link.operands[0].key if link.operands and not link.formula else ""
+        value = compare_linked(place.mention, link, reader.period.records)
+        agrees = value is not None and value.verdict is ValueVerdict.AGREES
+        yield *place.span_in(reader.draft), code if agrees and figure_of(code) else ""
+
+
+def _measure_for(phrase: str, code: str) -> str:
+    """Return what the phrase counts, or "".
+
+    Some figures are themselves a part of another. 收集意见□条 behind 接待日 is linked to the
+    opinions of reception days, and by its own words counts all opinions.
+    """
+    measure = measure_of(code)
+    alone = "".join(one.best for one in name_figures(phrase.replace("□", "XX"))[:1])
+    is_subset = measure in SUBSETS and register_of(alone) == register_of(measure)
+    of_occasions = {base_of(meant) for (_, whole), meant in OCCASIONS.items() if whole == alone}
+    return alone if (is_subset and is_total(alone)) or measure in of_occasions else measure
+
+
+def _not_read_back(
+    facts: ReportFacts, text: str, chosen: Mapping[int, str], measures: Mapping[str, str]
+) -> Iterator[int]:
+    """Yield the offsets of the choices that the reader would not find by these measures."""
+    remembered = {phrase: {code: ChoiceSource.OWN} for phrase, code in measures.items() if code}
+    town = replace(town_setting(facts.scope, facts.town_names, text), remembered=remembered)
+    for binding in name_figures(text, town, {at: code for at, code in chosen.items() if code}):
+        if (code := chosen.get(binding.slot.start)) is None:
+            continue
+        code, offered = without_subject(code), [*map(without_subject, binding.codes)]
+        # A guess at the rows may come first, and says nothing against a choice of all of them.
+        if code not in (offered if code in measures.values() else offered[:1]):
+            yield binding.slot.start
