@@ -1,5 +1,6 @@
 """How an import infers an opinion's missing values from the other cells of its row."""
 
+import re
 from datetime import date
 
 from daibiao.core.registers.import_defaults import Basis, ImportDefault, ParsedLineView
@@ -9,6 +10,13 @@ from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.date_ranges import YearOnly
 from daibiao.lib.secrecy_wishes import asks_for_secrecy, fears_being_named, waives_secrecy
 from daibiao.records.matters.models.opinion_choices import Channel, Result, Route, Told
+from daibiao.records.matters.models.satisfaction import Satisfaction
+
+# A correction of the row's day or village, or a reference to the suggestion that it became.
+_BOOKKEEPING = re.compile(
+    r"(?:日期|年份|时间)?(?:笔误|有误)|(?:应为|实为|更正为|实际(?:时间|日期)为?)[\d年月日号./-]+"
+    r"|系.{1,6}(?:村|社区)|见(?:代表)?建议第?\d+号"
+)
 
 ROUTE_EVIDENCE = ChoiceEvidence(
     indicating_fields=("unit", "result"),
@@ -58,8 +66,8 @@ def _infer_secrecy_from_unread_remark(line: ParsedLineView) -> bool | None:
     remark = line.text("remark")
     if is_nothing(remark) or waives_secrecy(remark):
         return None
-    choices = (Channel, Route, Result, Told)
-    return True if line.unread_clauses("remark", choices) else None
+    unread = line.unread_clauses("remark", (Channel, Route, Result, Told, Satisfaction))
+    return None if all(map(_BOOKKEEPING.fullmatch, unread)) else True
 
 
 def _infer_result(line: ParsedLineView) -> str | None:
