@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -11,10 +12,13 @@ from django.test import Client
 
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import drafted, retype
 from daibiao.records.households.models import Visit
-from daibiao.records.matters.models import Dispute
+from daibiao.records.matters.models import Dispute, Suggestion
 from tests.support.builders import an_account
 from tests.support.example_town import load_example_town
 from tests.support.paper_page import PaperPage
@@ -33,7 +37,7 @@ TITLE = "柳溪镇人大2026年工作总结\n"
 TEMPLATES = {
     SAMPLES / "seed.txt": 7,
     SAMPLES / "templates/plain-summary.txt": 14,
-    Path(__file__).parents[1] / "examples/liuxi/briefing-template.txt": 19,
+    Path(__file__).parents[1] / "examples/liuxi/briefing-template.txt": 18,
 }
 WITH_ALL_REGISTERS = pytest.mark.parametrize("town", [True], indirect=True)
 
@@ -94,18 +98,18 @@ def test_no_command_questions_a_filled_number(run: Run, template: Path) -> None:
 
 
 @WITH_ALL_REGISTERS
-def test_another_reading_is_an_offer_of_the_filled_number(clerk: Client, town: Township) -> None:
+def test_two_readings_with_different_numbers_are_both_offered(
+    clerk: Client, town: Township
+) -> None:
     visits = Visit.objects.filter(township=town)
     absent = visits.earliest("pk").deputy
     visits.filter(deputy=absent).update(standing="void")
     Visit.companions.through.objects.filter(person=absent).delete()
     words = "全镇XX名人大代表立足实际，通过走村入户了解情况。"
     report = pasted(clerk, TITLE + words)
-    (row,) = (row for row in table_of(report).rows if row.words == "52名")
-    (offer,) = row.offers
-    assert (row.state, offer.link.operands[0].key) == (ValueState.FILLED, "visits.deputies")
     page = PaperPage(clerk, report)
-    page.press("52名", "51名")
+    assert [offer.words for offer in page.row("XX名").offers[:2]] == ["52名", "51名"]
+    page.press("XX名", "51名")
     assert "全镇51名人大代表" in page.text
     assert page.todos == []
 
@@ -124,8 +128,41 @@ def test_the_deputies_own_disputes_are_offered_beside_the_towns(
         return [offer.link.operands[0].key for row in rows for offer in row.offers]
 
     words = "以代表小组活动为抓手，倾听群众呼声；{}排查化解群众矛盾纠纷XX起。"
-    assert offered(words.format("")) == ["disputes.settled_with_deputies"]
+    assert offered(words.format(""))[:2] == ["disputes.settled", "disputes.settled_with_deputies"]
     assert offered(words.format("全镇")) == []
+
+
+@WITH_ALL_REGISTERS
+def test_a_rate_beside_its_counts_is_first_their_quotient(clerk: Client, town: Township) -> None:
+    Suggestion.objects.create(township=town, title="关于修路的建议", received_on=date(2026, 11, 2))
+    page = PaperPage(clerk, pasted(clerk, TITLE + "今年收到代表建议XX件，已办结XX件，办结率XX%。"))
+    assert [offer.fact.key for offer in page.row("XX%").offers[:2]] == [
+        "suggestions.concluded@against=share_of.suggestions.received",
+        "suggestions.conclusion_rate",
+    ]
+    page.take("XX%")
+    assert table_of(page.report).review.errors == []
+    assert PaperPage(clerk, pasted(clerk, page.text)).todos == []
+
+
+def test_signing_shows_a_typed_number_beside_the_likely_count(clerk: Client) -> None:
+    page = PaperPage(clerk, pasted(clerk, TITLE + "督办代表建议XX件。"))
+    likeliest = page.row("XX件").offers[0].counts_what
+    page.type("XX件", "999")
+    assert f"台账里相近的：{likeliest}" in page.part("sign-off/").text
+
+
+def test_a_number_added_beside_a_linked_one_is_not_compared(clerk: Client, town: Township) -> None:
+    page = PaperPage(clerk, drafted(town, "summary", 2026))
+    sentence = next(
+        one
+        for one in sentences_of(draft_of_report(page.report))
+        if "培训" in one.text and one.chips
+    )
+    ending = sentence.pieces[-1]
+    assert isinstance(ending, str)
+    retype(page.report, ending, ending.replace("。", "，邀请专家5名。"))
+    assert {row.state for row in page.rows if row.words == "5名"} == {ValueState.NOT_COMPARED}
 
 
 @pytest.mark.parametrize("rest", ["", "收到代表建议XX件。"], ids=["alone", "beside a blank"])

@@ -3,6 +3,7 @@
 They carry no year, so that the same code works for last year's comparison. THIS_YEAR is the last
 year of a term, counted as that year's own report counts it. `since.2021-12-20` reaches back
 beyond the period, and so does YEAR_TO_DATE, from 1 January to the period's last day.
+`days.2025-01-01.2025-12-31` names any days, in the period or outside it.
 """
 
 import re
@@ -54,6 +55,7 @@ TIME = Column(field="in", heading="时间", kind=Kind.CHOICE, choices=Stretch)
 THIS_YEAR = "this_year"
 YEAR_TO_DATE = "to_date"
 SINCE = "since."
+BETWEEN = "days."
 _LAST_DAY = 31
 _DAY = r"(?:[1-9]|1[0-2])\.(?:[1-9]|[12][0-9]|3[01])"
 _DAYS = re.compile(f"{_DAY}(?:-{_DAY})?")
@@ -74,11 +76,37 @@ def is_range_of_months(value: str) -> bool:
 
 def is_counted_apart(stretch: str) -> bool:
     """Whether it takes the place of the period, instead of choosing among the period's rows."""
-    return stretch in {THIS_YEAR, YEAR_TO_DATE} or _first_day(stretch) is not None
+    return stretch in {THIS_YEAR, YEAR_TO_DATE} or bool(_first_day(stretch) or _span(stretch))
 
 
 def _first_day(stretch: str) -> date | None:
     return parse_iso_day(stretch.removeprefix(SINCE)) if stretch.startswith(SINCE) else None
+
+
+def stretch_between(days: Period) -> str:
+    """Return the stretch of exactly these days."""
+    return f"{BETWEEN}{days.first}.{days.last}"
+
+
+def _span(stretch: str) -> Period | None:
+    if not stretch.startswith(BETWEEN):
+        return None
+    first, last = map(parse_iso_day, stretch.removeprefix(BETWEEN).partition(".")[::2])
+    return Period(first, last) if first and last and first <= last else None
+
+
+def reaches_into(stretch: str, days: Period) -> bool:
+    """Whether the stretch may have some of these days; one without a year always may."""
+    if span := _span(stretch):
+        return span.first <= days.last and days.first <= span.last
+    return (_first_day(stretch) or days.first) <= days.last
+
+
+def _span_label(days: Period) -> str:
+    if days == Period.year(days.first.year):
+        return f"{days.first.year}年"
+    ends = dict.fromkeys((days.first, days.last))
+    return "至".join(f"{day.year}年{day.month}月{day.day}日" for day in ends)
 
 
 def stretch_label(stretch: str) -> str:
@@ -87,6 +115,8 @@ def stretch_label(stretch: str) -> str:
         return str(Stretch(stretch).label)
     if day := _first_day(stretch):
         return f"{day.year}年{day.month}月{day.day}日以来"
+    if days := _span(stretch):
+        return _span_label(days)
     if _DAYS.fullmatch(stretch):
         return "至".join(f"{day.replace('.', '月')}日" for day in stretch.split("-"))
     return {THIS_YEAR: "今年", YEAR_TO_DATE: "本年累计"}.get(stretch) or format_months(stretch)
@@ -106,6 +136,8 @@ def days_of(stretch: str, period: Period) -> Period:
         return Period.year(period.last.year).until(period.last)
     if day := _first_day(stretch):
         return Period(min(day, period.last), period.last)
+    if days := _span(stretch):
+        return days
     year = (period.first + (period.last - period.first) / 2).year
     first, _, last = stretch.partition("-")
     ends = _day_in(year, first, default=1), _day_in(year, last or first, default=_LAST_DAY)

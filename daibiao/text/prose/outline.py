@@ -22,6 +22,8 @@ SEVERAL_YEARS = "years"  # the meaning of 五年来 and 本届以来
 MIN_YEARS_OF_A_TERM = 4  # 五年来 is also said of a term's fifth year before it is over
 MAX_HEADING_LENGTH = 32
 OPENING_CHARS = 1500
+_SINCE_A_YEAR = {"去年": 2, "前年": 3}  # the number of years in 去年以来
+_UP_TO_NOW = lazy_re("(?:近|过去|这|最近).年[来里间内中]?|.年[来间里]")
 _MAY_REVIEW = lazy_re("以来|届|任期|[四五45]年")  # spares most texts the reading of their words
 _DIGIT = "[0-9〇○零一二三四五六七八九十]"
 _DATED = lazy_re(rf"年{_DIGIT}{{1,3}}月")
@@ -112,6 +114,9 @@ def reviewed_years(text: str, year: int | None) -> ReviewedYears | None:
     ]
     several = [w for w in whole_periods if w.meaning not in {"year", f"{year}-"}]
     since = next((int(w.meaning[:-1]) for w in several[:1] if w.meaning[0].isdigit()), None)
+    for word in filter(is_several_years, words_of(title, 0, len(title)) if year else ()):
+        if year and not names_term(title, word):  # 两年来 is no term
+            since = first_of_years(word, title[word.start : word.end], year) or since
     opens_with_them = several and several[0] is whole_periods[0]
     if is_title_of_term(title) or (opens_with_them and 2 * len(several) > len(whole_periods)):
         return ReviewedYears(since) if year or not since else None
@@ -141,6 +146,19 @@ def names_term(text: str, word: Word) -> bool:
     return word.meaning == SEVERAL_YEARS and (
         is_of_office or MIN_YEARS_OF_A_TERM <= counted_years(written) <= MIN_YEARS_OF_A_TERM + 1
     )
+
+
+def first_of_years(word: Word, written: str, year: int) -> int | None:
+    """Return the first year of a time that reaches up to `year`: 两年来, 去年以来, 2024年以来."""
+    if not is_several_years(word):
+        return None
+    if word.meaning != SEVERAL_YEARS:
+        first = int(word.meaning.removesuffix("-"))
+        return first if 0 < first <= year else None
+    count = _SINCE_A_YEAR.get(written.lstrip("自从")[:2])
+    if count is None and _UP_TO_NOW.fullmatch(written):
+        count = counted_years(written)
+    return year - count + 1 if count else None
 
 
 def counted_years(written: str) -> int:

@@ -57,7 +57,7 @@ class SentenceClues:
     `cited` are those of its marks and chips, or of the sentence that it replaced, and `nearby`
     those of its neighbours. `context` has the terms of the heading and of the sentences before it.
     `figures` are keyed by the offset of a number's digits. `event` is the one that the paragraph
-    has named last.
+    has named last. A person who wrote the sentence may know more than its facts say.
     """
 
     text: ReadText
@@ -66,6 +66,7 @@ class SentenceClues:
     context: Mapping[str, float] = field(default_factory=dict)
     figures: Mapping[int, NamedFigure] = field(default_factory=dict)
     is_plan: bool = False
+    is_by_person: bool = False
     event: NamedEvent | None = None
 
     def event_of(self, mention: ValueMention, best_fit: Fact | None) -> tuple[Fact, ...] | None:

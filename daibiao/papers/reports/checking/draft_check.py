@@ -165,7 +165,7 @@ class _Checker:
             # A mark also covers the unmarked sentences before it.
             covering = next(filter(None, cited[position : position + MAX_NEIGHBOURS]), ())
             earlier = compared[-MAX_NEIGHBOURS:]
-            text = self._reader.read(sentence)
+            text, note = self._reader.read(sentence), self._own.get(sentence.identity)
             records_before = []
             if earlier and not any(mention.time for mention in text.mentions[:1]):
                 records_before = [fact for fact in earlier[-1].told if not fact.total]
@@ -176,6 +176,7 @@ class _Checker:
                 context=self._context(sentence, earlier),
                 figures=self._figures(sentence, text),
                 is_plan=self._layout.is_plan(sentence),
+                is_by_person=note is not None and (note.is_by_person or not note.model),
                 event=earlier[-1].event_after if earlier else None,
             )
             compared.append(self._compare(sentence, statement))

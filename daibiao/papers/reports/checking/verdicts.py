@@ -258,7 +258,7 @@ class _Comparison:
                 return self._not_compared("可能是几个数的合计")
         if is_clear:
             return self._differing(counterparts)
-        if self._is_lacking_in_cited():
+        if self._is_lacking_in_cited() and not self._is_added_by_person():
             lacking = self._result(ValueVerdict.DIFFERS, message=f"依据里没有“{mention.words}”")
             # A news item tells much in its own way: two names may be all it says of 2名.
             cites_news = any(fact.is_news for fact in self._statement.cited)
@@ -519,6 +519,16 @@ class _Comparison:
         span = self._span_without_examples() if skips_examples else text.label_span(self._mention)
         words = content_words(text.words[slice(*span)])
         return len(self._foreign_words(words, value)) <= len(words) * MAX_FOREIGN_IF_CLEAR
+
+    def _is_added_by_person(self) -> bool:
+        """Whether a person's number takes the place of none of its kind in the cited facts."""
+        mention, statement = self._mention, self._statement
+        if not (statement.is_by_person and mention.amount):
+            return False
+        cited = (self._records.index.entry(fact).values for fact in statement.cited)
+        alike = (one for values in cited for one in values if one.mention.family == mention.family)
+        said = statement.text.mentions
+        return all(any(own.says(one.mention) for own in said) for one in alike)
 
     def _is_lacking_in_cited(self) -> bool:
         """Whether the sentence cites facts, and neither they nor a likely other has the value."""

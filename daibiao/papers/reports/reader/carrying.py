@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from daibiao.figures.codes import FREE_TEXT_CATEGORIES
 from daibiao.figures.subjects import Subject
 from daibiao.figures.subperiods import is_range_of_months
 from daibiao.lib.lazy_regex import lazy_re
@@ -15,6 +16,7 @@ from daibiao.text.prose.segmentation import SENTENCE
 MAX_NAME_CHARS = 4
 # Meanings of `text/prose/words/roles/`.
 _CHAIR, _PRESIDIUM, _LATER, _THRESHOLD = "主席", "主席团", "later", "least"
+_YEAR = "year"
 _OF_ONE_CLAUSE = frozenset({"aim", "rule", _THRESHOLD})
 _OF_A_PART = frozenset({"each", "average", "share", "top"})
 _SOMEBODY_ELSE = frozenset({"该处", "他", "前者", "后者", "几个村"})
@@ -82,6 +84,8 @@ class SelectionCarrier:
     ) -> RowSelection:
         """Several months in one clause, as in 3月和9月, narrow to none of them."""
         dated = self.times.after_time(selection, word)
+        if word.meaning == _YEAR and selection.is_guessed and selection.is_placed_in_passing:
+            dated = replace(dated, names=(), is_placed_in_passing=False)  # 到某村观摩。全年共……
         before = (one for one in clause if one.role is Role.WHEN and one.start < word.start)
         is_listed = any(one.meaning.isdigit() and is_range_of_months(one.meaning) for one in before)
         return replace(dated, days="", is_guessed=True) if is_listed and dated.days else dated
@@ -100,7 +104,9 @@ class SelectionCarrier:
             # It also ends an earlier sentence's day or session, but not its half of the year.
             if selection.is_guessed and "-" not in selection.days:
                 days = selection.heading_days
-                is_of_news = "." in days  # 全镇 may then mean all who came on that day
+                is_of_news = RowSelection(
+                    days=days
+                ).is_of_a_day  # 全镇 may then mean all who came on that day
                 return replace(of_town, days=days, session=None, is_guessed=is_of_news)
             return of_town
         if word.meaning == _CHAIR and (chair := self.town.names.get(self.town.chair)):
@@ -119,16 +125,20 @@ class SelectionCarrier:
             return selection  # an example
         if self.town.owner and any(named.value == self.town.subject_name for named in name):
             return _only_of(selection, self.town.owner)
-        if not _is_owner(name):
-            return replace(selection, names=(*selection.names, name))
         is_listed = any(one.role is Role.NAME and one.start < word.start for one in clause)
+        if not _is_owner(name):
+            replaces_units = _is_unit(name) and not is_listed
+            others = (one for one in selection.names if not (replaces_units and _is_unit(one)))
+            return replace(selection, names=tuple(dict.fromkeys((*others, name))))
+        is_object = any(one.role is not Role.WHEN and one.start < word.start for one in clause)
         keeps_person = not (_is_person(name) or selection.is_guessed)
         kept = (
             one
             for one in selection.names
             if is_listed or not _is_owner(one) or (keeps_person and _is_person(one))
         )
-        return replace(selection, names=(*kept, name), subject=None, other_actor="")
+        named = replace(selection, names=(*kept, name), subject=None, other_actor="")
+        return replace(named, is_placed_in_passing=is_object and not _is_person(name))
 
 
 def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
@@ -136,16 +146,21 @@ def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
     has_ended = _meaning_of(selection.plan) in _OF_ONE_CLAUSE and stop.meaning not in "：:"
     return replace(
         selection,
+        is_guessed=selection.is_guessed or any(map(is_free_text, selection.names)),
         plan="" if has_ended else selection.plan,
         other_time="" if selection.other_time == OUTSET else selection.other_time,
         other_actor="" if selection.other_actor in _LEVELS else selection.other_actor,
     )
 
 
-def next_sentence(selection: RowSelection, above: RowSelection) -> RowSelection:
-    """Return what outlasts a full stop, as a guess. `above` is the heading's selection."""
+def next_sentence(selection: RowSelection, above: RowSelection, topic: Name = ()) -> RowSelection:
+    """Return what outlasts a full stop, as a guess.
+
+    `above` is the heading's selection, and `topic` the name with which the paragraph opens.
+    """
     is_passing = selection.is_dated_in_passing
-    names = tuple(filter(_is_owner, selection.names))
+    units = [*filter(_is_unit, (*above.names, topic))]
+    names = tuple(one for one in selection.names if _is_owner(one) or one in units)
     rows = (selection.days, selection.other_time, selection.session, names)
     is_narrowed = rows != (above.days, above.other_time, above.session, above.names)
     return replace(
@@ -172,6 +187,15 @@ def _meaning_of(words: str) -> str:
 
 def _is_owner(name: Name) -> bool:
     return any(named.kind in OWNERS for named in name)
+
+
+def _is_unit(name: Name) -> bool:
+    return any(named.kind == "unit" for named in name)
+
+
+def is_free_text(name: Name) -> bool:
+    """Whether it is only what somebody typed in a column, such as a teacher, and no proper name."""
+    return all(named.kind in FREE_TEXT_CATEGORIES for named in name)
 
 
 def _is_person(name: Name) -> bool:

@@ -111,7 +111,10 @@ class ParagraphWalk:
         )
         end = Word(paragraph.end, paragraph.end, Role.SENTENCE, "")
         at, waiting = paragraph.start, [*reversed(slots)]
-        for word in (*self._carrier.words(paragraph.start, paragraph.end), end):
+        words = self._carrier.words(paragraph.start, paragraph.end)
+        names = self._carrier.town.names
+        topic = next((names[one.meaning] for one in words[:1] if one.role is Role.NAME), ())
+        for word in (*words, end):
             if word.role not in _STOPS:
                 run.append(word)
                 continue
@@ -126,7 +129,7 @@ class ParagraphWalk:
             self._lead_in = [] if word.role is Role.SENTENCE else [*self._lead_in, *run, word]
             if word.role is Role.SENTENCE:
                 self._has_topic |= self._subject_at < word.start
-                self.selection = next_sentence(self.selection, paragraph.selection)
+                self.selection = next_sentence(self.selection, paragraph.selection, topic)
             else:
                 self.selection = next_clause(self.selection, word)
             at, run = word.end, []

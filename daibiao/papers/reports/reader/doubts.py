@@ -3,7 +3,7 @@
 from dataclasses import replace
 from itertools import pairwise
 
-from daibiao.figures.codes import NOT
+from daibiao.figures.codes import NOT, base_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.clauses import NumberClause
 from daibiao.papers.reports.reader.earlier_numbers import ROSTER
@@ -11,6 +11,8 @@ from daibiao.papers.reports.reader.plain_sentences import USUAL_ACTORS
 from daibiao.papers.reports.reader.wordings import words_of_figure
 from daibiao.text.prose.lexicon.vocabulary import Role, Word
 
+_RESOLUTIONS = "sessions.resolutions"
+_PRESIDIUM, _CONGRESS = frozenset({"主席团", "主席团会议"}), frozenset({"人代会", "会上"})
 _NEGATIVE = lazy_re("[未不没]")
 _ENDS_IN_A_NEGATION = lazy_re("(?:未能?|没有?|不)$")
 
@@ -23,7 +25,16 @@ def doubt_of_rows(clause: NumberClause, code: str, not_narrowed_to: str) -> str:
         return f"说的是{not_narrowed_to}的数，台账里分不出来"
     if clause.selection.is_of_a_day and _is_of_deputies(code) and not clause.says_whole:
         return "前面写着日期，说的可能只是那一天的代表"
+    if base_of(code) == _RESOLUTIONS and _is_of_the_presidium(clause):
+        return "说的可能是主席团的决定，台账里只有人代会的决议"
     return clause.selection.doubt
+
+
+def _is_of_the_presidium(clause: NumberClause) -> bool:
+    """Whether the presidium was named more lately than a session of the congress."""
+    told = (clause.words.own, *clause.earlier)
+    last = next((one for one in told if one & (_PRESIDIUM | _CONGRESS)), _CONGRESS)
+    return last.isdisjoint(_CONGRESS) and clause.selection.session is None
 
 
 def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:

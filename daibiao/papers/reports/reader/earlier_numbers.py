@@ -3,15 +3,23 @@
 from dataclasses import dataclass
 
 from daibiao.figures.catalogue import BY_CODE, FIGURES
-from daibiao.figures.codes import AND, WITHIN, base_of, filters_of, require_figure, with_filter
-from daibiao.figures.comparisons import AGAINST
+from daibiao.figures.codes import (
+    AND,
+    WITHIN,
+    base_of,
+    figure_of,
+    filters_of,
+    require_figure,
+    with_filter,
+)
+from daibiao.figures.comparisons import AGAINST, SHARE_OF
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subperiods import TIME
 from daibiao.papers.reports.reader.binding import NumberBinding, register_of
 from daibiao.papers.reports.reader.clauses import NumberClause
 from daibiao.papers.reports.reader.wordings import CHOICES, SUBSETS
-from daibiao.text.prose.lexicon.vocabulary import Word
+from daibiao.text.prose.lexicon.vocabulary import Role, Word
 
 PERCENT_SIGNS = frozenset("%％")
 ROSTER = "deputies"
@@ -42,9 +50,10 @@ class EarlierNumber:
 class EarlierNumbers:
     """`numbers` are those of the paragraph, and `whole` is the total before the last 其中."""
 
-    def __init__(self, text: str) -> None:
+    def __init__(self, text: str, referred_to: EarlierNumber | None = None) -> None:
+        """`referred_to` is the total of an earlier paragraph with which this one goes on."""
         self._text, self._statement = text, -1
-        self.numbers: list[EarlierNumber] = []
+        self.numbers: list[EarlierNumber] = [referred_to] if referred_to else []
         self.whole: EarlierNumber | None = None
 
     @property
@@ -107,10 +116,31 @@ class EarlierNumbers:
         subsets = (one.code for one in alike if one.whole is None and one.code in SUBSETS)
         return next((BY_CODE[subset].name for subset in subsets), "")
 
+    def quotient_for(self, code: str) -> str:
+        """Return the share that the statement's counts give for a rate with another base, or "".
+
+        In 收到建议24件，已办结17件，办结率 the rate's own base, those handed over, is not stated.
+        """
+        rate = figure_of(code)
+        stated = [one.code for one in self.of_statement if figure_of(one.code)]
+        if rate is None or rate.numerator not in stated or rate.denominator in stated:
+            return ""
+        wholes = reversed(stated[: stated.index(rate.numerator)])
+        alike = (one for one in wholes if register_of(one) == register_of(code))
+        whole = next(
+            (one for one in alike if is_total(base_of(one)) or base_of(one) in SUBSETS), ""
+        )
+        share = f"{rate.numerator}{AGAINST}{SHARE_OF}{whole}"
+        return share if whole and figure_of(share) else ""
+
     def _subset_before(self, code: str, clause: NumberClause) -> EarlierNumber | None:
         """In 确定重点建议5件，已办结3件 the second number is a step of the first one's rows."""
         if clause.begins_anew or clause.words.own & CHOICES or base_of(code) in SUBSETS:
             return None
+        has_verb = any(word.role is Role.ACT for word in clause.own)
+        start = clause.before[0].start if clause.before else clause.slot.start
+        if self._text.endswith("、", 0, start) and not has_verb:
+            return None  # the next item of a list: 镇级联络站1个、村联络站6个
         subsets = [one for one in self.of_statement if one.whole is None and _is_subset(one.code)]
         return subsets[-1] if len({one.code for one in subsets}) == 1 else None
 

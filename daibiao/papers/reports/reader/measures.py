@@ -114,6 +114,7 @@ class MeasureReader:
             is_likely=is_sure and not why,
             may_be_recorded=is_sure or bool(worded) or self._label not in UNRECORDED,
             why=why,
+            also_true=self._earlier.quotient_for(first.code),
         )
         if first.code in _KINDS_OF_VILLAGE:  # a town need not have told its 社区 apart
             return replace(offered, is_likely=False)
@@ -124,6 +125,7 @@ class MeasureReader:
             is_agreed and self._is_plain(worded[0])
         )
         also_true = self._also_true(first.code, confirmed[1:] if is_confirmed else ())
+        also_true = also_true or offered.also_true
         return replace(offered, figure=first.code, also_true=also_true) if is_settled else offered
 
     @property
@@ -177,7 +179,8 @@ class MeasureReader:
         acts = {word.meaning for word in self._clause.own if word.role is Role.ACT}
         is_a_figure = self._label in BY_CODE and register != ROSTER
         lacks_verb = is_a_figure and not acts <= words_of_figure(self._label)[0]
-        is_overruled = bool(confirmed) or any(
+        is_denied = self._label in BY_CODE and bool(acts & words_of_figure(self._label)[1])
+        is_overruled = bool(confirmed or (worded and is_denied)) or any(
             label_names(self._label, code)
             or (self._has_only_declared_words and (register_of(code) in registers or lacks_verb))
             for code in worded

@@ -9,24 +9,33 @@ from daibiao.figures.catalogue.places import TOWNSHIPS_LISTED
 from daibiao.figures.codes import base_of, figure_of
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH, load_model
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import NUMERAL
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.carrying import SelectionCarrier
 from daibiao.papers.reports.reader.clauses import ParagraphWalk
-from daibiao.papers.reports.reader.earlier_numbers import EarlierNumbers
+from daibiao.papers.reports.reader.earlier_numbers import EarlierNumber, EarlierNumbers, is_total
 from daibiao.papers.reports.reader.label_counts import labels_at
 from daibiao.papers.reports.reader.measures import MeasureReader
 from daibiao.papers.reports.reader.paragraphs import ScopedParagraph, paragraphs_of
 from daibiao.papers.reports.reader.phrases import phrases_of
+from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.setting import NO_TOWN, TownSetting
 from daibiao.papers.reports.reader.tables.numbers import with_cells
+from daibiao.papers.reports.reader.wordings import unit_score
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.relative_years import shift_relative_years
 from daibiao.text.prose.normalization.tidy import Tidied, tidy_text
+from daibiao.text.prose.quantities.list_counts import POINTING_BACK
 from daibiao.text.prose.quantities.slots import Slot
 
 Chosen = Mapping[int, str]  # the code that somebody gave to the number at each offset
 NONE_CHOSEN: Chosen = {}
 MAX_EARLIER_CODES = 30
+# The opening of a paragraph that goes on with rows that were counted before: 在这18件建议中.
+_POINTS_BACK = lazy_re(
+    rf"\s*[在对]?(?:{'|'.join(POINTING_BACK)})的?"
+    rf"[\d{NUMERAL}XxＸ×＿_【】？ ]{{1,8}}(?P<unit>[件条名位个项起户])"
+)
 _TOWNSHIPS = lazy_re("(?:[全我]县共?有?|[县下]辖)$")
 
 
@@ -63,6 +72,7 @@ class _PaperWalk:
         self._phrases = phrases_of(text, self._slots) if town.remembered else []
         self._carrier = SelectionCarrier(_without_numbers(self._text, self._slots), town)
         self._codes: list[str] = []  # of the last numbers, the nearest first
+        self._numbers: list[EarlierNumber] = []  # of the last paragraph that had numbers
         self.paragraphs = [*paragraphs_of(self._text, self._carrier)]
 
     def bindings(self) -> Iterator[NumberBinding]:
@@ -101,7 +111,12 @@ class _PaperWalk:
 
     def _read(self, paragraph: ScopedParagraph, numbers: range) -> Iterator[NumberBinding]:
         text, town = self._text, self._town
-        walk, earlier = ParagraphWalk(self._carrier, paragraph, text), EarlierNumbers(text)
+        pointer = _POINTS_BACK.match(text, paragraph.start, paragraph.end)
+        referred_to = _total_in(self._numbers, pointer["unit"]) if pointer else None
+        if referred_to:
+            paragraph = replace(paragraph, selection=self._rows_of(referred_to, paragraph))
+        walk = ParagraphWalk(self._carrier, paragraph, text)
+        earlier = EarlierNumbers(text, referred_to)
         clauses = walk.clauses([self._slots[number] for number in numbers])
         label = FIRST_IN_PARAGRAPH
         for number, clause in enumerate(clauses, numbers.start):
@@ -109,6 +124,8 @@ class _PaperWalk:
             labels = labels_at(text, clause.slot, paragraph.start, label)
             phrase = self._phrases[number] if self._phrases else ""
             binding = MeasureReader(clause, labels, earlier, town, text).read(phrase, self._codes)
+            if text.endswith(POINTING_BACK, 0, clause.slot.start):
+                binding = _as_repeat(binding, earlier.numbers)
             chosen = self._chosen_for(clause.slot)
             earlier.add(binding, chosen or binding.best)
             self._codes = [chosen or binding.best, *self._codes[:MAX_EARLIER_CODES]]
@@ -117,10 +134,38 @@ class _PaperWalk:
             if chosen and chosen != binding.best:
                 walk.selection = walk.selection.as_chosen(chosen, town)
             yield binding
+        self._numbers = earlier.numbers
+
+    def _rows_of(self, total: EarlierNumber, paragraph: ScopedParagraph) -> RowSelection:
+        """Return the paragraph's selection as a guess at the rows of that total."""
+        before = total.binding.selection
+        if is_total(total.code) and not before.doubt:
+            return paragraph.selection
+        rows = before if before.doubt else before.as_chosen(total.code, self._town)
+        return replace(rows, is_guessed=True)
 
     def _chosen_for(self, slot: Slot) -> str:
         offsets = range(slot.start, slot.end)
         return next((self._chosen[at] for at in offsets if at in self._chosen), "")
+
+
+def _total_in(numbers: Sequence[EarlierNumber], unit: str) -> EarlierNumber | None:
+    """Return the last total with a like measure word, or else the first such count."""
+    alike = (one for one in numbers if unit_score(unit, (one.binding.slot.unit,)))
+    counts = [one for one in alike if one.whole is None and figure_of(one.code)]
+    totals = [one for one in counts if is_total(base_of(one.code))]
+    return next(reversed(totals or counts[:1]), None)
+
+
+def _as_repeat(binding: NumberBinding, numbers: Sequence[EarlierNumber]) -> NumberBinding:
+    """Return the binding of the blank in 这XX件, which counts what an earlier number does."""
+    total = _total_in(numbers, binding.slot.unit)
+    if total is None:
+        return replace(binding, figure=None)
+    if binding.best == total.code:
+        return binding
+    offers = tuple(dict.fromkeys((link_to(total.code), *binding.offers)))
+    return replace(binding, figure=None, offers=offers, is_likely=total.binding.is_likely)
 
 
 def _without_numbers(text: str, slots: Sequence[Slot]) -> str:

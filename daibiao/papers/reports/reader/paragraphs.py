@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.reader.carrying import SelectionCarrier
+from daibiao.papers.reports.reader.carrying import SelectionCarrier, is_free_text
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.text.prose.document import MAX_TITLE_LENGTH
 from daibiao.text.prose.headings import heading_of
@@ -156,6 +156,8 @@ def _below_heading(
         is_of_plans = below.days != above.days and _AND.search(heading)  # 上半年总结及下半年打算
         if is_dated and not is_of_plans:
             below = replace(carrier.times.after_time(below, word), plan=above.plan)
+        elif word.role is Role.NAME and is_free_text(carrier.town.names[word.meaning]):
+            below = replace(carrier.after(below, word, words), is_guessed=True)
         elif word.role is Role.NAME or word.end in carrier.times.session_names:
             below = carrier.after(below, word, words)
     if "半年" in heading and not (below.days or frame.months):

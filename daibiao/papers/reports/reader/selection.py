@@ -23,7 +23,7 @@ from daibiao.figures.comparisons import AGAINST, SHARE_OF
 from daibiao.figures.register_queries.columns import UNTIL, parse_iso_day
 from daibiao.figures.register_queries.query import is_query, parse_code
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.figures.subperiods import SINCE, THIS_YEAR, TIME, days_of
+from daibiao.figures.subperiods import THIS_YEAR, TIME, days_of, is_counted_apart
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.text.prose.lexicon.vocabulary import Named
@@ -56,6 +56,7 @@ class RowSelection:
     is_guessed: bool = False
     heading_days: str = ""  # to which it returns
     is_dated_in_passing: bool = False  # so that its time ends with the sentence
+    is_placed_in_passing: bool = False  # its village or home is only where something happened
     plan: str = ""
     other_time: str = ""
     other_actor: str = ""
@@ -79,7 +80,7 @@ class RowSelection:
 
     @property
     def is_of_a_day(self) -> bool:
-        return "." in self.days and not self.days.startswith(SINCE)
+        return "." in self.days and not is_counted_apart(self.days)
 
     def narrow(self, code: str, town: TownSetting) -> tuple[str, str]:
         """Return the code as counted for these rows, and the name of what it could not take up."""

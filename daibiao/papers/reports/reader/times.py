@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from datetime import date
 
 from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import (
@@ -10,16 +11,18 @@ from daibiao.figures.subperiods import (
     THIS_YEAR,
     is_range_of_months,
     is_stretch,
+    stretch_between,
 )
-from daibiao.lib.dates import read_text
+from daibiao.lib.dates import PartialDate, read_text
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.session_names import find_session_names, is_same_session
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.sittings import NamedSession, resolve_sitting
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Word
-from daibiao.text.prose.outline import is_several_years, names_term, names_years
+from daibiao.text.prose.outline import first_of_years, is_several_years, names_term, names_years
 from daibiao.text.prose.reported_year import Basis
 
 OUTSET = "年初"
@@ -62,7 +65,26 @@ class TimeReader:
             return self._in_days(selection, word, days)
         if word.meaning.isdigit() and self.year and int(word.meaning) > self.year:
             return replace(selection, plan=written)
-        return _of_another_time(selection, written)
+        # Other years may have no ledgers, so that their counts are offers and prove nothing.
+        return replace(_of_another_time(selection, written), days=self._other_days(word, written))
+
+    def _other_days(self, word: Word, written: str) -> str:
+        """Return the stretch of a time outside the paper's period; "" if its days are not known."""
+        year = self._town.frame.year
+        if year is None:
+            return ""
+        if word.meaning.isdigit():
+            return stretch_between(Period.year(int(word.meaning)))
+        if first := first_of_years(word, written, year):
+            return f"{SINCE}{date(first, 1, 1)}"
+        parsed = read_text(written)
+        if parsed.rest or parsed.impossible or len(parsed.days) != 1:
+            return ""
+        match parsed.days[0]:
+            case PartialDate(year=int(own_year), month=int(month), day=int(day)):
+                named = date(own_year, month, day)
+                return stretch_between(Period(named, named))
+        return ""
 
     def _in_days(self, selection: RowSelection, word: Word, days: str) -> RowSelection:
         written, is_now = self._text[word.start : word.end], word.meaning == "sofar"
@@ -108,6 +130,7 @@ class TimeReader:
     def _days_in_term(self, word: Word, written: str, years: tuple[int, int]) -> str | None:
         """Its last year has to be named: 全年 may be any of them."""
         is_term = is_several_years(word) and names_years(self._text, word, years)
+        is_term = is_term or first_of_years(word, written, years[1]) == years[0]
         if is_term or word.meaning == "sofar":
             return ""
         is_an_end = self._text.endswith(("至", "到", "止"), 0, word.start)

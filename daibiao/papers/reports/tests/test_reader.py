@@ -189,3 +189,71 @@ def test_the_mark_of_an_offer_is_a_blank_again() -> None:
 def test_a_rejected_figure_is_offered_without_a_highlight() -> None:
     rejected = last_of("顶着烈日召开主席团会议XX次。").rejected("和表里别的数对不上")
     assert (shown(rejected), rejected.best) == ("-", "presidium.meetings")
+
+
+WITH_UNITS = replace(
+    TOWN,
+    names=NameIndex(
+        {
+            "柳湾村": (Named("village", "柳湾村"),),
+            "水利站": (Named("unit", "水利站"),),
+            "农技站": (Named("unit", "农技站"),),
+            "人大主席": (Named("teacher", "人大主席"),),
+        }
+    ),
+)
+OF_A_SESSION = "七次会议上代表提出建议XX件。\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "wanted"),
+    [
+        ("全镇共选出镇人大代表XX名。", "?elections.elected"),
+        ("主席团共召开主席团会议3次，做出决定XX项。", "-"),
+        ("召开人代会2次，作出决议XX项。", "sessions.resolutions"),
+        ("镇人大主席团坚持学习，全年举办代表培训XX场次。", "training.sessions"),
+        ("人大主席带头学习，举办代表培训XX场次。", "?training.sessions@trainer=人大主席"),
+        (
+            "一、水利站办理情况\n承办代表建议5件。逐件面商。目前已办结XX件。",
+            "?suggestions.concluded@lead_unit=水利站",
+        ),
+        (
+            "水利站承办代表建议5件。逐件面商。已办结XX件。",
+            "?suggestions.concluded@lead_unit=水利站",
+        ),
+        (
+            "水利站承办代表建议5件。农技站承办代表建议XX件。",
+            "?suggestions.received@lead_unit=农技站",
+        ),
+        ("代表们到柳湾村观摩了调解室。全年共排查矛盾纠纷XX起。", "?disputes.found"),
+        ("柳湾村建了调解室。全年共排查矛盾纠纷XX起。", "?disputes.found@village=柳湾村"),
+        ("建成镇级中心联络站XX个、村联络站XX个。", "homes.village"),
+        (OF_A_SESSION + "这XX件建议都已交办。", "?suggestions.in_session@of=session.7"),
+        (
+            OF_A_SESSION + "这18件建议中，正在解决的XX件。",
+            "?suggestions.class_b@within=suggestions.in_session@of=session.7",
+        ),
+        (OF_A_SESSION + "这一年收到代表建议XX件。", "suggestions.received"),
+    ],
+)
+def test_only_what_the_text_says_of_the_rows_narrows_them(text: str, wanted: str) -> None:
+    assert shown(last_of(text, WITH_UNITS)) == wanted
+
+
+@pytest.mark.parametrize(
+    ("text", "first_offer"),
+    [
+        ("去年以来，收到代表建议XX件。", "suggestions.received@in=since.2025-01-01"),
+        ("两年来，收到代表建议XX件。", "suggestions.received@in=since.2025-01-01"),
+        ("近三年，收到代表建议XX件。", "suggestions.received@in=since.2024-01-01"),
+        ("2024年以来，收到代表建议XX件。", "suggestions.received@in=since.2024-01-01"),
+        ("2025年，排查矛盾纠纷XX起。", "disputes.found@in=days.2025-01-01.2025-12-31"),
+        (
+            "2027年1月7日投票选举，选出新一届镇人大代表XX名。",
+            "elections.elected@in=days.2027-01-07.2027-01-07",
+        ),
+    ],
+)
+def test_other_years_are_offered_as_the_words_name_them(text: str, first_offer: str) -> None:
+    binding = last_of(text)
+    assert (binding.figure, binding.best) == (None, first_offer)

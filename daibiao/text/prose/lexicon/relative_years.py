@@ -18,7 +18,8 @@ _THIS_YEARS_PLANS = lazy_re(
 )
 _REVIEW = lazy_re(rf"{_HEADING}(?:过去的?一年|20\d\d年){_WORK}工作的?(?:回顾|情况)?{_HEADING_END}")
 _OUTLOOK = lazy_re(rf"{_HEADING}今年的?(?:主要|重点)?(?:工作的?)?(?:主要)?{_PLANS}?{_HEADING_END}")
-_DELIVERED = lazy_re(r"^[\s—－–（(-]*20\d\d年0?[1-4]月\d{1,2}日", re.MULTILINE)
+# The line with a speech's day; a sentence that begins with a day tells of something else.
+_DELIVERED = lazy_re(r"^[\s—－–（(-]*20\d\d年0?[1-4]月\d{1,2}日(?!.*。)", re.MULTILINE)
 _SIGNED_IN_SPRING = lazy_re(r"\n\s*20\d\d年0?[1-3]月\d{1,2}日\s*\Z")
 _LAST_YEAR = lazy_re("(?<![比较与同])去年(?:以来)?(?!同期|结转|遗留|的\\d)")
 _COUNTED_THIS_YEAR = lazy_re(

@@ -147,6 +147,7 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         ),
         (rf"[自从]?(?:{_YEAR}|20\d\d)[至到—~～-]+{_YEAR}", _constant("years")),
         (rf"[自从]?({_YEAR})(?:以来|至今|起)", lambda m: f"{year_of(m[1])}-"),
+        ("[自从]?(?<![比较与同提以之目])[去前]年(?:以来|至今)", _constant("years")),
         (
             rf"(?:近|前|过去|这|最近|连续){_SEVERAL}[来里间内中]?|(?:换届)?{_SEVERAL}[来间里]",
             _constant("years"),

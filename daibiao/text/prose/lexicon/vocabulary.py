@@ -175,15 +175,16 @@ def _best_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) 
 
 def _word_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) -> Word | None:
     character, prefix = text[at], text[at : at + 2]
+    fitting = (size for size in _LENGTHS.get(prefix, ()) if at + size <= end)
+    longest = next((size for size in fitting if text[at : at + size] in KNOWN), 0)
     for size in name_lengths.get(prefix, ()):
-        if at + size <= end and text[at : at + size] in names:
+        # A name does not cut a longer word in two: a teacher 人大主席 is not in 人大主席团.
+        if size >= longest and at + size <= end and text[at : at + size] in names:
             name = text[at : at + size]
             is_town = names[name][0].kind == TOWN
             return Word(at, at + size, *((Role.TOWN, "") if is_town else (Role.NAME, name)))
-    for size in _LENGTHS.get(prefix, ()):
-        known = KNOWN.get(text[at : at + size]) if at + size <= end else None
-        if known:
-            return Word(at, at + size, *known)
+    if longest:
+        return Word(at, at + longest, *KNOWN[text[at : at + longest]])
     if known := KNOWN.get(character):
         return Word(at, at + 1, *known)
     if character in STOPS:

@@ -7,6 +7,7 @@ from daibiao.lib.numerals import to_number
 from daibiao.text.prose.quantities.candidate import Candidate
 from daibiao.text.prose.quantities.notation import Writing
 
+POINTING_BACK = ("这", "上述", "前述", "以上")
 _LIST_CUE = lazy_re(r"(?:以下|下列|如下|下述|下面|上述|这)$")
 # the words of slogans and plans: 三个转变, 五个重点, 四个意识
 _SLOGAN_NOUNS = lazy_re(
@@ -44,6 +45,11 @@ def counts_the_list_before(candidate: Candidate) -> bool:
     return len(items) > 1 and len(items) == to_number(candidate.number) and all(items)
 
 
+def is_blank_for_a_repeat(candidate: Candidate) -> bool:
+    """Return whether a blank asks for the number of things that were counted before: 这XX件."""
+    return candidate.writing is Writing.MARK and candidate.before.endswith(POINTING_BACK)
+
+
 def announces_a_list(candidate: Candidate) -> bool:
     """Return whether the number only says how many items the text goes on to list."""
     if candidate.measure.endswith("方面"):
@@ -59,7 +65,8 @@ def announces_a_list(candidate: Candidate) -> bool:
         return True
     if candidate.measure == "件" and re.match("事(?![项业故件])", candidate.after):
         return candidate.is_numeral or len(candidate.number) < _TWO_DIGITS  # nobody lists 19件事
-    return bool(_LIST_CUE.search(candidate.before)) or _list_follows(candidate)
+    is_cued = _LIST_CUE.search(candidate.before) and not is_blank_for_a_repeat(candidate)
+    return bool(is_cued) or _list_follows(candidate)
 
 
 def _list_follows(candidate: Candidate) -> bool:

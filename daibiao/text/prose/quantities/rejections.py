@@ -6,7 +6,11 @@ from collections.abc import Callable
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
 from daibiao.text.prose.quantities.candidate import Candidate
-from daibiao.text.prose.quantities.list_counts import announces_a_list, counts_the_list_before
+from daibiao.text.prose.quantities.list_counts import (
+    announces_a_list,
+    counts_the_list_before,
+    is_blank_for_a_repeat,
+)
 from daibiao.text.prose.quantities.measures import NOT_AFTER_A_MARK, is_another_word
 from daibiao.text.prose.quantities.notation import Writing
 from daibiao.text.prose.quantities.numerals import (
@@ -127,6 +131,8 @@ def is_ordinal(candidate: Candidate) -> bool:
     """Return whether the number gives a place in an order: 第三次, 前3名, 同一个."""
     if _ORDINAL.search(candidate.before[-24:]):
         return True
+    if is_blank_for_a_repeat(candidate):
+        return False
     if _REFERENCE_PREFIX.search(candidate.before[-3:]):
         return not candidate.measure.endswith(("元", "%", "％"))
     if candidate.measure == "天" and candidate.before.endswith("前"):

@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.figures.codes import base_of, without_subject
+from daibiao.figures.codes import base_of, figure_of, require_figure, without_subject
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.numerals import to_number
-from daibiao.papers.reports.reader.binding import NumberBinding
+from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.tables.form_cells import (
     is_note_of_form,
     missing_percent_sign,
@@ -78,8 +78,29 @@ def bindings_of(
     checked = [
         *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), context)
     ]
+    checked = [_between_two_readings(binding, context) for binding in checked]
     quantities = [b for b in checked if b.figure or not counts_nothing(template, b)]
     return (*quantities, *bind_repeats(template, checked))
+
+
+def _between_two_readings(binding: NumberBinding, context: ReportContext) -> NumberBinding:
+    """Return a blank or an old number with both readings as offers, if their values differ.
+
+    Beside its counts, a rate is first their quotient: a reader will check it against them.
+    """
+    is_to_fill = binding.slot.is_placeholder or context.frame.year is None
+    first, second = (context.values.get(code) for code in (binding.best, binding.also_true))
+    if binding.is_chosen or not (is_to_fill and first and second and first.value and second.value):
+        return binding
+    if first.value == second.value:
+        return binding
+    why = f"可以指{first.name}，也可以指{second.name}，两个数不同，请选一个"
+    readings = [first.code, second.code]
+    if base := figure_of(require_figure(first.code).denominator):
+        why = f"照前面两个数算，与台账的{first.name}不同：台账以{base.name}为基数，请选一个"
+        readings.reverse()
+    offers = tuple(dict.fromkeys((*map(link_to, readings), *binding.offers)))
+    return replace(binding, figure=None, offers=offers, why=binding.why or why)
 
 
 def counts_nothing(template: str, binding: NumberBinding) -> bool:

@@ -16,13 +16,14 @@ from daibiao.core.places.models import Township
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
-from daibiao.figures.codes import figure_of, require_figure, without_this_year
+from daibiao.figures.codes import figure_of, filters_of, require_figure, without_this_year
 from daibiao.figures.count import FigureResult, count_each, rate, sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation, Number, normalize_number
 from daibiao.figures.needs import Cause, Gap
-from daibiao.figures.register_queries.query import may_count_in
+from daibiao.figures.register_queries.query import is_query, may_count_in
 from daibiao.figures.source import Source
+from daibiao.figures.subperiods import TIME, reaches_into
 from daibiao.lib.date_text import format_years
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.papers.reports.models import StatedFact
@@ -109,7 +110,7 @@ class TermTotals:
         sources = [] if is_of_one_year else _dated_sources(figure)
         years = []
         for days in self._years if sources else ():
-            if not may_count_in(figure.code, days):
+            if not (may_count_in(figure.code, days) and _reaches_into(figure, days)):
                 continue
             stated = self._stated(town, figure, days)
             if stated is not None or not all(self._is_kept(town, one, days) for one in sources):
@@ -178,6 +179,12 @@ class TermTotals:
             for one in stated
             if figure_of(one.code)
         }
+
+
+def _reaches_into(figure: Figure, days: Period) -> bool:
+    """Whether the figure counts some of these days; one of 2025年 or 去年以来 may not."""
+    filters = () if is_query(figure.code) else filters_of(figure.code)
+    return all(reaches_into(one.value, days) for one in filters if one.column == TIME)
 
 
 def _dated_sources(figure: Figure) -> list[Source]:
