@@ -17,7 +17,13 @@ from daibiao.news.findings import Finding
 from daibiao.news.headlines import tells_of_dispute
 from daibiao.news.organiser import find_organiser
 from daibiao.news.own_news import may_be_copied
-from daibiao.news.queries import RecordedEvent, events_holding, events_on, material_of
+from daibiao.news.queries import (
+    RecordedEvent,
+    events_around,
+    events_holding,
+    events_on,
+    material_of,
+)
 from daibiao.news.source import Source, split_source
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.sign_up_chains import ChainMatch, MatchedChain
@@ -216,9 +222,15 @@ def propose(text: str, known: TownLookups, today: date, filing: Filing = UNFILED
     fitting = fitting or [one for one in likely if _fits(one, proposal)]
     # The day of an event may have been corrected since its text was pasted.
     holders = events_holding(known.township, text) if proposal.is_news else []
+    # Without its day, no event is taken for the same unasked.
+    vague = [
+        one
+        for one in events_around(known.township, proposal.found.day)
+        if one.register in registers or _shares_words(one.event.title, proposal.description.subject)
+    ]
     return replace(
         proposal,
-        alike=tuple(dict.fromkeys([*recorded, *holders])),
+        alike=tuple(dict.fromkeys([*recorded, *vague, *holders])),
         holders=tuple(holders),
         excess=_describe_excess(proposal, known),
         same=fitting[0] if len(fitting) == 1 else None,
@@ -256,12 +268,16 @@ def _fits(recorded: RecordedEvent, proposal: Proposal) -> bool:
     if proposal.is_news and (kept := material_of(recorded)):
         return "\n".join(proposal.text.splitlines()) in kept  # two items are mostly two events
     if subject and event.title not in KIND_NAMES:
-        shared = SequenceMatcher(None, subject, event.title).find_longest_match().size
-        return shared >= min(MIN_SHARED_CHARACTERS, len(subject), len(event.title))
+        return _shares_words(event.title, subject)
     place = proposal.description.place
     if _has_subject(recorded) and not (place or event.title in KIND_NAMES):
         return False
     return recorded.event.standing == Standing.PLANNED or _may_be_at(recorded, place)
+
+
+def _shares_words(title: str, subject: str) -> bool:
+    shared = SequenceMatcher(None, subject, title).find_longest_match().size
+    return bool(shared) and shared >= min(MIN_SHARED_CHARACTERS, len(subject), len(title))
 
 
 def _has_subject(recorded: RecordedEvent) -> bool:

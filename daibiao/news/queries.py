@@ -51,6 +51,14 @@ def events_on(township: Township, *days: date | None) -> list[RecordedEvent]:
     return _recorded(township, Q(held_on__in=[day for day in days if day], month_only=False))
 
 
+def events_around(township: Township, day: date | None) -> list[RecordedEvent]:
+    """Return the events whose vaguer time, such as 6月 or 6月中旬, has that day."""
+    if day is None:
+        return []
+    in_month = Q(month_only=True, held_on__year=day.year, held_on__month=day.month)
+    return _recorded(township, in_month | Q(held_on__lt=day, ended_on__gte=day))
+
+
 def events_named(township: Township, title: str, day: date) -> list[RecordedEvent]:
     """Return the events of that name in the day's month; one of the two may lack its day."""
     return _recorded(township, Q(title=title, held_on__year=day.year, held_on__month=day.month))

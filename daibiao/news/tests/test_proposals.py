@@ -9,12 +9,15 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Village
+from daibiao.core.registers.row_creation import record
 from daibiao.lib.typed_dates import DateContext, parse_day
 from daibiao.news.days import Filing
 from daibiao.news.proposal import Proposal, propose
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.records.activities.event_types import EVENT_TYPES
-from tests.support.builders import a_deputy, a_township
+from daibiao.records.events.models import Event
+from daibiao.records.supervision.models import Inspection
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 SAMPLES = Path(__file__).parents[3] / "tests/samples/pastes"
@@ -271,3 +274,22 @@ def test_the_title_is_the_headline_or_the_files_name_unless_it_exposes_somebody(
     proposal = propose(text, known, date(2025, 12, 20), Filing(2025, name))
     assert proposal.description.subject == title
     assert not any("何凤英" in finding.value for finding in proposal.findings)
+
+
+@pytest.mark.parametrize(
+    ("days", "is_asked"),
+    [
+        ({"held_on": date(2025, 6, 11), "ended_on": date(2025, 6, 20)}, True),
+        ({"held_on": date(2025, 6, 1), "month_only": True}, True),
+        ({"held_on": date(2025, 6, 1), "ended_on": date(2025, 6, 10)}, False),
+    ],
+)
+def test_an_event_with_a_vague_day_is_asked_about(
+    known: TownLookups, days: dict[str, Any], *, is_asked: bool
+) -> None:
+    event = Event(township=known.township, kind="inspection", title="农村饮水安全调研", **days)
+    record(row=Inspection(event=event, kind="study"), by=OPERATOR)
+    text = "青山镇人大开展农村饮水安全专题调研\n2025年6月16日，镇人大组织代表调研了农村饮水安全。"
+    proposal = propose(text, known, date(2025, 12, 31))
+    assert (proposal.same, [one.event for one in proposal.alike]) == (None, [event] * is_asked)
+    assert any("同一件事" in question for question in proposal.questions) is is_asked
