@@ -15,6 +15,7 @@ from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.models import Meaning
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted, retype
 from daibiao.records.households.models import Visit
@@ -241,3 +242,20 @@ def test_a_blank_that_the_classifier_reads_otherwise_is_only_offered(run: Run) -
     _, filled = report_on(run, f"{TITLE}全年人大代表们共走访选民XX人。")
     (blank,) = filled["open"]
     assert (filled["bound"], bool(blank["offers"])) == ([], True)
+
+
+@WITH_ALL_REGISTERS
+def test_a_choice_for_some_rows_does_not_fill_the_towns_paper(clerk: Client) -> None:
+    towns = TITLE + "全年收集群众意见XX条，已办结XX条。"
+    before = PaperPage(clerk, pasted(clerk, towns)).text
+    words = "开展接待日活动XX次，收集群众意见XX条，已办结XX条。"
+    page = PaperPage(clerk, pasted(clerk, TITLE + words))
+    while blank := next((row for row in page.rows if row.state is ValueState.OPEN), None):
+        page.take(blank.words)
+    assert not Meaning.objects.exists()
+    page.settle_all()
+    assert page.sign().status_code == 302
+    learnt = dict(Meaning.objects.values_list("phrase", "code"))
+    assert learnt["收集群众意见□条"] == "opinions.received"
+    assert not any("@" in code for code in learnt.values())
+    assert PaperPage(clerk, pasted(clerk, towns)).text == before

@@ -424,7 +424,7 @@ KINDS: dict[str, RecordKind] = {
     "key_suggestion": SUGGESTION.subset("重点督办建议", figure("suggestions.key")),
     "solved_suggestion": achievements(
         replace(SUGGESTION, open_as=("pending_suggestion", "overdue_suggestion")),
-        "已经解决的代表建议", figure("suggestions.class_a", NOT_DISSATISFIED),
+        "已经解决的代表建议", queries.solved_suggestions,
     ),
     "pending_suggestion": SUGGESTION.subset(
         "答复为正在解决或列入计划的代表建议", figure("suggestions.class_b+suggestions.class_c")

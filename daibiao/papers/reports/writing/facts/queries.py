@@ -18,6 +18,7 @@ from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, StatedFact
 from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
 from daibiao.papers.reports.writing.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import CHAIR
+from daibiao.papers.reports.writing.stories.sources import result_in_remark
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.plan_matching import match_register
 from daibiao.records.congress.models import ElectionResult, Tenure
@@ -45,6 +46,19 @@ def confirmed(slug: str, scope: ReportScope) -> Rows:
 def took_part(person: int) -> Q:
     present = Attendance.objects.counted().filter(person=person, presence=Presence.PRESENT)
     return Q(event__in=present.values("event"))
+
+
+def solved_suggestions(scope: ReportScope) -> Rows:
+    """Those of class A, and a town's closed ones whose remark alone says what was done."""
+    solved = counted("suggestions.class_a", scope).exclude(satisfaction="dissatisfied")
+    if scope.town is None:
+        return solved
+    closed = counted("suggestions.concluded", scope).filter(result_class="").exclude(remark="")
+    remarked = closed.prefetch_related("rounds", "opinion")
+    keys = [row.pk for row in remarked if result_in_remark(row, scope.cut_off)]
+    if not keys:
+        return solved
+    return confirmed("suggestions", scope).filter(Q(pk__in=solved.values("pk")) | Q(pk__in=keys))
 
 
 def late_replies(scope: ReportScope) -> Rows:

@@ -83,7 +83,7 @@ def _suggestion(record: CitableRecord, facts: ReportFacts) -> MatterWording:
         state = "已答复，但代表不满意，问题没有解决"
     elif outcome := stated_outcome(row, until):
         state = _STATES[outcome]
-    elif facts.scope.counts("suggestions.class_a", row.pk):
+    elif facts.scope.counts("suggestions.class_a", row.pk) or facts.is_shown_done(record):
         state = SOLVED
     else:
         state = "已答复，是否解决没有记录" if replied else "正在办理，尚未解决"

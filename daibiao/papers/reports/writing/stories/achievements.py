@@ -4,7 +4,11 @@ from datetime import date
 from typing import Any
 
 from daibiao.office.parsing.finished_work import mentions_finished_work, reports_only_finished_work
-from daibiao.papers.reports.writing.stories.sources import as_statement, is_result_in_doubt
+from daibiao.papers.reports.writing.stories.sources import (
+    as_statement,
+    is_result_in_doubt,
+    result_in_remark,
+)
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.models.opinion_choices import Result
 from daibiao.records.matters.models.outcomes import Outcome
@@ -23,9 +27,11 @@ def is_only_answered(row: Any, until: date) -> bool:
 
 
 def is_shown_done(row: Any, until: date) -> bool:
-    """Whether its outcome says so, or else a one-line reply, or a satisfied speaker."""
+    """Whether its outcome says so, or else its remark, a one-line reply, or a satisfied speaker."""
     if outcome := stated_outcome(row, until):
         return outcome == Outcome.DONE
+    if result_in_remark(row, until):
+        return True
     if not isinstance(row, Opinion) or is_result_in_doubt(row, until):
         return False
     current = round_on(row, until)

@@ -7,11 +7,15 @@ from typing import Any
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.private_matters import is_private_matter
+from daibiao.office.parsing.finished_work import reports_only_finished_work
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from daibiao.records.matters.models.disputes import DisputeKind, Performed
 from daibiao.records.matters.models.opinion_choices import Result
+from daibiao.records.matters.models.outcomes import Outcome
 from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.matters.models.suggestions import Fate, ResultClass
 from daibiao.records.matters.outcomes import outcome_of, round_on
+from daibiao.text.prose.quantities.amounts import find_amounts
 
 MIN_STATEMENT_LENGTH = 2
 MAX_STATEMENT_LENGTH = 50
@@ -19,6 +23,12 @@ MAX_STATEMENT_LENGTH = 50
 INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
 # A colon opens a letter (尊敬的书记：) or a list.
 _INNER_STOP = lazy_re(r"[。！？!?；;：\n\r]|(?<!\d):")
+_REMARK_PARTS = lazy_re("[；;\n]")
+# Work that is still to come, and notes on the handling rather than on the thing itself.
+_NO_RESULT = lazy_re(
+    "[未没无不待拟将需]|计划|预计|争取|申报|[超逾延]期|催办|合并|重复|联名|附议|答复|办结"
+)
+_UNITS_OF_PROCEDURE = frozenset({"", "天", "年", "次", "号", "件", "名", "%"})
 _LAST_STOPS = "。！!；;，,. \u3000"
 
 
@@ -64,6 +74,35 @@ def as_statement(text: str) -> str:
     return statement
 
 
+def result_in_remark(row: Any, until: date) -> str:
+    """Return what the remark of a closed matter says was done: 硬化1.8公里, 灌渠已清理; or ""."""
+    if not (isinstance(row, Opinion | Suggestion) and row.remark and _is_closed(row, until)):
+        return ""
+    statements = map(as_statement, _REMARK_PARTS.split(row.remark))
+    return next(filter(_tells_of_work_done, statements), "")
+
+
+def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
+    """Whether a matter is not confidential, and was closed by then with more than words."""
+    if is_result_in_doubt(matter, until):
+        return False
+    if isinstance(matter, Opinion):
+        is_closed = not matter.secret and round_on(matter, until).result == Result.CLOSED
+    else:
+        is_secret = matter.opinion is not None and matter.opinion.secret
+        is_concluded = matter.concluded_on is not None and matter.concluded_on <= until
+        is_solved = is_concluded or matter.result_class == ResultClass.A
+        is_closed = is_solved and matter.fate == Fate.ACCEPTED and not is_secret
+    return is_closed and outcome_of(matter, until).outcome in {"", Outcome.DONE}
+
+
+def _tells_of_work_done(statement: str) -> bool:
+    if not statement or _NO_RESULT.search(statement):
+        return False
+    units = {amount.unit for amount in find_amounts(statement)}
+    return bool(units - _UNITS_OF_PROCEDURE) or reports_only_finished_work(statement)
+
+
 def is_result_in_doubt(row: Any, until: date) -> bool:
     """Whether a matter's answer came after that day, or was rejected and not made good since."""
     if isinstance(row, Opinion):
@@ -87,7 +126,7 @@ def _of_opinion(opinion: Opinion, until: date) -> list[StorySource]:
     if current.result != Result.OPEN and not is_result_in_doubt(opinion, until):
         sources.append(StorySource("result", "办理情况", outcome_of(opinion, until).line))
         sources.append(StorySource("result", "答复内容", current.answer))
-    return sources
+    return [*sources, StorySource("result", "备注", result_in_remark(opinion, until))]
 
 
 def _of_suggestion(suggestion: Suggestion, until: date) -> list[StorySource]:
@@ -99,7 +138,7 @@ def _of_suggestion(suggestion: Suggestion, until: date) -> list[StorySource]:
         sources.append(StorySource("result", "办理情况", outcome_of(suggestion, until).line))
         if letters := [*suggestion.letters.all()]:
             sources.append(StorySource("result", "答复内容", letters[-1].words))
-    return sources
+    return [*sources, StorySource("result", "备注", result_in_remark(suggestion, until))]
 
 
 def _of_dispute(dispute: Dispute, until: date) -> list[StorySource]:
