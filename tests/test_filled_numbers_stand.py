@@ -38,7 +38,7 @@ TITLE = "柳溪镇人大2026年工作总结\n"
 TEMPLATES = {
     SAMPLES / "seed.txt": 7,
     SAMPLES / "templates/plain-summary.txt": 14,
-    Path(__file__).parents[1] / "examples/liuxi/briefing-template.txt": 18,
+    Path(__file__).parents[1] / "examples/liuxi/briefing-template.txt": 19,
 }
 WITH_ALL_REGISTERS = pytest.mark.parametrize("town", [True], indirect=True)
 
@@ -129,7 +129,7 @@ def test_the_deputies_own_disputes_are_offered_beside_the_towns(
         return [offer.link.operands[0].key for row in rows for offer in row.offers]
 
     words = "以代表小组活动为抓手，倾听群众呼声；{}排查化解群众矛盾纠纷XX起。"
-    assert offered(words.format(""))[:2] == ["disputes.settled", "disputes.settled_with_deputies"]
+    assert offered(words.format("")) == ["disputes.settled_with_deputies"]
     assert offered(words.format("全镇")) == []
 
 

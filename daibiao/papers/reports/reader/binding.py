@@ -24,8 +24,9 @@ class NumberBinding:
     `why` is what speaks against filling it in, and `selection` has the
     rows that the text speaks of here. A figure that `is_chosen` is a person's earlier choice, and
     one that `is_cell` was read by its table's headings. `also_true` is a second figure that the
-    same words may mean. `compared_slot` is the number with which a comparison is made, and `per`
-    a 万 that only the column's heading states. `words` are those of its clause.
+    same words may mean; with `is_either` they speak as much for that. `compared_slot` is the number
+    with which a comparison is made, and `per` a 万 that only the column's heading states. `words`
+    are those of its clause.
     """
 
     slot: Slot
@@ -38,6 +39,7 @@ class NumberBinding:
     is_chosen: bool = False
     is_cell: bool = False
     also_true: str = ""
+    is_either: bool = False
     compared_slot: Slot | None = None
     per: str = ""
     words: str = ""

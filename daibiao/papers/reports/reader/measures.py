@@ -45,6 +45,7 @@ VILLAGE_CHARS = 10
 _OWN_DEPUTIES, _VILLAGES = "deputies.township", "villages.total"
 _KINDS_OF_VILLAGE = frozenset({"villages.administrative", "villages.communities"})
 _OCCASION_WORDS = frozenset(word for word, _ in OCCASIONS)
+_EITHER = "?"  # before the second figure of a line in `confirmed.tsv`
 _AND_OTHERS = frozenset({"加上", "连同", "等"})
 
 
@@ -91,7 +92,8 @@ class MeasureReader:
             return derived
         blank = BlankContext(clause.written, clause.slot.unit, codes)
         guesses = [links_of_label(label, blank) for label, _ in self._labels]
-        remembered, worded = self._remembered(phrase), self._worded()
+        worded = self._worded()
+        remembered = self._remembered(phrase, worded)
         confirmed = remembered or confirmed_figures(clause.written)
         links = self._in_order(confirmed[:1], worded, guesses)
         if not links:
@@ -108,13 +110,15 @@ class MeasureReader:
         others = (self._for_its_rows(link).link for link in links[1:])
         wider = () if first.is_exact else (*self._of_selection(links[0]), links[0])
         offers = dict.fromkeys((first.link, *wider, *others))
+        quotient = self._earlier.quotient_for(first.code)
         offered = replace(
             unread,
             offers=tuple(offers)[:MAX_OFFERS],
             is_likely=is_sure and not why,
             may_be_recorded=is_sure or bool(worded) or self._label not in UNRECORDED,
             why=why,
-            also_true=self._earlier.quotient_for(first.code),
+            also_true=quotient,
+            is_either=bool(quotient),
         )
         if first.code in _KINDS_OF_VILLAGE:  # a town need not have told its 社区 apart
             return replace(offered, is_likely=False)
@@ -124,15 +128,17 @@ class MeasureReader:
         is_settled = (is_confirmed and not (selection.narrows or may_be_a_part)) or (
             is_agreed and self._is_plain(worded[0])
         )
-        also_true = self._also_true(first.code, confirmed[1:] if is_confirmed else ())
-        also_true = also_true or offered.also_true
-        return replace(offered, figure=first.code, also_true=also_true) if is_settled else offered
+        if not is_settled:
+            return offered
+        return self._with_second_reading(
+            replace(offered, figure=first.code), confirmed[1:] if is_confirmed else ()
+        )
 
     @property
     def _has_only_declared_words(self) -> bool:
         return all(map(is_declared, self._clause.own))
 
-    def _remembered(self, phrase: str) -> list[str]:
+    def _remembered(self, phrase: str, worded: Sequence[str]) -> list[str]:
         """Return the measure that the town's or its county's signed papers agree on, if any."""
         chosen = self._town.remembered.get(phrase, {})
         own, of_county = (
@@ -142,10 +148,11 @@ class MeasureReader:
         codes = own or of_county
         if len(codes) != 1:
             return []
-        # 已办结□件 names no register, and goes on with that of the numbers before it.
+        # 已办结□件 names no register, and goes on with that of the words before it.
         has_noun = any(word.role in {Role.THING, Role.UNKNOWN} for word in self._clause.own)
-        registers = {register_of(one.code) for one in self._earlier.numbers[-1:]}
-        return codes if has_noun or register_of(codes[0]) in registers else []
+        before = [one.code for one in self._earlier.numbers[-1:]] or worded
+        is_of_another = before and register_of(codes[0]) not in map(register_of, before)
+        return [] if is_of_another and not has_noun else codes
 
     def _worded(self) -> list[str]:
         """Return the figures whose wording the clause has. Between registers, the label decides."""
@@ -278,11 +285,14 @@ class MeasureReader:
         is_whole = not is_qualified(self._clause, self._text, self._town.names)
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
-    def _also_true(self, code: str, confirmed: Sequence[str]) -> str:
-        """Return a second figure that the wording makes as true as the first, or ""."""
+    def _with_second_reading(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
+        """Add a second figure that the wording may mean: the `listed` one, or its own."""
         clause = self._clause
-        if confirmed:
-            return clause.selection.narrow(confirmed[0], self._town)[0]
-        word, other = AS_TRUE.get(code, ("", ""))
+        if listed:
+            code = clause.selection.narrow(listed[0].removeprefix(_EITHER), self._town)[0]
+            return replace(settled, also_true=code, is_either=listed[0].startswith(_EITHER))
+        word, other = AS_TRUE.get(settled.code, ("", ""))
         is_named = any(one.meaning == word for one in (*clause.lead_in, *clause.before))
-        return other if is_named and not clause.says_whole else ""
+        if is_named and not clause.says_whole:
+            return replace(settled, also_true=other, is_either=True)
+        return settled

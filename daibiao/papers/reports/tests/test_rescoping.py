@@ -106,7 +106,7 @@ def test_the_former_deputys_name_brings_none_of_his_numbers(town: Township) -> N
         report=report, answers=TableAnswers(version=report.version, chosen=chosen), by=OPERATOR
     )
     assert text_of(report) == text.format("周林", 2, 2)
-    assert rescoped(report, of_deputy(town, "吴梅")) == text.format("XXX", "XX", 1)
+    assert rescoped(report, of_deputy(town, "吴梅")) == text.format("XXX", 1, 1)
 
 
 def test_a_blank_that_one_deputy_leaves_open_is_counted_for_each(town: Township) -> None:

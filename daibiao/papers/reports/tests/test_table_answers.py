@@ -13,7 +13,7 @@ from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answ
 from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.tests.drafting import text_of
+from daibiao.papers.reports.tests.drafting import signed, text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
@@ -73,12 +73,14 @@ def test_a_typed_number_is_offered_to_the_next_paper_but_a_plans_is_not(town: To
     ]
 
 
-def test_a_choice_fills_the_blank_and_settles_it_in_the_next_paper(town: Township) -> None:
+def test_a_choice_fills_the_blank_and_once_signed_settles_the_next_paper(town: Township) -> None:
     report = paper(town, "好点子有XX件。")
     press(report, chosen={rows(report)[0].span: "=suggestions.received"})
     assert states(report) == [("4件", "已填上")]
     press(report, chosen={rows(report)[0].span: "=suggestions.in_session"})
+    assert text_of(paper(town, "好点子有XX件。")) == f"{TITLE}好点子有XX件。"
 
+    signed(report)
     later = paper(town, "好点子有XX件。")
     assert text_of(later) == f"{TITLE}好点子有4件。"
 

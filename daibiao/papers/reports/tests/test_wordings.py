@@ -7,6 +7,7 @@ from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.reader.wordings import CONFIRMED, WORDINGS
 from daibiao.text.prose.words import families
 
+CONFIRMED_CODES = {code.removeprefix("?") for _, codes in CONFIRMED for code in codes}
 # By subject. A past report that speaks of one of these keeps its blank open.
 WITHOUT_WORDS = {
     "town": "name",
@@ -30,13 +31,13 @@ def codes_without_words() -> set[str]:
 
 def test_every_figure_has_words_or_stands_in_the_list_of_those_without() -> None:
     with_words = {wording.code.partition("@")[0] for wording in WORDINGS}
-    with_words |= {code for _, codes in CONFIRMED for code in codes}
+    with_words |= CONFIRMED_CODES
     assert {figure.code for figure in FIGURES} - with_words == codes_without_words()
 
 
 def test_every_wording_names_a_figure() -> None:
     assert [wording.code for wording in WORDINGS if figure_of(wording.code) is None] == []
-    assert [code for _, codes in CONFIRMED for code in codes if figure_of(code) is None] == []
+    assert [code for code in CONFIRMED_CODES if figure_of(code) is None] == []
 
 
 def test_the_figures_own_measure_word_fits() -> None:

@@ -88,7 +88,7 @@ def _between_two_readings(binding: NumberBinding, context: ReportContext) -> Num
 
     Beside its counts, a rate is first their quotient: a reader will check it against them.
     """
-    is_to_fill = binding.slot.is_placeholder or context.frame.year is None
+    is_to_fill = binding.is_either and (binding.slot.is_placeholder or context.frame.year is None)
     first, second = (context.values.get(code) for code in (binding.best, binding.also_true))
     if binding.is_chosen or not (is_to_fill and first and second and first.value and second.value):
         return binding
