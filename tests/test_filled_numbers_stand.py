@@ -18,7 +18,7 @@ from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Meaning
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted, retype
-from daibiao.records.households.models import Visit
+from daibiao.records.households.models import Pairing, Visit
 from daibiao.records.matters.models import Dispute, Suggestion
 from tests.support.builders import an_account
 from tests.support.example_town import load_example_town
@@ -113,6 +113,18 @@ def test_two_readings_with_different_numbers_are_both_offered(
     page.press("XX名", "51名")
     assert "全镇51名人大代表" in page.text
     assert page.todos == []
+
+
+@WITH_ALL_REGISTERS
+def test_the_deputies_who_have_households_are_a_reading_without_any_visit(
+    clerk: Client, town: Township
+) -> None:
+    Visit.objects.filter(township=town).update(standing="void")
+    pairings = Pairing.objects.filter(household__township=town)
+    pairings.exclude(deputy=pairings.earliest("pk").deputy).delete()
+    words = "全镇XX名人大代表立足自身实际，详细调查掌握所帮联户收入情况。"
+    page = PaperPage(clerk, pasted(clerk, TITLE + words))
+    assert [offer.words for offer in page.row("XX名").offers[:2]] == ["52名", "1名"]
 
 
 @WITH_ALL_REGISTERS

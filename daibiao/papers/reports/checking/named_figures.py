@@ -84,7 +84,7 @@ class FigureNamer:
         named = (
             code
             for one in bindings
-            for code in (one.best, one.also_true, _compared(one), *_rivals(one))
+            for code in (one.best, *one.also_true, _compared(one), *_rivals(one))
         )
         codes = [*filter(self._can_count, dict.fromkeys((*named, SESSIONS_HELD, CLASS_C)))]
         facts.count_figures(codes)
@@ -114,7 +114,7 @@ class FigureNamer:
         )
         is_first = bool(binding.offers) and not binding.offers[0].formula
         is_meant = binding.figure or (is_first and binding.may_be_recorded and not binding.why)
-        names = self._totals((code, binding.also_true) if is_meant else (), context)
+        names = self._totals((code, *binding.also_true) if is_meant else (), context)
         total = names[0].total if names and names[0].key == code else None
         # Last year's ledger may have been begun late, and then proves no comparison wrong.
         is_of_years = comparison in YEAR_COMPARISONS

@@ -23,10 +23,10 @@ class NumberBinding:
     if the binding `is_likely`, and is a mere fallback unless it `may_be_recorded`.
     `why` is what speaks against filling it in, and `selection` has the
     rows that the text speaks of here. A figure that `is_chosen` is a person's earlier choice, and
-    one that `is_cell` was read by its table's headings. `also_true` is a second figure that the
-    same words may mean; with `is_either` they speak as much for that. `compared_slot` is the number
-    with which a comparison is made, and `per` a 万 that only the column's heading states. `words`
-    are those of its clause.
+    one that `is_cell` was read by its table's headings. `also_true` are other figures that the
+    same words may mean; with `is_either` they speak as much for those. `compared_slot` is the
+    number with which a comparison is made, and `per` a 万 that only the column's heading states.
+    `words` are those of its clause.
     """
 
     slot: Slot
@@ -38,7 +38,7 @@ class NumberBinding:
     selection: RowSelection = RowSelection()  # noqa: RUF009 - it is immutable
     is_chosen: bool = False
     is_cell: bool = False
-    also_true: str = ""
+    also_true: tuple[str, ...] = ()
     is_either: bool = False
     compared_slot: Slot | None = None
     per: str = ""

@@ -45,7 +45,7 @@ VILLAGE_CHARS = 10
 _OWN_DEPUTIES, _VILLAGES = "deputies.township", "villages.total"
 _KINDS_OF_VILLAGE = frozenset({"villages.administrative", "villages.communities"})
 _OCCASION_WORDS = frozenset(word for word, _ in OCCASIONS)
-_EITHER = "?"  # before the second figure of a line in `confirmed.tsv`
+_EITHER = "?"  # before another figure of a line in `confirmed.tsv`
 _AND_OTHERS = frozenset({"加上", "连同", "等"})
 
 
@@ -117,7 +117,7 @@ class MeasureReader:
             is_likely=is_sure and not why,
             may_be_recorded=is_sure or bool(worded) or self._label not in UNRECORDED,
             why=why,
-            also_true=quotient,
+            also_true=(quotient,) if quotient else (),
             is_either=bool(quotient),
         )
         if first.code in _KINDS_OF_VILLAGE:  # a town need not have told its 社区 apart
@@ -130,7 +130,7 @@ class MeasureReader:
         )
         if not is_settled:
             return offered
-        return self._with_second_reading(
+        return self._with_other_readings(
             replace(offered, figure=first.code), confirmed[1:] if is_confirmed else ()
         )
 
@@ -285,14 +285,15 @@ class MeasureReader:
         is_whole = not is_qualified(self._clause, self._text, self._town.names)
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
-    def _with_second_reading(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
-        """Add a second figure that the wording may mean: the `listed` one, or its own."""
+    def _with_other_readings(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
+        """Add the other figures that the wording may mean: the `listed` ones, or the figure's own."""
         clause = self._clause
         if listed:
-            code = clause.selection.narrow(listed[0].removeprefix(_EITHER), self._town)[0]
-            return replace(settled, also_true=code, is_either=listed[0].startswith(_EITHER))
+            codes = (one.removeprefix(_EITHER) for one in listed)
+            others = tuple(clause.selection.narrow(code, self._town)[0] for code in codes)
+            return replace(settled, also_true=others, is_either=listed[0].startswith(_EITHER))
         word, other = AS_TRUE.get(settled.code, ("", ""))
         is_named = any(one.meaning == word for one in (*clause.lead_in, *clause.before))
         if is_named and not clause.says_whole:
-            return replace(settled, also_true=other, is_either=True)
+            return replace(settled, also_true=(other,), is_either=True)
         return settled

@@ -60,7 +60,7 @@ def codes_to_count(bindings: Iterable[NumberBinding]) -> Iterator[str]:
     """Yield every figure that the bindings name or offer, with the two parts of each rate."""
     for binding in bindings:
         yield from binding.codes
-        for figure in filter(None, map(figure_of, (binding.code, binding.also_true))):
+        for figure in filter(None, map(figure_of, (binding.code, *binding.also_true))):
             yield from filter(None, (figure.code, figure.numerator, figure.denominator))
 
 

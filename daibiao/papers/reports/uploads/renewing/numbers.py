@@ -78,24 +78,26 @@ def bindings_of(
     checked = [
         *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), context)
     ]
-    checked = [_between_two_readings(binding, context) for binding in checked]
+    checked = [_between_readings(binding, context) for binding in checked]
     quantities = [b for b in checked if b.figure or not counts_nothing(template, b)]
     return (*quantities, *bind_repeats(template, checked))
 
 
-def _between_two_readings(binding: NumberBinding, context: ReportContext) -> NumberBinding:
-    """Return a blank or an old number with both readings as offers, if their values differ.
+def _between_readings(binding: NumberBinding, context: ReportContext) -> NumberBinding:
+    """Return a blank or an old number with its readings as offers, if their values differ.
 
     Beside its counts, a rate is first their quotient: a reader will check it against them.
     """
     is_to_fill = binding.is_either and (binding.slot.is_placeholder or context.frame.year is None)
-    first, second = (context.values.get(code) for code in (binding.best, binding.also_true))
-    if binding.is_chosen or not (is_to_fill and first and second and first.value and second.value):
+    first = context.values.get(binding.best)
+    if binding.is_chosen or not (is_to_fill and first and first.value):
         return binding
-    if first.value == second.value:
+    others = filter(None, map(context.values.get, binding.also_true))
+    rivals = [one for one in others if one.value and one.value != first.value]
+    if not rivals:
         return binding
-    why = f"可以指{first.name}，也可以指{second.name}，两个数不同，请选一个"
-    readings = [first.code, second.code]
+    why = f"可以指{first.name}，也可以指{rivals[0].name}，两个数不同，请选一个"
+    readings = [first.code, *(one.code for one in rivals)]
     if base := figure_of(require_figure(first.code).denominator):
         why = f"照前面两个数算，与台账的{first.name}不同：台账以{base.name}为基数，请选一个"
         readings.reverse()
