@@ -4,11 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.codes import AND, NOT, WITHIN, base_of, figure_of, subject_of, with_filter
+from daibiao.figures.codes import AND, NOT, WITHIN, base_of, figure_of, with_filter, without_subject
 from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.register_queries.query import is_query
-from daibiao.figures.subjects import SubjectKind
-from daibiao.figures.subperiods import TIME
 from daibiao.papers.reports.links import Link, Operand
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
 from daibiao.papers.reports.reader.clauses import NumberClause, is_declared
@@ -47,6 +45,7 @@ VILLAGE_CHARS = 10
 _OWN_DEPUTIES, _VILLAGES = "deputies.township", "villages.total"
 _KINDS_OF_VILLAGE = frozenset({"villages.administrative", "villages.communities"})
 _OCCASION_WORDS = frozenset(word for word, _ in OCCASIONS)
+_EITHER = "?"  # before another figure of a line in `confirmed.tsv`
 _AND_OTHERS = frozenset({"加上", "连同", "等"})
 
 
@@ -93,13 +92,15 @@ class MeasureReader:
             return derived
         blank = BlankContext(clause.written, clause.slot.unit, codes)
         guesses = [links_of_label(label, blank) for label, _ in self._labels]
-        confirmed, worded = self._confirmed(phrase), self._worded()
+        worded = self._worded()
+        remembered = self._remembered(phrase, worded)
+        confirmed = remembered or confirmed_figures(clause.written)
         links = self._in_order(confirmed[:1], worded, guesses)
         if not links:
             return replace(unread, why=selection.doubt)
         is_confirmed = bool(confirmed) and links[0] == link_to(confirmed[0])
         is_worded = len(worded) == 1 and links[0] == link_to(worded[0])
-        first = self._for_its_rows(links[0], is_confirmed=is_confirmed)
+        first = self._for_its_rows(links[0], is_confirmed=is_confirmed, is_measure=bool(remembered))
         why = doubt_of_rows(clause, first.code, first.not_narrowed_to)
         if not (why or is_confirmed or links[0] in map(link_to, worded)):
             why = doubt_of_words(clause, first.code, self._text)
@@ -109,33 +110,49 @@ class MeasureReader:
         others = (self._for_its_rows(link).link for link in links[1:])
         wider = () if first.is_exact else (*self._of_selection(links[0]), links[0])
         offers = dict.fromkeys((first.link, *wider, *others))
+        quotient = self._earlier.quotient_for(first.code)
         offered = replace(
             unread,
             offers=tuple(offers)[:MAX_OFFERS],
             is_likely=is_sure and not why,
             may_be_recorded=is_sure or bool(worded) or self._label not in UNRECORDED,
             why=why,
+            also_true=(quotient,) if quotient else (),
+            is_either=bool(quotient),
         )
         if first.code in _KINDS_OF_VILLAGE:  # a town need not have told its 社区 apart
             return replace(offered, is_likely=False)
         if why or not first.is_exact:
             return offered
-        is_settled = (is_confirmed and not selection.narrows) or (
+        may_be_a_part = bool(remembered) and clause.follows_a_topic and not clause.begins_anew
+        is_settled = (is_confirmed and not (selection.narrows or may_be_a_part)) or (
             is_agreed and self._is_plain(worded[0])
         )
-        also_true = self._also_true(first.code, confirmed[1:] if is_confirmed else ())
-        return replace(offered, figure=first.code, also_true=also_true) if is_settled else offered
+        if not is_settled:
+            return offered
+        return self._with_other_readings(
+            replace(offered, figure=first.code), confirmed[1:] if is_confirmed else ()
+        )
 
     @property
     def _has_only_declared_words(self) -> bool:
         return all(map(is_declared, self._clause.own))
 
-    def _confirmed(self, phrase: str) -> Sequence[str]:
-        """Return the figure that the town, its county or the shipped table has for this wording."""
+    def _remembered(self, phrase: str, worded: Sequence[str]) -> list[str]:
+        """Return the measure that the town's or its county's signed papers agree on, if any."""
         chosen = self._town.remembered.get(phrase, {})
-        codes = [code for code, source in chosen.items() if source is ChoiceSource.OWN] or [*chosen]
-        is_for_any_paper = len(codes) == 1 and not _has_own_time(codes[0])
-        return codes if is_for_any_paper else confirmed_figures(self._clause.written)
+        own, of_county = (
+            [without_subject(code) for code, source in chosen.items() if source is wanted]
+            for wanted in (ChoiceSource.OWN, ChoiceSource.COUNTY)
+        )
+        codes = own or of_county
+        if len(codes) != 1:
+            return []
+        # 已办结□件 names no register, and goes on with that of the words before it.
+        has_noun = any(word.role in {Role.THING, Role.UNKNOWN} for word in self._clause.own)
+        before = [one.code for one in self._earlier.numbers[-1:]] or worded
+        is_of_another = before and register_of(codes[0]) not in map(register_of, before)
+        return [] if is_of_another and not has_noun else codes
 
     def _worded(self) -> list[str]:
         """Return the figures whose wording the clause has. Between registers, the label decides."""
@@ -169,7 +186,8 @@ class MeasureReader:
         acts = {word.meaning for word in self._clause.own if word.role is Role.ACT}
         is_a_figure = self._label in BY_CODE and register != ROSTER
         lacks_verb = is_a_figure and not acts <= words_of_figure(self._label)[0]
-        is_overruled = bool(confirmed) or any(
+        is_denied = self._label in BY_CODE and bool(acts & words_of_figure(self._label)[1])
+        is_overruled = bool(confirmed or (worded and is_denied)) or any(
             label_names(self._label, code)
             or (self._has_only_declared_words and (register_of(code) in registers or lacks_verb))
             for code in worded
@@ -195,8 +213,13 @@ class MeasureReader:
         rest = with_filter(total_of(figure).code, WITHIN.field, NOT + figure.code)
         return [link_to(rest)] if rest else []
 
-    def _for_its_rows(self, link: Link, *, is_confirmed: bool = False) -> _Candidate:
-        """Narrow a link by its clause's words, its occasion, its total and the selection."""
+    def _for_its_rows(
+        self, link: Link, *, is_confirmed: bool = False, is_measure: bool = False
+    ) -> _Candidate:
+        """Narrow a link by its clause's words, its occasion, its total and the selection.
+
+        A confirmed wording has the rows that its clause names, unless it `is_measure` alone.
+        """
         selection, earlier = self._clause.selection, self._earlier
         if link.formula:
             parts = [selection.narrow(one.key, self._town) for one in link.operands]
@@ -204,7 +227,7 @@ class MeasureReader:
             return _Candidate(narrowed, not_narrowed_to=parts[0][1])
         code = said = link.operands[0].key
         if not (is_query(code) or AGAINST in code):
-            code = said = code if is_confirmed else self._as_said(code)
+            code = said = code if is_confirmed and not is_measure else self._as_said(code)
         if not (is_query(code) or AGAINST in code):
             code = earlier.as_part(self._on_occasion(code), self._clause)
         if rows := earlier.rows_of_rate(code, self._clause):
@@ -262,18 +285,15 @@ class MeasureReader:
         is_whole = not is_qualified(self._clause, self._text, self._town.names)
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
-    def _also_true(self, code: str, confirmed: Sequence[str]) -> str:
-        """Return a second figure that the wording makes as true as the first, or ""."""
+    def _with_other_readings(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
+        """Add the other figures that the wording may mean: the `listed` ones, or the figure's own."""
         clause = self._clause
-        if confirmed:
-            return clause.selection.narrow(confirmed[0], self._town)[0]
-        word, other = AS_TRUE.get(code, ("", ""))
+        if listed:
+            codes = (one.removeprefix(_EITHER) for one in listed)
+            others = tuple(clause.selection.narrow(code, self._town)[0] for code in codes)
+            return replace(settled, also_true=others, is_either=listed[0].startswith(_EITHER))
+        word, other = AS_TRUE.get(settled.code, ("", ""))
         is_named = any(one.meaning == word for one in (*clause.lead_in, *clause.before))
-        return other if is_named and not clause.says_whole else ""
-
-
-def _has_own_time(code: str) -> bool:
-    """Whether it is of some days or of one session, which another paper need not mean."""
-    subject = subject_of(code)
-    is_of_session = "@session=" in code or bool(subject and subject.kind is SubjectKind.SESSION)
-    return is_of_session or f"@{TIME.field}=" in code or (is_query(code) and "~" in code)
+        if is_named and not clause.says_whole:
+            return replace(settled, also_true=(other,), is_either=True)
+        return settled
