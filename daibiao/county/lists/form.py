@@ -20,8 +20,8 @@ from daibiao.text.documents.file_changes import (
     ReadsOtherwise,
     Replacement,
 )
+from daibiao.text.documents.file_cleaning import clean_file
 from daibiao.text.documents.sheet_filling import fill_workbook
-from daibiao.text.documents.word_cleaning import without_hidden_content
 from daibiao.text.documents.word_filling import replace_words
 
 MAX_JOINED_CELLS = {"xlsx": 200_000, "docx": 30_000}
@@ -101,9 +101,8 @@ class ListForm:
         notes = [AddedLine(last, header, f"未报：{'、'.join(missing)}")] if missing else []
         changes = [*self._totals(rows)], lists, notes
         try:
-            if ending == "xlsx":
-                return fill_workbook(self.upload.package, *changes)
-            return without_hidden_content(replace_words(self.upload.package, *changes)).package
+            write = fill_workbook if ending == "xlsx" else replace_words
+            return clean_file(write(self.upload.package, *changes)).package
         except NotFillable as error:
             place = error.place if isinstance(error, ReadsOtherwise) else "有的内容"
             raise Refused(f"{place}填不进这张表，没有汇总。请检查表里合并的格。") from error

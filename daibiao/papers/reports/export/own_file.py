@@ -1,15 +1,15 @@
 """Write a report's text into the Word or Excel file that it was started from."""
 
+from functools import lru_cache
+
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.export.file_plan import CannotCarry, FilePlan
-from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable, ReadsOtherwise, Replacement, Spans
-from daibiao.text.documents.file_cleaning import clean_any_file, describe_cleaning
+from daibiao.text.documents.file_cleaning import clean_any_file, clean_file, describe_cleaning
 from daibiao.text.documents.reader_xlsx import is_workbook
-from daibiao.text.documents.sheet_cleaning import clean_workbook
 from daibiao.text.documents.sheet_filling import fill_workbook
-from daibiao.text.documents.word_cleaning import without_hidden_content
 from daibiao.text.documents.word_filling import replace_words
 
 
@@ -20,21 +20,33 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
     not show is left out. A list gets as many rows as the draft has.
     """
     try:
-        given = read_template(package)
+        given, is_clean = _prepare(package)
         pictures = [inset.key for inset in given.carried.held if inset.key]
         if pictures != [inset.key for _, inset in draft.insets if inset.key]:
             raise CannotCarry("正文里增删了图片")
-        plan = FilePlan(given.text, draft, highlighted, can_move=not is_workbook(package))
-        replacements, rows, added = plan.replacements(), plan.list_rows(), plan.added_lines()
-        if is_workbook(package):
-            return clean_workbook(fill_workbook(package, replacements, rows, added)).package
-        if rows and read_template(cleaned := without_hidden_content(package).package) == given:
-            return replace_words(cleaned, replacements, rows, added)  # cleaned while it is small
-        return without_hidden_content(replace_words(package, replacements, rows, added)).package
+        is_sheet = is_workbook(package)
+        plan = FilePlan(given.text, draft, highlighted, can_move=not is_sheet)
+        write = fill_workbook if is_sheet else replace_words
+        filled = write(given.package, plan.replacements(), plan.list_rows(), plan.added_lines())
+        return filled if is_clean else clean_file(filled).package
     except ReadsOtherwise as error:
         raise CannotCarry(f"{error.place}写进去会和页面上的不一样") from error
     except (NotFillable, UnreadableDocument) as error:
         raise CannotCarry("正文改到了自动编号或原文件里不能改的地方") from error
+
+
+@lru_cache(maxsize=1)
+def _prepare(package: bytes) -> tuple[UploadedReport, bool]:
+    """Return the file as it is read, and whether it is already without its hidden content.
+
+    A Word file is cleaned while it is small, and once for all its copies, if it then reads the
+    same. A workbook is cleaned last, since a replaced cell leaves its words behind.
+    """
+    given = read_template(package)
+    if is_workbook(package):
+        return given, False
+    cleaned = read_template(clean_file(package).package)
+    return (cleaned, True) if cleaned == given else (given, False)
 
 
 def hidden_content_notice(package: bytes) -> str:

@@ -44,7 +44,7 @@ def test_every_condition_that_a_title_can_name_is_one_that_its_register_declares
 
 
 def test_a_stored_condition_that_no_row_had_is_migrated() -> None:
-    migration = import_module("daibiao.papers.reports.migrations.0046_conditions_of_list_titles")
+    migration = import_module("daibiao.papers.reports.migrations.0045_conditions_of_list_titles")
     stored = {
         "register_slug": "suggestions",
         "conditions": {"concluded": ["yes"], "is_key": ["yes"]},

@@ -30,6 +30,6 @@ def mend_conditions(apps: Any, schema_editor: Any) -> None:
 
 
 class Migration(migrations.Migration):
-    dependencies = [("reports", "0043_notes_of_sentences")]
+    dependencies = [("reports", "0044_meanings_without_rows")]
 
     operations = [migrations.RunPython(mend_conditions, migrations.RunPython.noop)]
