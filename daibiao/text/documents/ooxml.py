@@ -15,12 +15,12 @@ def attribute(node: Node, name: str) -> str | None:
 
 
 def children(node: Node, name: str) -> list[Node]:
-    return [child for child in node if local_name(child) == name]
+    return [*node.iterchildren(f"{{*}}{name}")]
 
 
 def child(node: Node | None, *path: str) -> Node | None:
     for name in path:
-        node = None if node is None else next(iter(children(node, name)), None)
+        node = None if node is None else next(node.iterchildren(f"{{*}}{name}"), None)
     return node
 
 

@@ -5,6 +5,7 @@ import zipfile
 import zlib
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from functools import lru_cache
 from io import BytesIO
 from itertools import islice
 from posixpath import normpath
@@ -176,7 +177,7 @@ def _lines(archive: zipfile.ZipFile, *, with_blanks: bool) -> tuple[list[str], I
     name = _main_part(archive)
     folder, _, file = name.rpartition("/")
     document = _parse(archive, name)
-    styles = _optional(archive, f"{folder}/styles.xml")
+    styles = _styles(archive, f"{folder}/styles.xml")
     numbers = ListNumbering(_optional(archive, f"{folder}/numbering.xml"), styles)
     body = next(iter(children(document, "body")), None)
     if body is None:
@@ -260,10 +261,30 @@ def _optional(archive: zipfile.ZipFile, name: str) -> Node | None:
     return _parse(archive, name) if name in archive.namelist() else None
 
 
+def _styles(archive: zipfile.ZipFile, name: str) -> Node | None:
+    """Return the styles, which nobody may change: all copies of a template share them."""
+    return _parse_styles(_read_part(archive, name)) if name in archive.namelist() else None
+
+
+@lru_cache(maxsize=2)
+def _parse_styles(blob: bytes) -> Node:
+    styles = _parse_blob(blob)
+    if local_name(styles) != "styles":
+        raise UnreadableDocument(_DAMAGED)
+    return styles
+
+
 def _parse_xml(archive: zipfile.ZipFile, name: str) -> Node:
-    """Parse a part, refusing entities and oversized content."""
+    return _parse_blob(_read_part(archive, name))
+
+
+def _read_part(archive: zipfile.ZipFile, name: str) -> bytes:
     with archive.open(name) as part:
-        blob = part.read(MAX_PART_BYTES + 1)
+        return part.read(MAX_PART_BYTES + 1)
+
+
+def _parse_blob(blob: bytes) -> Node:
+    """Parse a part, refusing entities and oversized content."""
     if len(blob) > MAX_PART_BYTES or blob.count(b"<") > MAX_TAGS:
         raise UnreadableDocument(_HUGE)
     if next(islice(_PARAGRAPH.finditer(blob), MAX_PARAGRAPHS, None), None):
@@ -281,7 +302,6 @@ def _parse(archive: zipfile.ZipFile, name: str) -> Node:
         "document",
         "Relationships",
         "numbering",
-        "styles",
         "comments",
         *_NOTES,
         *MARGIN_KINDS,

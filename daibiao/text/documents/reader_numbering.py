@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import lru_cache
 
 from daibiao.text.documents.ooxml import Node, attribute, child, children, value
 
@@ -46,8 +47,7 @@ class ListNumbering:
 
     def __init__(self, numbering: Node | None, styles: Node | None) -> None:
         self._levels = dict(_lists(numbering))
-        self._styles = dict(_list_styles(styles))
-        self._outline = dict(_headings(styles))
+        self._styles, self._outline = _numbered_and_heading_styles(styles)
         self._counts: dict[str, dict[int, int]] = defaultdict(dict)
 
     def label(self, paragraph: Node) -> str:
@@ -108,6 +108,13 @@ def _lists(numbering: Node | None) -> Iterator[tuple[str, dict[int, Level]]]:
 def _level(node: Node) -> Level:
     start = int(value(node, "start") or 1)
     return Level(start, value(node, "numFmt") or "decimal", value(node, "lvlText") or "")
+
+
+@lru_cache(maxsize=2)  # the copies of one template share their parsed styles
+def _numbered_and_heading_styles(
+    styles: Node | None,
+) -> tuple[dict[str, tuple[str, int]], dict[str, int]]:
+    return dict(_list_styles(styles)), dict(_headings(styles))
 
 
 def _list_styles(styles: Node | None) -> Iterator[tuple[str, tuple[str, int]]]:

@@ -1,5 +1,7 @@
 """Run formatting that affects reading: hidden, struck through, superscript, underlined."""
 
+from functools import cached_property
+
 from daibiao.text.documents.ooxml import Node, attribute, child, children, value
 
 HIDDEN = "隐藏文字"
@@ -18,9 +20,13 @@ class RunStyles:
     """Resolves a property from the run, then its style, then its paragraph's style."""
 
     def __init__(self, styles: Node | None) -> None:
-        every = [] if styles is None else children(styles, "style")
-        self._styles = {attribute(each, "styleId") or "": each for each in every}
+        self._part = styles
         self._cache: dict[tuple[str, str], Node | None] = {}
+
+    @cached_property
+    def _styles(self) -> dict[str, Node]:
+        every = [] if self._part is None else children(self._part, "style")
+        return {attribute(each, "styleId") or "": each for each in every}
 
     def skip_reason(self, run: Node, paragraph_style: str) -> str:
         """Return why the run is not part of the text, or ""."""

@@ -228,7 +228,7 @@ def pack(package: bytes, changed: dict[str, Node]) -> bytes:
                 raise NotFillable
             for name in dict.fromkeys(given.namelist()):
                 content = _serialize(changed[name]) if name in changed else given.read(name)
-                archive.writestr(ZipInfo(name), content, ZIP_DEFLATED)
+                archive.writestr(ZipInfo(name), content, ZIP_DEFLATED, compresslevel=1)
     except (BadZipFile, EOFError, NotImplementedError, OSError, ZlibError) as error:
         raise NotFillable from error
     return file.getvalue()

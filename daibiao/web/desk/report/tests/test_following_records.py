@@ -122,7 +122,7 @@ def test_a_number_that_a_person_changed_stays_and_is_named_before_an_export(
     file = edited_in_word(clerk.get(f"{address}export/docx/").content, {"建议4件": "建议20件"})
     changes = compare_file(report, file, TextOrigin()).changes
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
-    assert "台账里是4" in clerk.get(f"{address}export/txt/").text
+    assert "台账里现在是“4件”" in clerk.get(f"{address}export/txt/").text
     assert "建议20件" in clerk.get(f"{address}export/txt/?anyway").text
     clerk.post(f"{address}refresh/", {"version": report.version})
     assert "建议4件" in clerk.get(f"{address}export/txt/").text
