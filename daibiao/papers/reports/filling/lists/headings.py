@@ -80,7 +80,10 @@ class HeadingReader:
             return OPEN if own.removeprefix(COLUMN) in self.only_offered else own
         if _TOWN.fullmatch(last):
             return TOWN
-        return SERIAL if last == "编号" else self._count(headings)
+        if last == "编号":
+            return SERIAL
+        counts = self._counts(headings)
+        return counts[0] if len(counts) == 1 else OPEN
 
     def offers(self, headings: Sequence[str]) -> list[str]:
         """Return the links that the heading may mean, the likeliest first."""
@@ -90,7 +93,10 @@ class HeadingReader:
         columns = [COLUMN + name for name in ranked if scores[name] >= MIN_SHARED_CHARS]
         is_count = kind_of(headings[-1]) is CellKind.NUMBER if headings else False
         counts = [*self._likely_counts(headings)] if is_count else []
-        own = filter(None, [self.own_link(headings) or (self._count(headings) if is_count else "")])
+        own = [
+            *filter(None, [self.own_link(headings)]),
+            *(self._counts(headings) if is_count else ()),
+        ]
         return [*dict.fromkeys([*own, *counts[:2], *columns, *counts])][:MAX_OFFERS]
 
     @property
@@ -117,17 +123,20 @@ class HeadingReader:
         ]
         return fitting[0] if len(fitting) == 1 else OPEN
 
-    def _count(self, headings: Sequence[str]) -> str:
+    def _counts(self, headings: Sequence[str]) -> list[str]:
+        """Return the links of the counts that the headings name; several, if they may mean any."""
         if self._owner is None or kind_of(headings[-1]) is not CellKind.NUMBER:
-            return OPEN
+            return []
         labels, time = split_time([*map(without_item_mark, headings)], self.frame)
         # Where the columns are only periods, the title says what is counted.
         labels = [label.replace("万元", "元") for label in labels or [self._measure_in_title]]
         readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(labels[0]) else [labels]
-        for code in (self._worded("".join(one)) or figure_for_headings(one)[0] for one in readings):
-            if code and (timed := time.narrow(self._own(code))) and code_for(self._owner, timed):
-                return FIGURE + timed
-        return OPEN
+        for reading in readings:
+            codes = self._worded("".join(reading)) or [self._own(figure_for_headings(reading)[0])]
+            timed = (time.narrow(code) for code in codes if code)
+            if links := [FIGURE + code for code in timed if code and code_for(self._owner, code)]:
+                return links
+        return []
 
     @property
     def _measure_in_title(self) -> str:
@@ -137,16 +146,14 @@ class HeadingReader:
         is_deputy = self.listed.subject_kind is SubjectKind.DEPUTY
         return OF_A_DEPUTY.get(code, code) if is_deputy else code
 
-    def _worded(self, heading: str) -> str:
-        """Return the figure of a known wording, unless the heading asks for another unit."""
+    def _worded(self, heading: str) -> list[str]:
+        """Return the figures of a known wording, unless the heading asks for another unit."""
         match = _WITH_UNIT.fullmatch(heading)
         links = figures_worded(self.listed.slug, match["words"]) if match else []
         unit = (match["bracketed"] or match["trailing"] or "") if match else ""
         codes = (link.removeprefix(FIGURE) for link in links)
         units = {"人": "名", "次": "场次"}
-        return next(
-            (c for c in codes if not unit or require_figure(c).unit in {unit, units.get(unit)}), ""
-        )
+        return [c for c in codes if not unit or require_figure(c).unit in {unit, units.get(unit)}]
 
     def _likely_counts(self, headings: Sequence[str]) -> Iterator[str]:
         labels, time = split_time(headings, self.frame)

@@ -211,3 +211,12 @@ def test_a_name_that_the_clerk_gave_outlasts_the_title(clerk: Client) -> None:
     clerk.post(f"{page.url}name/", {"name": "给县里的"})
     page.edit("text", draft=json.dumps([["title", "乙"], ["body", "全年开会XX次。"]]))
     assert page.report.name == "给县里的"
+
+
+def test_a_heading_that_may_mean_two_counts_is_offered_both(clerk: Client) -> None:
+    page = upload(clerk, f"2025年代表履职表\n序号|姓名|参加代表活动次数\n{spare_rows(2, 3)}")
+    (place,) = page.todos
+    assert page.labels(place)[:2] == [
+        "开展代表活动（次）",
+        "开展代表活动（不含培训、视察调研）（次）",
+    ]
