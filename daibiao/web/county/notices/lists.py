@@ -4,7 +4,7 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest
 
-from daibiao.county.lists.requests import MAX_DROPPED_FILES, drop_files
+from daibiao.county.list_requests import MAX_DROPPED_FILES, drop_files
 from daibiao.county.models import Circular
 from daibiao.county.table_requests import UploadedTable
 from daibiao.lib.refusal import Refused
@@ -15,7 +15,7 @@ from daibiao.web.lenient_fields import FilesField
 class DroppedListsForm(forms.Form):
     """`replace` is offered once a file differs from its township's earlier one."""
 
-    files = FilesField(
+    tables = FilesField(
         label="微信发来的表",
         most=MAX_DROPPED_FILES + 1,  # one more, so that too many are refused and not cut off
         help_text="Word、Excel 都可以，可以一次选几十个",
@@ -26,7 +26,7 @@ class DroppedListsForm(forms.Form):
 
     def store(self, request: HttpRequest, office: CountyContext, circular: Circular) -> bool:
         """Store the files that can be read, and return whether those were all."""
-        files = [UploadedTable(one.name, one.read()) for one in self.cleaned_data["files"]]
+        files = [UploadedTable(one.name, one.read()) for one in self.cleaned_data["tables"]]
         try:
             dropped = drop_files(
                 circular=circular,
@@ -35,13 +35,13 @@ class DroppedListsForm(forms.Form):
                 by=office.author,
             )
         except Refused as error:
-            self.add_error("files", str(error))
+            self.add_error("tables", str(error))
             return False
         if towns := [one.town for one in dropped if one.town]:
             messages.success(request, f"已收到{'、'.join(towns)}的表。")
         for one in (one for one in dropped if one.problem):
-            self.add_error("files", f"“{one.name}”没有计入：{one.problem}")
+            self.add_error("tables", f"“{one.name}”没有计入：{one.problem}")
         if not files:
-            self.add_error("files", "请先选文件，再点“上传”。")
+            self.add_error("tables", "请先选文件，再点“上传”。")
         self.has_differences = any(one.differs for one in dropped)
         return not self.errors

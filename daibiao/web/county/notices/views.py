@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from daibiao.core.places.models import Township
 from daibiao.county.circulars import record_offline_receipt, remind, review_table, send_circular
 from daibiao.county.county_sheet import sheet_of_request
-from daibiao.county.lists.requests import answer_in, collected_list
+from daibiao.county.list_requests import answer_in, collected_list
 from daibiao.county.models import Circular, Enclosure, Receipt, Returned
 from daibiao.county.queries import can_read_here, circulars_of, receipts_of
 from daibiao.county.request_answers import answers_in, form_lines

@@ -45,7 +45,7 @@ def test_rows_come_from_a_signed_paper_and_from_dropped_files(ending: str) -> No
     assert asked_items(notice) == []
 
     def drop(*files: SimpleUploadedFile, **more: str) -> Any:
-        return officer.post(f"{page}drop/", {"files": files, **more})
+        return officer.post(f"{page}drop/", {"tables": files, **more})
 
     lead = a_deputy(towns[0])
     Suggestion.objects.create(
