@@ -15,7 +15,6 @@ from daibiao.county.request_answers import asked_items, read_form
 from daibiao.county.request_periods import describe_period, name_with_year, period_above
 from daibiao.county.sheet_blocks import MAX_ITEMS
 from daibiao.county.sheet_items import SheetItem
-from daibiao.county.table_requests import read_list_form
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
@@ -24,6 +23,8 @@ from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.notices.views import NoticeForm, try_send
 from daibiao.web.county.views import find_group
 from daibiao.web.form_input import posted_data, status_of
+
+MAX_NAME_CHARS = 80  # of a file's name in a title
 
 
 class CollectionForm(NoticeForm):
@@ -55,6 +56,11 @@ class CollectionForm(NoticeForm):
 
     def clean(self) -> dict[str, Any]:
         cleaned = self.cleaned_data
+        if self.has_list:
+            name = cleaned["table"].name.rpartition(".")[0][:MAX_NAME_CHARS]
+            cleaned["title"] = cleaned.get("title") or f"关于报送《{name}》的通知"
+            cleaned["words"] = cleaned.get("words") or "请填好附件里的表后交回。"
+            return cleaned | {"first": None, "last": None}
         of_form = self._read_own_form()
         if self.errors:
             return cleaned
@@ -81,8 +87,6 @@ class CollectionForm(NoticeForm):
         if table:
             form = Enclosure(name=table.name, content=table.read())
             table.seek(0)
-            if read_list_form(bytes(form.content)):
-                return None
             try:
                 count = len(read_form(form))
                 sheets = read_bytes(bytes(form.content), name=form.name).sheets
@@ -106,6 +110,8 @@ def start_collection(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
     form = CollectionForm(office, posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid() and try_send(form, office):
+        if form.has_list:
+            return redirect("county-notice", pk=form.instance.pk)
         return redirect(f"{reverse('county')}?notice={form.instance.pk}")
     items = asked_items(office.collections[0]) if office.collections else []
     if group := request.GET.get("of"):

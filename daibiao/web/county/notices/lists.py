@@ -20,7 +20,7 @@ class DroppedListsForm(forms.Form):
         most=MAX_DROPPED_FILES + 1,  # one more, so that too many are refused and not cut off
         help_text="Word、Excel 都可以，可以一次选几十个",
     )
-    replace = forms.BooleanField(label="用新的一份替换", required=False)
+    replace = forms.BooleanField(label="替换已经报过的（请再选一次文件）", required=False)
 
     has_differences = False
 

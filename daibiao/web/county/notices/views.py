@@ -1,6 +1,6 @@
 """通知: send county notices, track read receipts, and collect the tables that towns return."""
 
-from functools import partial
+from functools import cached_property, partial
 from http import HTTPStatus
 from typing import Any
 
@@ -26,6 +26,7 @@ from daibiao.county.table_requests import (
     EnclosureRejected,
     UploadedTable,
     build_request_form,
+    read_list_form,
 )
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -96,8 +97,20 @@ class NoticeForm(forms.ModelForm[Circular]):
         if isinstance(towns, forms.ModelMultipleChoiceField):
             towns.queryset = Township.objects.filter(county=here.county)
 
+    @cached_property
+    def has_list(self) -> bool:
+        """Whether the chosen table has a row for each record."""
+        table = self.cleaned_data.get("table")
+        if not table:
+            return False
+        content = table.read()
+        table.seek(0)
+        return read_list_form(content) is not None
+
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
+        if self.has_list:
+            return cleaned | {"first": None, "last": None}  # it adds to no period's figures
         asks_for_figures = cleaned.get("table") or cleaned.get("items")
         if asks_for_figures and not (self.errors or cleaned["first"] or cleaned["last"]):
             period = _proposed_period(cleaned["title"], self.here)

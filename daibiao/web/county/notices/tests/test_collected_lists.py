@@ -37,7 +37,7 @@ def test_rows_come_from_a_signed_paper_and_from_dropped_files(ending: str) -> No
     names = {"qingshan": "青山镇", "liuxi": "柳溪乡", "baishi": "白石镇"}
     towns = [a_township(code, name=name, county=county) for code, name in names.items()]
     officer, clerk = client_of(Role.COUNTY, towns[0]), client_of(Role.CLERK, towns[0])
-    sent = {"towns": [town.pk for town in towns], "span": "2025-q4"}
+    sent = {"towns": [town.pk for town in towns]}
     form = upload(f"表.{ending}", spare_rows(2, 3))
     assert officer.post("/county/collect/?year=2025", sent | {"table": form}).status_code == 302
     notice = Circular.objects.get()
