@@ -18,6 +18,7 @@ from daibiao.core.people.queries import group_roles_on, mandates_in_office
 from daibiao.core.places.models import Home, HomeLevel, TownshipKind
 from daibiao.core.registers.former_values import column_on
 from daibiao.lib.office_wording import COUNTY
+from daibiao.records.homes.models.homes import TOWN_HOME_NAME
 
 LEVELS = (Level.PROVINCE, Level.CITY, Level.COUNTY, Level.TOWNSHIP)
 ROLE_ORDER = {GroupPart.LEADER: 0, GroupPart.VICE: 1, GroupPart.MEMBER: 2}
@@ -76,14 +77,21 @@ def _group_members(
     return by_home
 
 
+def is_town_level(home: Home) -> bool:
+    """Whether it is the town's own home: by its type, or else by a name like 镇机关代表之家."""
+    if home.level or home.village_id:
+        return home.level == HomeLevel.TOWNSHIP
+    return bool(TOWN_HOME_NAME.search(home.name))
+
+
 def serves_whole_office(home: Home, on: date) -> bool:
     """Whether the home has all deputies as long as no group meets there."""
-    return home.level == HomeLevel.TOWNSHIP or home.pk in _only_homes([home], on)
+    return is_town_level(home) or home.pk in _only_homes([home], on)
 
 
 def _only_homes(homes: Sequence[Home], on: date) -> set[int]:
     """Return the keys of the homes that serve a whole office because it has no other."""
-    towns = {home.township_id for home in homes if home.level != HomeLevel.TOWNSHIP}
+    towns = {home.township_id for home in homes if not is_town_level(home)}
     standing = Home.objects.counted().filter(township__in=towns)
     is_for_all = Q(township__kind=TownshipKind.STREET) | (
         Q(village=None) & ~Q(level=HomeLevel.VILLAGE)
@@ -105,7 +113,7 @@ def _default_members(
 
 
 def _is_served_by(home: Home, person: Person, only_homes: set[int]) -> bool:
-    if home.level == HomeLevel.TOWNSHIP or home.pk in only_homes:
+    if is_town_level(home) or home.pk in only_homes:
         return person.township_id == home.township_id
     return home.village_id is not None and person.village_id == home.village_id
 

@@ -1,5 +1,6 @@
 """The columns that have no default: unread numbers or states, and amounts of unclear unit."""
 
+import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from statistics import median
@@ -26,6 +27,7 @@ from daibiao.records.catalogue import BY_CODE
 
 KEEP_IN_REMARK = "记入备注"
 LEAVE_OUT = "不导入"
+CONSENTED = "本人已同意，记入备注"
 YUAN: Final = "元"
 MYRIAD_YUAN: Final = "万元"
 TEN_THOUSAND = 10_000
@@ -35,6 +37,7 @@ MIN_NUMBER_SHARE = 0.8
 _NUMBER_KINDS = (Kind.NUMBER, Kind.MONEY)
 _STATE_KINDS = (Kind.CHOICE, Kind.YES_NO, Kind.DATE)
 _PROGRESS = "progress"
+_INCOME_HEADING = re.compile("(?:人均|家庭|年).{0,3}收入(?!来源)")
 
 
 def fields_for_words(kind: RegisterSchema) -> list[ImportField]:
@@ -55,15 +58,33 @@ def find_undecided_columns(
     kind = register_schema(plan.register or "")
     for name, heading in table.columns(plan.blocks).items():
         column, found = plan.column(name), unread.get(" ".join(heading.text.split()) or name)
-        if column is None or found is None or column.block:
+        if column is None or column.block:
             continue
-        if column.use == EXTRA and column.origin != "user" and not column.confirmed:
+        is_open = column.use == EXTRA and column.origin != "user" and not column.confirmed
+        if is_open and kind.slug == "households" and _INCOME_HEADING.search(name):
+            yield _about_income(kind, name, cell_name(plan.first_row, heading.column))
+        elif is_open and found:
             guess = _about_numbers(table, kind, name, heading, lines)
             guess = guess or _about_words(kind, name, found)
             guess = guess or _about_days(table, plan, name, heading)
             if guess:
                 guess.cell = cell_name(plan.first_row, heading.column)
                 yield guess
+
+
+def _about_income(kind: RegisterSchema, name: str, cell: str) -> TableGuess:
+    """An income is stored only with the household's consent, in a remark as in its own column."""
+    uses = {LEAVE_OUT: IGNORE, CONSENTED: EXTRA}
+    return TableGuess(
+        GuessKind.UNDECIDED_COLUMN,
+        guess_key(GuessKind.UNDECIDED_COLUMN, kind.code, name),
+        f"“{name}”一列是联系户的收入，本人同意了才能登记。是否导入？",
+        tuple(uses),
+        cell,
+        subject=name,
+        evidence="不导入这一列，联系户照常登记",
+        uses=uses,
+    )
 
 
 def _about_numbers(

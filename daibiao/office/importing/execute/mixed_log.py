@@ -1,4 +1,4 @@
-"""Send the reception days, meetings and disputes of a mixed log to their own registers."""
+"""Send the reception days, meetings, disputes and 述职 of a mixed log to their own registers."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -8,6 +8,7 @@ from itertools import islice
 from typing import Any
 
 from daibiao.lib.rows import word_at
+from daibiao.office.importing.execute.logged_reports import REPORTS, ReportLines, find_reports
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.event_rows import (
@@ -42,6 +43,7 @@ _FIELDS = {
         "kind": "",
         _PEOPLE: "deputies",
     },
+    REPORTS: {"kind": "", _PEOPLE: "deputy"},
 }
 _RESULT_HEADING = re.compile("结果|情况|效果|成效|备注|说明")
 
@@ -93,17 +95,22 @@ def sort_by_kind(
             page.event_kinds[builder.table.origin(number)] = (title, name)
             if not (types or title in own.event_kinds or "活动" in title):
                 unsorted[number] = title
+    reports = find_reports(rule, own, {number: rows[number - 1] for number in registers})
+    registers |= {number: REPORTS for number, is_sure in reports.items() if is_sure}
 
     def belongs_to(slug: str, line: ImportLine) -> bool:
-        return registers.get(line.row, own.kind.slug) == slug
+        is_report = slug == REPORTS and line.row in reports  # one in doubt stays an activity too
+        return is_report or registers.get(line.row, own.kind.slug) == slug
 
-    others = sorted({*registers.values()} - {own.kind.slug})
+    others = sorted({*registers.values(), *([REPORTS] if reports else [])} - {own.kind.slug})
     for slug in others:
         its_rows = [rows[number - 1] for number in registers if registers[number] == slug]
         moved = builder.page(_match_for(slug, own, its_rows))
         moved.source = SelectedLines(moved.source, partial(belongs_to, slug))
         if slug == "disputes":
             moved.source = _Checked(moved.source, _ask_for_outcome)
+        elif slug == REPORTS:
+            moved.source = ReportLines(moved.source, reports)
         moved.why = f"名称写的是{BY_SLUG[slug].label}的行，登记到“{BY_SLUG[slug].name}”"
         moved.unread = []
         yield moved

@@ -8,6 +8,7 @@ from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.headcounts import headcount_page, is_only_attendance
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.splitters.equipment_lists import with_furnishings
+from daibiao.office.importing.layouts.splitters.home_budgets import build_budget_page
 from daibiao.office.importing.layouts.splitters.logbook import (
     LOG,
     OPINIONS,
@@ -52,7 +53,9 @@ def build_pages(builder: PageBuilder) -> list[ImportPage]:
         return pages  # the events themselves have their own registers
     moved = [feed for feed in feeds if feed.rows in ("moved", "by_title")]
     pages += [_move_rows(builder, page, feed) for feed in moved]
+    budgets = build_budget_page(page, own) if rules.allows("budgets") else None
     pages += _derived_pages(builder, apply_splitters(page, own), own)
+    pages += [budgets] if budgets and rules.use("budgets") else []
     pages += [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
     return pages if moved else [*pages, *sort_by_kind(builder, page, own)]
 

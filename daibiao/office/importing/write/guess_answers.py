@@ -11,7 +11,7 @@ from daibiao.office.importing.detect.related import ROSTER
 from daibiao.office.importing.execute.tables import execute
 from daibiao.office.importing.pipeline import SheetReading, report_unread_cells
 from daibiao.office.importing.plan.guesses import GuessKind, TableGuess
-from daibiao.office.importing.plan.model import REMARK, UNWANTED, TablePlan
+from daibiao.office.importing.plan.model import EXTRA, IGNORE, REMARK, UNWANTED, TablePlan
 from daibiao.office.importing.resolve.decisions import RowDecisions
 from daibiao.office.importing.resolve.roster_offers import DISTRICT_HEADINGS
 
@@ -61,7 +61,7 @@ def _changes_reading(guess: TableGuess) -> bool:
     if guess.kind is GuessKind.UNIT:
         return not _is_tried_while_open(guess)
     if guess.kind is GuessKind.UNDECIDED_COLUMN:
-        return bool(guess.answer) and not guess.is_agreed
+        return guess.uses.get(guess.answer, EXTRA) != EXTRA
     return not (guess.is_agreed or _is_tried_while_open(guess) or guess.kind is GuessKind.HELD)
 
 
@@ -74,7 +74,7 @@ def _apply(guess: TableGuess, plan: TablePlan) -> None:
             column.unit = YUAN if guess.answer == YUAN else MYRIAD_YUAN
         else:
             column.use = REMARK
-    elif guess.is_agreed:
+    elif guess.is_agreed and guess.uses.get(guess.answer) != IGNORE:
         return
     elif guess.answer in guess.uses:
         plan.set_uses({guess.subject: guess.uses[guess.answer]})

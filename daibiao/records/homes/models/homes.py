@@ -26,7 +26,9 @@ _PASSED = re.compile(
     r"[^：]*验收[^：]*：(?:已?(?:通过|合格|验收)|[是√]|20\d{2}[年./-]\d{1,2}(?:[月./-]|$))"
 )
 
-_TOWN_HOME_NAME = re.compile(r"[镇乡](?:人大)?(?:代表)?(?:中心|之家|联络站)")
+TOWN_HOME_NAME = re.compile(
+    r"(?:[镇乡]|街道)(?:机关|(?:人民)?政府(?:机关)?|本?级)?“?(?:人大)?(?:代表)?(?:中心|之家|联络站)"
+)
 _VILLAGE_HOME_NAME = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:人大)?(?:代表)?(?:之家|联络站)")
 
 
@@ -40,7 +42,7 @@ def _infer_level(line: ParsedLineView) -> str | None:
     name = line.text("name")
     if line.has("level"):
         return None
-    if _TOWN_HOME_NAME.search(name):
+    if TOWN_HOME_NAME.search(name):
         return HomeLevel.TOWNSHIP
     is_in_village = line.is_in_a_village("name") or line.is_in_a_village("address")
     return HomeLevel.VILLAGE if is_in_village or _VILLAGE_HOME_NAME.search(name) else None

@@ -83,8 +83,11 @@ def _items_in_cell(
 ) -> Iterator[tuple[str, str, str]]:
     row = homes.sheet.rows[at]
     raw = homes.legend.word_for(row[heading.column]) if heading.column < len(row) else ""
-    raw = _as_shortage(raw) if _SHORTAGE_HEADING.search(heading.text) else raw
-    if not column_per_item:
+    is_shortage = _SHORTAGE_HEADING.search(heading.text)
+    raw = _as_shortage(raw) if is_shortage else raw
+    if is_shortage and not standard:  # what else the home has is not known
+        yield from ((name, "", preferred_label("Condition", "missing")) for name in _lacking(raw))
+    elif not column_per_item:
         good = preferred_label("Condition", "good")
         present = _by_standard(raw, standard)
         yield from (
@@ -115,7 +118,16 @@ def _parse_quantity(raw: Any) -> tuple[str, str]:
 def _as_shortage(raw: Any) -> Any:
     """Reword a cell under 还缺什么 as 缺电脑 or 齐全."""
     text = remove_spaces(str(raw))
-    return f"缺{text}" if text and not _NOTHING_LACKS.fullmatch(text) else "齐全"
+    if not text or _NOTHING_LACKS.fullmatch(text):
+        return "齐全"
+    return text if _LACKS.fullmatch(text) else f"缺{text}"
+
+
+def _lacking(raw: Any) -> list[str]:
+    """Return the known items that a cell such as 缺电脑、书柜 names."""
+    lacks = _LACKS.fullmatch(str(raw))
+    names = map(plain, re.split(r"[、，,和及]", lacks[1])) if lacks else ()
+    return [name for name in names if name in EQUIPMENT]
 
 
 def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
@@ -167,6 +179,8 @@ def _lists_equipment(homes: TableParser, heading: ColumnHeading, standard: Seque
     cells = [raw for _, raw in homes.body.cells(heading.column) if raw not in ("", None)]
     if _SHORTAGE_HEADING.search(heading.text):
         cells = [_as_shortage(raw) for raw in cells]
+        if not standard:
+            return any(map(_lacking, cells))
     lists = sum(_is_list(raw, standard) for raw in cells)
     return len(cells) >= MIN_ITEMS and lists >= MIN_LIST_SHARE * len(cells)
 
