@@ -24,7 +24,6 @@ DEED_PATTERNS = {
     "deputy-reports": "{kind}（{title}）",
     "suggestions": "{kind}《{title}》",
 }
-NO_RECORDS = "没有记录。"
 # columns of the grid
 LABEL_WIDTH = 4
 TEXT_WIDTH = 20
@@ -52,7 +51,7 @@ def build_dossier_form(
 
 
 def part_summaries(dossier: Dossier) -> tuple[str, ...]:
-    """Return one summary sentence for each of parts two to eight."""
+    """Return a sentence for each of parts two to eight; "" leaves a part to be written in."""
     meetings, activities, suggestions = dossier.meetings, dossier.activities, dossier.suggestions
     absent = f"，未经批准缺席{meetings.absences}次" if meetings.absences else ""
     leave = f"，请假获准{meetings.leaves}次" if meetings.leaves else ""
@@ -61,7 +60,7 @@ def part_summaries(dossier: Dossier) -> tuple[str, ...]:
     part_summaries = (
         f"本届已登记人代会{held}次，出席{meetings.present}次{leave}{absent}{unrolled}。"
         if meetings.sessions
-        else "没有本届人代会的出席记录。",
+        else "",
         f"参加{counts.INSPECTIONS.of(dossier)}次。",
         f"参加{counts.TRAININGS.of(dossier)}场次。",
         _summarize_activities(dossier),
@@ -72,7 +71,7 @@ def part_summaries(dossier: Dossier) -> tuple[str, ...]:
     always_shown = (meetings, activities)  # these count what has no row of its own
     parts = (part for _, part in dossier.parts[1:])
     return tuple(
-        sentence if part.deeds or part in always_shown else NO_RECORDS
+        sentence if part.deeds or part in always_shown else ""
         for sentence, part in zip(part_summaries, parts, strict=True)
     )
 
@@ -87,8 +86,10 @@ def _summarize_activities(dossier: Dossier) -> str:
         "收到群众意见{}条；": activities.opinions,
         "联系户{}户。": len(activities.households),
     }
+    if not any(numbers.values()):
+        return ""
     known = [words.format(n) for words, n in numbers.items() if n or not dossier.caveat]
-    return "".join(known)[:-1] + "。" if known else NO_RECORDS
+    return "".join(known)[:-1] + "。"
 
 
 def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: int) -> FormRow:

@@ -28,7 +28,19 @@ class StandardTemplate:
     items: tuple[Item, ...]
 
 
+# Each county words its own 十有, so this one is only an example, and its name says so.
+SAMPLE = StandardTemplate(
+    "十有（示例）",
+    "示例，请照本县文件修改",
+    tuple(
+        (f"有{subject}", OTHER)
+        for subject in (
+            "场所", "牌子", "设施", "组织", "制度", "计划", "活动", "联系", "台账", "经费",
+        )
+    ),
+)  # fmt: skip
 TEMPLATES = (
+    SAMPLE,
     StandardTemplate(
         "八有七簿八上墙",
         "咸安区2013年的标准",

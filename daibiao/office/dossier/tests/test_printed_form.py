@@ -63,9 +63,10 @@ def test_the_file_is_one_page_whatever_the_deputy_did(
     assert ("见台账" in text) == much
 
 
-def test_an_empty_part_says_so(dossier: Dossier) -> None:
+def test_an_empty_part_stays_blank(dossier: Dossier) -> None:
     texts = [row.cells[1].text for row in build_dossier_form(dossier, "青山镇").rows]
-    assert texts.count("没有记录。") == 5
+    assert texts.count("") >= 5
+    assert "没有" not in "".join(texts)
 
 
 def test_a_listed_record_says_what_the_deputy_did(dossier: Dossier) -> None:

@@ -107,10 +107,10 @@ def test_an_open_standard_is_taken_and_changed(officer: Client, clerk: Client) -
 
 
 def test_a_wrong_line_of_a_standard_is_named(officer: Client) -> None:
-    form = {"name": "五有", "items": "桌椅", "is_fixed": "True"}
+    form = {"name": "五有", "items": "设施：", "is_fixed": "True"}
     answer = officer.post("/county/rules/standards/new/", form)
     assert answer.status_code == 422
-    assert "“桌椅”前面没有写依据" in answer.content.decode()
+    assert "“设施：”：每条请写" in answer.content.decode()
 
 
 @pytest.mark.slow

@@ -228,10 +228,16 @@ def test_standard_can_start_from_a_template(clerk: Client, town: Township) -> No
     assert [item.required for item in standard.items.order_by("pk")] == [True, False]
 
 
-def test_an_item_without_its_evidence_is_refused(clerk: Client) -> None:
-    answer = clerk.post("/settings/standards/new/", {"name": "十有", "items": "桌椅"})
-    assert "前面没有写依据" in text_of(answer)
-    assert not HomeStandard.objects.exists()
+def test_plain_lines_are_a_standard(clerk: Client) -> None:
+    sample = clerk.get("/settings/standards/new/", {"from": "十有（示例）"}).context["form"]
+    assert sample["items"].value().splitlines()[:2] == ["有场所", "有牌子"]
+    lines = "1.有场所：不少于30平方米\n有牌子\n设施：电脑"
+    clerk.post("/settings/standards/new/", {"name": "十有", "items": lines})
+    assert [*HomeStandard.objects.get().items.values_list("text", "evidence")] == [
+        ("有场所：不少于30平方米", "other"),
+        ("有牌子", "other"),
+        ("电脑", "equipment"),
+    ]
 
 
 def test_about_names_the_licence(clerk: Client) -> None:
