@@ -11,6 +11,7 @@ from PIL import Image, ImageOps
 from playwright.sync_api import Page, ViewportSize, sync_playwright
 
 from daibiao.papers.reports.filling import sample_template
+from daibiao.text.documents.boards import BoardKind
 from tests.support.browser import BROWSER
 
 # the manual's pictures: name, address, what of the page is shown
@@ -19,7 +20,7 @@ GUIDE = (
     ("desk", "/", "body"),
     ("register", "/registers/opinions/", "main"),
     ("figures-page", "/figures/", "main"),
-    ("homes", "/homes/2/", "main"),
+    ("homes", "/homes/3/inspection/", "main"),
     ("dossier", "/dossier/1/", "main"),
     ("roll", "/registers/trainings/14/roll/", "main"),
     ("due", "/due/", "main"),
@@ -56,6 +57,8 @@ NOTES = {
 }
 GAP = 40
 BACKGROUND = "#f6f5f1"
+WALL = "/homes/1/board/picture/"
+WALL_COLOUR = "#e9e5dc"
 TOWN = "青山镇"
 SHARE_ABOVE_PAGE_NUMBER = 0.88
 COLOURS = 128  # text on plain paper needs no more, and the file is a third as large
@@ -109,6 +112,21 @@ def capture_clerk_pages(page: Page, clerk: dict[str, str], args: argparse.Namesp
     for name, path, selector in GUIDE:
         page.goto(args.address + path, wait_until="networkidle")
         save_png(cropped(page, selector), args.guide / f"{name}.png")
+    save_png(draw_wall(page, args.address), args.guide / "wall.png")
+
+
+def draw_wall(page: Page, address: str) -> bytes:
+    """Return a home's five boards under its name strip."""
+    *boards, strip = (
+        Image.open(BytesIO(page.request.get(f"{address}{WALL}?kind={kind}").body()))
+        for kind in BoardKind
+    )
+    wall, out = Image.new("RGB", (strip.width + 2 * GAP, 896), WALL_COLOUR), BytesIO()
+    wall.paste(strip, (GAP, GAP))
+    for number, board in enumerate(boards):
+        wall.paste(board, (GAP + number * (board.width + GAP), strip.height + GAP + GAP // 2))
+    wall.resize((1600, 640), Image.Resampling.LANCZOS).save(out, "PNG")
+    return out.getvalue()
 
 
 def draw_filling(page: Page, address: str, year: int, folder: Path) -> list[bytes]:

@@ -11,7 +11,8 @@ from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder, first_day
 from daibiao.demo.dates import REFERENCE_DATE, demo_date, reference_year, shift_date, shifted_year
 from daibiao.lib.periods import Period
-from daibiao.papers.walls.actions import print_board
+from daibiao.papers.walls.actions import create_wall_codes, print_boards
+from daibiao.papers.walls.wall import Walls
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.actions import (
     check_home,
@@ -36,6 +37,7 @@ from daibiao.records.homes.reception_days import arrange_rota, record_receptions
 from daibiao.records.homes.rota import assign_duties, days_of_month
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.opinion_choices import Channel
+from daibiao.text.documents.boards import BoardKind
 
 EVIDENCE = {
     "簿册": Evidence.BOOK,
@@ -46,10 +48,13 @@ EVIDENCE = {
 HOURS = "9:00—11:30"
 
 RULES = (
-    ("接待选民制度", "每月15日接待，当场能答的当场答，不能答的交给有关单位，结果告诉本人。"),
-    ("学习培训制度", "每季度集中学习一次，讲法律、讲政策、讲技术。"),
-    ("联系选民制度", "联系户每季度走访一遍，难处记下来，事事有回音。"),
-    ("述职评议制度", "每届至少向选民述职一次，当场听意见。"),
+    (
+        "接待选民制度",
+        "每月15日接待，不用预约。当场能答的当场答。不能答的交有关单位，结果告诉本人。",
+    ),
+    ("学习培训制度", "每季度集中学习一次。讲法律、讲政策、讲技术。不能参加的，事后补学。"),
+    ("联系选民制度", "联系户每季度走访一遍。难处记下来，及时反映。办理结果告诉本人。"),
+    ("述职评议制度", "每届至少向选民述职一次。当场听取意见。说明怎样改进。"),
 )
 RECEPTION_DAY = 15
 
@@ -192,8 +197,11 @@ def generate_walls(builder: DemoBuilder, year: int) -> None:
     add_house_rules(builder, year)
     add_rota(builder, year)
     add_merged_home(builder)
+    spring = demo_date(year, 3, 1)
     for home in builder.homes[1:3]:
-        print_board(home=home, on=demo_date(year, 3, 1), site="", by=builder.by)
+        create_wall_codes(homes=[home], by=builder.by)
+        boards = Walls([home], spring, "").boards(home, spring.year, [BoardKind.ROSTER])
+        print_boards(home=home, boards=boards, on=spring, by=builder.by)
 
 
 def add_house_rules(builder: DemoBuilder, year: int) -> None:

@@ -28,23 +28,23 @@ _SINGLE_ITEM_NUMBER = re.compile(r"^1、(?!(?s:.)*\n2、)")  # a single item nee
 
 @dataclass(frozen=True)
 class PrintedRows:
+    """`keys` are those of the rows' records."""
+
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
+    keys: tuple[int, ...] = ()
 
 
 def format_printed_rows(
     register: Register, township: Township, part: SheetPart, today: int
 ) -> PrintedRows:
-    """Return the selected valid rows in register order, masked for `part.viewer`.
-
-    All rows are read, because running totals depend on them.
-    """
+    """Return the selected valid rows in register order, masked for `part.viewer`."""
     showing = CellFormatter(year=part.year or today, namesakes=namesakes(township))
     columns = tuple(shown_columns(register))
     readers = [make_text_reader(register, column, showing) for column in columns]
     standing = register.standing.split("__")
     unmasked = may_unmask(part.viewer, register, township.pk)
-    rows, wording = [], township.wording
+    rows, keys, wording = [], [], township.wording
     stored = part.load(register, township)
     reader = reader_of_register(part.viewer if unmasked else OTHER_OFFICE, register, township.pk)
     present = map(in_present_round, load_rounds(register, township, stored))
@@ -62,7 +62,9 @@ def format_printed_rows(
         cells = [*map(reader.clear, cells)] if unmasked else _masked(columns, cells, reader)
         marks = [*status_marks(cells[-1], row_standing, row), *_rework_marks(row, part.year)]
         rows.append(tuple(_append_marks(columns, cells, marks)))
-    return PrintedRows(tuple(replace(c, heading=wording(c.heading)) for c in columns), tuple(rows))
+        keys.append(row.pk)
+    worded = tuple(replace(column, heading=wording(column.heading)) for column in columns)
+    return PrintedRows(worded, tuple(rows), tuple(keys))
 
 
 def format_cell(value: Cell, year: int | None) -> str:

@@ -30,7 +30,14 @@ from daibiao.office.exports.rounds import (
     in_present_round,
     load_rounds,
 )
-from daibiao.office.exports.rows import hide_confidential, namesakes, rows_of, stream, unseal_rows
+from daibiao.office.exports.rows import (
+    CHUNK_SIZE,
+    hide_confidential,
+    namesakes,
+    rows_of,
+    stream,
+    unseal_rows,
+)
 from daibiao.office.exports.status_marks import is_struck, status_marks
 from daibiao.records.catalogue import BY_CODE, BY_SLUG
 from daibiao.records.catalogue.reader import OTHER_OFFICE, reader_of_register
@@ -188,18 +195,20 @@ class SheetPart:
     cut_off: date | None = None
 
     def load(self, register: Register, township: Township) -> Iterator[Model]:
-        """Yield all rows of the year, as they were on the last day if that is past."""
+        """Yield the year's rows, as they were on the last day if that is past.
+
+        Rows that are not selected may be among them: a running total depends on them.
+        """
         day = past_day(self.cut_off) if self.cut_off else end_of_past_year(self.year)
-        rows = stream(register, rows_of(register, township, self.year, day))
+        rows = rows_of(register, township, self.year, day)
+        if len(self.keys) <= CHUNK_SIZE and not any(c.running_total for c in register.columns):
+            rows = rows.filter(pk__in=self.keys)
         view = register.volume_view if self.cut_off else None
-        return rewind(view or register.past_view, rows, day)
+        return rewind(view or register.past_view, stream(register, rows), day)
 
 
 def part_of(register: Register, township: Township, part: SheetPart, today: int) -> ExportedSheet:
-    """Return the selected rows in register order, as a sheet that can be imported again.
-
-    All rows are read, because running totals depend on them.
-    """
+    """Return the selected rows in register order, as a sheet that can be imported again."""
     selected = (row for row in part.load(register, township) if row.pk in part.keys)
     table, annexes = _tables(register, township, part.year or today, selected, part.viewer)
     return ExportedSheet(table=table, count=len(part.keys), annexes=annexes)

@@ -68,7 +68,7 @@ COMMANDS = (
         writes_in_place=True,
     ),
     Command("paste", "从通知、接龙、聊天记录或信息稿读出活动，一个文件一次", Needs.DATABASE),
-    Command("board", "一个代表之家的展板，印刷用 PDF", Needs.DATABASE),
+    Command("board", "一个代表之家的展板和簿册：全套写成 ZIP，只要展板写成 PDF", Needs.DATABASE),
     Command(
         "backup", "把数据库和上传的文件备份成一个核对过的文件", Needs.DATABASE, outputs=("file",)
     ),

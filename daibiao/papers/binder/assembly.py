@@ -15,6 +15,8 @@ from daibiao.office.entries.register_row import RegisterRow, wrap_row
 from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.printed_rows import format_cell
 from daibiao.office.exports.rows import namesakes, rows_of
+from daibiao.papers.binder.book_tables import build_book
+from daibiao.papers.binder.books import BOOKS_BY_SLUG, Book
 from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, Item
 from daibiao.papers.binder.evidence import (
     ACTIVITIES,
@@ -27,6 +29,7 @@ from daibiao.papers.binder.evidence import (
     follow_ups_proof,
 )
 from daibiao.papers.binder.follow_ups import build_ledger
+from daibiao.papers.binder.inspection import build_checklist, inspect_home
 from daibiao.papers.binder.loose_news import build_texts
 from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.sheets import build_record_sheet, describe_day
@@ -44,6 +47,7 @@ from daibiao.text.documents.volume import Content, ContentsLine, Cover, Leaf, Vo
 Progress = Callable[[int, int, str], None]  # steps done, steps in all, and the present one
 TITLE = "工作台账"
 NOT_BOUND = "本册未收"
+STANDARD = "标准对照表"
 APPENDIX = Item("附录", "代表履职档案", (DOSSIERS,))
 LEDGER = Item("附录", "交办事项台账", (FOLLOW_UPS,))
 LAYOUT_SHARE = 0.5  # of the time for the steps before it
@@ -58,6 +62,9 @@ def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progre
         evidence = [*evidence, Evidence(APPENDIX, (deputies_proof(scope),))]
     binding = _Binding(scope, [proof for found in evidence for proof in found.proofs], progress)
     contents = []
+    if scope.home:
+        binding.leaves.append(Leaf(build_checklist(inspect_home(scope), scope), STANDARD))
+        contents.append(ContentsLine(STANDARD, 2, 0))
     for part, its_evidence in groupby(evidence, key=lambda found: found.item.part):
         lines = [line for found in its_evidence for line in binding.bind_item(found)]
         contents += [ContentsLine(part, 1), *lines] if part else lines
@@ -106,12 +113,14 @@ class _Binding:
                 self.lines[proof.code] = list(self._bind_proof(proof, item.part or item.heading))
             lines += self.lines[proof.code]
         if not lines:
-            return [ContentsLine(item.heading, 2, note=NOT_BOUND)]
+            return [] if self.scope.home else [ContentsLine(item.heading, 2, note=NOT_BOUND)]
         is_heading_enough = len(lines) == len(found.proofs) == 1 and not found.proofs[0].texts
-        return [ContentsLine(item.heading, 2, lines[0].leaf), *(() if is_heading_enough else lines)]
+        if is_heading_enough or (self.scope.home and not found.proofs[0].is_of_deputies):
+            return [ContentsLine(item.heading, 2, lines[0].leaf), *lines[1:]]
+        return [ContentsLine(item.heading, 2, lines[0].leaf), *lines]
 
     def _bind_proof(self, proof: Proof, part: str) -> Iterator[ContentsLine]:
-        contents = self._contents_of(proof) if proof.keys else ()
+        contents = self._contents_of(proof) if proof.keys or self._book_of(proof) else ()
         meetings = self._sheets(BY_SLUG[ACTIVITIES], proof.meetings) if proof.meetings else ()
         news = [("活动的信息稿", _list_news(self.scope))] if proof.news else []
         texts = build_texts(self.scope.township, proof.texts) if proof.texts else ()
@@ -120,13 +129,17 @@ class _Binding:
             if name:
                 yield ContentsLine(name, 3, len(self.leaves) - 1)
 
+    def _book_of(self, proof: Proof) -> Book | None:
+        return BOOKS_BY_SLUG.get(proof.code) if self.scope.home else None
+
     def _contents_of(self, proof: Proof) -> Iterator[tuple[str, Content]]:
         """Yield each leaf with its name in the contents, or "" to leave it out of them."""
         if proof.register:
-            yield (
-                self.scope.township.wording(proof.name),
-                build_bound_table(proof.register, self.scope, proof.keys),
-            )
+            if book := self._book_of(proof):
+                yield book.title, build_book(book, self.scope, proof.keys)
+            else:
+                name = self.scope.township.wording(proof.name)
+                yield name, build_bound_table(proof.register, self.scope, proof.keys)
             if proof.code == ACTIVITIES:
                 yield from self._sheets(proof.register, proof.keys - self.meetings)
             elif proof.register.event_kind:

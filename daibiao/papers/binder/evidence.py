@@ -11,26 +11,26 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from daibiao.core.files.models import SIGN_IN_SHEET, Attachment
 from daibiao.core.files.rules import FileKind
-from daibiao.core.people.models import Group
 from daibiao.core.places.models import Home, Township
 from daibiao.core.places.queries import period_of
-from daibiao.core.registers.former_values import had_value
 from daibiao.core.registers.past_view import past_day, rows_begun_by
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.standing import Standing
 from daibiao.figures.catalogue.bulletins import NEWS_ITEMS
 from daibiao.figures.written_up import find_written_up
 from daibiao.lib.date_ranges import day_as_known
+from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
 from daibiao.office.dossier.overview import seats_in
+from daibiao.papers.binder.books import BOOKS_BY_SLUG, FURTHER_REGISTERS
 from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, PAPERS, PROOF_NAMES, Item
+from daibiao.papers.binder.home_rows import HomeRows
 from daibiao.papers.binder.loose_news import BULLETINS, loose_notes, texts_by_proof, wholly_struck
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.records.events.models import Attendance, Event, EventKind, Way
-from daibiao.records.homes.membership import members_of
 
 ACTIVITIES = "activities"
 REPORTS = "deputy-reports"
@@ -70,6 +70,13 @@ class Scope:
     @cached_property
     def period(self) -> Period:
         return period_of(self.township, self.year).until(self.today)
+
+    @cached_property
+    def share(self) -> HomeRows:
+        """The home's share of the registers. Raises ValueError for a town's scope."""
+        if self.home is None:
+            raise ValueError(self)
+        return HomeRows(self.home, self.period)
 
     @property
     def owner(self) -> str:
@@ -154,8 +161,10 @@ class ThinEvent:
 def gather_evidence(scope: Scope, items: Sequence[Item]) -> list[Evidence]:
     """Return each item's evidence, with one query for each register.
 
-    A home has only the items that its records can prove, and the town's least numbers do not apply.
+    A home has its books instead of the `items`, numbered through.
     """
+    if scope.home:
+        return _home_evidence(scope)
     codes = dict.fromkeys(code for item in items for code in item.proofs)
     proofs = {code: Proof(code, _keys(rows)) for code, rows in _rows_by_code(scope, codes).items()}
     proofs[DOSSIERS] = deputies_proof(scope)
@@ -168,20 +177,34 @@ def gather_evidence(scope: Scope, items: Sequence[Item]) -> list[Evidence]:
         )
     if BULLETINS in proofs:
         proofs[BULLETINS] = replace(proofs[BULLETINS], news=events_with_news(scope).count())
-    if scope.home:
-        items = [replace(item, least=0) for item in items if proofs.keys() & set(item.proofs)]
-    else:
-        proofs |= _paper_proofs(scope)
-        if FOLLOW_UPS in codes:
-            proofs[FOLLOW_UPS] = follow_ups_proof(scope)
-        for code, texts in texts_by_proof(scope.township, _loose_notes(scope), proofs).items():
-            if code not in proofs:
-                items = [*items, OTHER_NEWS]
-            proofs[code] = replace(proofs.get(code, Proof(code, frozenset())), texts=tuple(texts))
+    proofs |= _paper_proofs(scope)
+    if FOLLOW_UPS in codes:
+        proofs[FOLLOW_UPS] = follow_ups_proof(scope)
+    for code, texts in texts_by_proof(scope.township, _loose_notes(scope), proofs).items():
+        if code not in proofs:
+            items = [*items, OTHER_NEWS]
+        proofs[code] = replace(proofs.get(code, Proof(code, frozenset())), texts=tuple(texts))
     return [
         Evidence(item, tuple(proofs[code] for code in item.proofs if code in proofs))
         for item in items
     ]
+
+
+def _home_evidence(scope: Scope) -> list[Evidence]:
+    rows = _rows_by_code(scope, [*BOOKS_BY_SLUG, *FURTHER_REGISTERS])
+    proofs = [
+        *(Proof(code, _keys(its_rows)) for code, its_rows in rows.items()),
+        deputies_proof(scope),
+    ]
+    bound = [proof for proof in proofs if proof.keys or proof.code in BOOKS_BY_SLUG]
+    evidence = []
+    for number, proof in enumerate(bound, 1):
+        book = BOOKS_BY_SLUG.get(proof.code)
+        name = book.title if book else scope.township.wording(proof.name)
+        evidence.append(
+            Evidence(Item("", f"{in_chinese(number)}、{name}", (proof.code,)), (proof,))
+        )
+    return evidence
 
 
 def news_notes(scope: Scope, evidence: Sequence[Evidence]) -> list[RecordNote]:
@@ -246,8 +269,7 @@ def deputies_proof(scope: Scope) -> Proof:
     """The deputies who held a seat in the period; for a home, those of them who belong to it."""
     persons = {seat.person_id for seat in seats_in(scope.township, scope.period)}
     if scope.home:
-        members = members_of([scope.home], scope.period.last)[scope.home.pk]
-        persons &= {member.person.pk for member in members}
+        persons &= {member.person.pk for member in scope.share.members}
     return Proof(DOSSIERS, frozenset(persons))
 
 
@@ -262,21 +284,14 @@ def _keys(rows: QuerySet[Any]) -> frozenset[int]:
 
 
 def _rows_by_code(scope: Scope, codes: Iterable[str]) -> dict[str, QuerySet[Any]]:
-    registers = [BY_SLUG[code] for code in codes if code in BY_SLUG]
-    return {
-        register.slug: rows_in_volume(register, scope)
-        for register in registers
-        if scope.home is None or _of_home(register, scope.home, scope.period.last) is not None
-    }
+    return {code: rows_in_volume(BY_SLUG[code], scope) for code in codes if code in BY_SLUG}
 
 
 def rows_in_volume(register: Register, scope: Scope) -> QuerySet[Any]:
     conditions = {register.township: scope.township, register.standing: Standing.CONFIRMED}
     rows = register.model._default_manager.filter(_in_period(register, scope), **conditions)
     rows = rows.filter(rows_begun_by(register.past_view, past_day(scope.period.last)))
-    if scope.home is None:
-        return rows
-    return rows.filter(_of_home(register, scope.home, scope.period.last) or Q())
+    return rows.filter(scope.share.condition(register)) if scope.home else rows
 
 
 def _in_period(register: Register, scope: Scope) -> Q:
@@ -290,20 +305,6 @@ def _in_period(register: Register, scope: Scope) -> Q:
     start, end = LIFETIMES.get(register.slug, ("", ""))
     began = ~Q(**{f"{start}__gt": last}) if start else Q()
     return began & ~Q(**{f"{end}__lt": first}) if end else began
-
-
-def _of_home(register: Register, home: Home, day: date) -> Q | None:
-    """Return the condition on a home's rows as of `day`, or None if the register knows no homes."""
-    if register.model is Home:
-        return Q(pk=home.pk)
-    groups = Group.objects.filter(had_value(Group, "home", [home.pk], day))
-    if register.model is Group:
-        return Q(pk__in=groups)
-    if register.home_field == "event__home":
-        return Q(event__home=home) | Q(event__home=None, event__group__in=groups)
-    if register.slug == "house-rules":  # a rule without a home holds in all of them
-        return Q(home=home) | Q(home=None)
-    return Q(home=home) if _has_field(register, "home") else None
 
 
 def _has_field(register: Register, name: str) -> bool:

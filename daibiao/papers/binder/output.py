@@ -1,6 +1,7 @@
 """Write the volume or one record sheet as PDF or Word, for a reader outside the office."""
 
 from collections.abc import Callable, Sequence
+from functools import cache
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
@@ -36,11 +37,16 @@ def write_volume(
     volume = assemble_volume(scope, evidence, progress)
     if not volume.leaves:
         raise NothingToBind(scope)
+    return _write(volume, ending, mask_for_volume(scope, evidence))
+
+
+def mask_for_volume(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[str], str]:
+    """Return the filter that hides residents and private matters in what is bound."""
     years = (scope.period.first.year, scope.period.last.year)
     events = Event.objects.filter(township=scope.township, held_on__year__range=years)
     of_events = mask_for_events(scope.township, events.values_list("pk", flat=True))
     of_stories = mask_for_stories(scope, evidence)
-    return _write(volume, ending, lambda text: of_events(of_stories(text)))
+    return cache(lambda text: of_events(of_stories(text)))
 
 
 def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:

@@ -55,15 +55,25 @@ def unit_of(column: Column) -> str:
     return column.unit or ("元" if column.kind is Kind.MONEY else "")
 
 
-def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
-    """Return the rows with the columns that hold something and that READER may see.
+def read_bound_rows(
+    register: Register, scope: Scope, keys: frozenset[int]
+) -> tuple[PrintedRows, str]:
+    """Return the rows as READER sees them, and the line that counts them.
 
     A confidential opinion is only counted: its words and village could give its speaker away.
     """
     town = scope.township
     secret = _confidential_keys(register, town) & keys
     part = SheetPart(keys=keys - secret, year=scope.year, viewer=READER, cut_off=scope.period.last)
-    printed = format_printed_rows(register, town, part, scope.year)
+    count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
+    printed = format_printed_rows(register, town, part, scope.year) if keys else PrintedRows((), ())
+    return printed, count
+
+
+def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
+    """Return the rows with the columns that hold something and that READER may see."""
+    town = scope.township
+    printed, count = read_bound_rows(register, scope, keys)
     shown = [
         at
         for at, column in enumerate(printed.columns)
@@ -75,7 +85,6 @@ def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) ->
         tuple(tuple(row[at] for at in shown) for row in printed.rows),
     )
     table = build_printout(register, town, scope.year, filled)
-    count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
     title = (
         f"{scope.home.name}{scope.year}年{form_title(scope.township.wording(register.name))}"
         if scope.home

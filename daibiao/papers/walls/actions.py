@@ -1,7 +1,7 @@
 """Print wall boards and manage the homes' QR codes."""
 
 import secrets
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -13,32 +13,72 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.date_text import format_month
-from daibiao.papers.walls.board_contents import COMING_ONLY, digest_of, serialize_board
-from daibiao.papers.walls.queries import BOARD, boards_of, with_photos
-from daibiao.records.homes.actions import put_up_boards
+from daibiao.papers.walls.editions import (
+    digest_of,
+    kind_of,
+    newest_prints,
+    printed_deeds,
+    serialize_board,
+)
+from daibiao.papers.walls.wall import Walls, with_photos
+from daibiao.records.homes.actions import hang_board, put_up_boards
 from daibiao.records.homes.models import BoardPrint, WallBoard
-from daibiao.text.documents.boards import Board
+from daibiao.text.documents.board_pdf import count_pages
+from daibiao.text.documents.boards import Board, BoardKind
 
 
 @dataclass(frozen=True)
-class Printed:
-    board: Board
-    row: BoardPrint
+class Choice:
+    """Which boards to print, and the `year` and `deeds` of 代表履职情况.
+
+    Without `deeds`, those that were printed last stay.
+    """
+
+    year: int
+    kinds: Collection[BoardKind] = tuple(BoardKind)
+    deeds: Collection[str] | None = None
+
+
+def print_wall(*, home: Home, choice: Choice, on: date, site: str, by: Author) -> list[Board]:
+    """Return the boards with their editions; a home without a code gets one. Raises NotAllowed."""
+    create_wall_codes(homes=[home], by=by)
+    deeds = printed_deeds(home, choice.year) if choice.deeds is None else choice.deeds
+    boards = Walls([home], on, site).boards(home, choice.year, choice.kinds, deeds)
+    return print_boards(home=home, boards=boards, on=on, by=by)
 
 
 @transaction.atomic
-def print_board(*, home: Home, on: date, site: str, by: Author) -> Printed:
-    """The board as it is to be printed, with its edition; unchanged contents keep theirs.
+def print_boards(*, home: Home, boards: Iterable[Board], on: date, by: Author) -> list[Board]:
+    """Return the boards as they are to be printed, each with its edition, and record new editions.
 
-    A home without a code on its wall gets one. Raises NotAllowed.
+    Unchanged contents keep theirs. Raises NotAllowed.
     """
-    create_wall_codes(homes=[home], by=by)
-    board = boards_of([home], on, site)[home.pk]
-    contents = serialize_board(board)
-    last = BoardPrint.objects.filter(board__home=home).order_by("pk").last()
-    if last is None or last.digest != digest_of(contents) or last.board.taken_down_on:
-        last = _record_printing(home, last.edition + 1 if last else 1, on, contents, by)
-    return Printed(replace(with_photos(board), edition=imprint(last)), last)
+    by.must_write(home.township_id)
+    rows = BoardPrint.objects.filter(board__home=home).select_related("board").order_by("pk")
+    newest, printed = {kind_of(row): row for row in rows}, []
+    for board in boards:
+        last = newest.get(board.kind)
+        if last is None or last.digest != digest_of(serialize_board(board)) or _is_gone(last):
+            last = _record_printing(home, board, last.edition + 1 if last else 1, on, by)
+        printed.append(replace(with_photos(board), edition=imprint(last)))
+    return printed
+
+
+@transaction.atomic
+def hang_prints(
+    *, home: Home, kinds: Collection[BoardKind], on: date, by: Author
+) -> list[WallBoard]:
+    """Hang the newest printings of these kinds, and return those that did not hang yet."""
+    return [
+        hang_board(board=row.board, on=max(on, row.printed_on), by=by)
+        for row in newest_prints(home.township, [home])
+        if kind_of(row) in kinds and row.board.put_up_on is None
+    ]
+
+
+def _is_gone(row: BoardPrint) -> bool:
+    is_kept = row.board.standing in (Standing.CONFIRMED, Standing.PLANNED)
+    return bool(row.board.taken_down_on) or not is_kept
 
 
 @transaction.atomic
@@ -64,18 +104,18 @@ def change_code(*, home: Home, old: str, on: date, by: Author) -> bool:
     return bool(ended)
 
 
-def _record_printing(
-    home: Home, edition: int, on: date, contents: dict[str, object], by: Author
-) -> BoardPrint:
-    # planned: it counts from the day on which it hangs
-    board = WallBoard(home=home, board=BOARD, version=f"第{edition}版", standing=Standing.PLANNED)
-    put_up_boards(boards=[board], township=home.township_id, by=by)
+def _record_printing(home: Home, board: Board, edition: int, on: date, by: Author) -> BoardPrint:
+    hung = WallBoard(
+        home=home,
+        board=board.kind.label,
+        quantity=count_pages(board),
+        version=f"第{edition}版",
+        standing=Standing.PLANNED,  # it counts from the day on which it hangs
+    )
+    put_up_boards(boards=[hung], township=home.township_id, by=by)
+    contents = serialize_board(board)
     row = BoardPrint(
-        board=board,
-        edition=edition,
-        printed_on=on,
-        digest=digest_of(contents),
-        contents={**contents, COMING_ONLY: True},
+        board=hung, edition=edition, printed_on=on, digest=digest_of(contents), contents=contents
     )
     save(row=row, township=home.township_id, by=by, verb="print")
     return row

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from daibiao.core.people.models import DeputyDoor
 from daibiao.core.places.models import Door, Home
-from daibiao.text.documents.boards import Label, write_labels
+from daibiao.text.documents.labels import Label, write_labels
 
 
 def build_home_labels(homes: Iterable[Home], site: str) -> bytes | None:

@@ -19,6 +19,7 @@ from daibiao.core.registers.former_values import (
     had_former_value,
     value_of_day,
 )
+from daibiao.core.registers.row_creation import record_all
 from daibiao.core.registers.standing import Standing
 from daibiao.records.events.models import Event
 from daibiao.records.homes.closing import call_off
@@ -26,11 +27,15 @@ from daibiao.records.homes.models import (
     Equipment,
     HomeCheck,
     HomeStandard,
+    HouseRule,
     StandardItem,
     WallBoard,
 )
 from daibiao.records.homes.models.equipment import Condition
 from daibiao.records.homes.models.standards import Evidence, Result
+from daibiao.records.homes.queries import rules_of_home
+from daibiao.records.homes.rule_templates import WALL_TEMPLATES, unused_templates
+from daibiao.records.homes.standard_templates import SAMPLE
 
 CONFIRMED = Standing.CONFIRMED
 USABLE = (Condition.GOOD, "")
@@ -109,7 +114,14 @@ def check_home(*, checks: Sequence[HomeCheck], township: int, by: Author) -> Non
     """Save the checks and update the equipment register, which decides if a home is complete.
 
     A check holds from its day until the next one, even if that was entered before it.
+    A check of the sample standard stores that standard.
     """
+    if unsaved := [check.item for check in checks if check.item.pk is None]:
+        standard = unsaved[0].standard
+        save_standard(standard=standard, wanted=dict(SAMPLE.items), by=by)
+        stored = {item.text: item for item in standard.items.all()}
+        for check in checks:
+            check.item = check.item if check.item.pk else stored[check.item.text]
     save_new(rows=checks, township=township, by=by)
     for check in checks:
         if check.item.evidence == Evidence.EQUIPMENT:
@@ -143,6 +155,18 @@ def _sync_equipment(check: HomeCheck, township: int, by: Author) -> None:
 def _was_usable(thing: Equipment, day: date) -> bool:
     is_there = value_of_day(thing, "quantity", day) != 0
     return is_there and value_of_day(thing, "condition", day) in USABLE
+
+
+@transaction.atomic
+def adopt_rule_templates(*, home: Home, on: date, by: Author) -> list[HouseRule]:
+    """Record, for all homes, the templates for the wall that the home lacks. Raises NotAllowed."""
+    rules = [
+        HouseRule(township=home.township, name=one.name, gist=one.gist, text=one.text)
+        for one in unused_templates(rules_of_home(home, on))
+        if one in WALL_TEMPLATES
+    ]
+    record_all(rows=rules, township=home.township_id, by=by)
+    return rules
 
 
 @transaction.atomic

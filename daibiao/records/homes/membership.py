@@ -5,13 +5,13 @@ only home has all deputies too, unless it is that of one village of a town.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 
 from django.db.models import Count, Q
 
-from daibiao.core.people.models import GroupRole, Mandate, Person
+from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.people.models.groups import GroupPart
 from daibiao.core.people.models.mandates import Level
 from daibiao.core.people.queries import group_roles_on, mandates_in_office
@@ -26,11 +26,18 @@ ROLE_ORDER = {GroupPart.LEADER: 0, GroupPart.VICE: 1, GroupPart.MEMBER: 2}
 
 @dataclass(frozen=True)
 class Member:
-    """A deputy of a home; `part` is their title if they help to lead its group."""
+    """A deputy of a home. `role` is 组长 or 副组长 of their `group`, which `meets_here` or not."""
 
     person: Person
     levels: tuple[str, ...]
-    part: str = ""
+    group: Group | None = None
+    role: str = ""
+    meets_here: bool = False
+
+    @property
+    def part(self) -> str:
+        """Their title, if they help to lead a group."""
+        return f"{self.group}{self.role}" if self.role else ""
 
     def mandate(self, town: str, county: str = COUNTY) -> str:
         """县、镇人大代表; the township's own level is called as the township is."""
@@ -49,32 +56,33 @@ def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
     mandates: dict[int, list[Mandate]] = defaultdict(list)
     for mandate in mandates_in_office(on).filter(person__township__in=towns).order_by("pk"):
         mandates[mandate.person_id].append(mandate)
-    from_groups = _group_members(homes, on, mandates)
+    from_groups: dict[int | None, list[Member]] = defaultdict(list)
+    for home_key, member in _group_members(towns, on, mandates):
+        from_groups[home_key].append(member)
     only = _only_homes([home for home in homes if home.pk not in from_groups], on)
+    grouped = _deduplicate(member for members in from_groups.values() for member in members)
     by_home = {
-        home.pk: from_groups.get(home.pk) or _default_members(home, mandates, only)
+        home.pk: [replace(member, meets_here=True) for member in from_groups.get(home.pk, ())]
+        or _default_members(home, mandates, only, grouped)
         for home in homes
     }
     return {home: _deduplicate(members) for home, members in by_home.items()}
 
 
 def _group_members(
-    homes: Sequence[Home], on: date, mandates: dict[int, list[Mandate]]
-) -> dict[int, list[Member]]:
-    by_home: dict[int, list[Member]] = defaultdict(list)
+    towns: set[int], on: date, mandates: dict[int, list[Mandate]]
+) -> Iterator[tuple[int | None, Member]]:
+    """Yield each deputy of a group, leaders first, after the key of the home where it meets."""
     roles = (
         group_roles_on(on)
-        .filter(group__township__in={home.township_id for home in homes})
+        .filter(group__township__in=towns)
         .annotate(home_of_day=column_on(GroupRole, "group__home", on))
-        .filter(home_of_day__in=[home.pk for home in homes])
         .select_related("group")
     )
     for role in sorted(roles, key=lambda role: (ROLE_ORDER[GroupPart(role.part)], role.pk)):
         if held := mandates.get(role.person_id):
-            leads = role.part != GroupPart.MEMBER
-            part = f"{role.group}{role.get_part_display()}" if leads else ""
-            by_home[role.home_of_day].append(Member(held[0].person, _levels(held), part))
-    return by_home
+            title = "" if role.part == GroupPart.MEMBER else role.get_part_display()
+            yield role.home_of_day, Member(held[0].person, _levels(held), role.group, title)
 
 
 def is_town_level(home: Home) -> bool:
@@ -103,13 +111,15 @@ def _only_homes(homes: Sequence[Home], on: date) -> set[int]:
 
 
 def _default_members(
-    home: Home, mandates: dict[int, list[Mandate]], only_homes: set[int]
+    home: Home, mandates: dict[int, list[Mandate]], only_homes: set[int], grouped: Iterable[Member]
 ) -> list[Member]:
-    return [
-        Member(held[0].person, _levels(held))
-        for held in mandates.values()
+    by_person = {member.person.pk: member for member in grouped}
+    members = [
+        by_person.get(person) or Member(held[0].person, _levels(held))
+        for person, held in mandates.items()
         if _is_served_by(home, held[0].person, only_homes)
     ]
+    return sorted(members, key=lambda member: not member.role)
 
 
 def _is_served_by(home: Home, person: Person, only_homes: set[int]) -> bool:

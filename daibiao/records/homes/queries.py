@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 
 from daibiao.core.people.models import Person
 from daibiao.core.places.limits import standard
@@ -16,10 +16,19 @@ from daibiao.lib.date_text import format_month_day
 from daibiao.lib.months import months_after
 from daibiao.records.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.records.homes.duties import load_duties, served_duties, vacated_duties
-from daibiao.records.homes.models import HomeCheck, HomeStandard, HouseRule, Reception, StandardItem
+from daibiao.records.homes.models import (
+    Equipment,
+    HomeCheck,
+    HomeStandard,
+    HouseRule,
+    Reception,
+    StandardItem,
+)
 from daibiao.records.homes.models.receptions import REGISTER
 from daibiao.records.homes.models.standards import Evidence, Result
+from daibiao.records.homes.standard_templates import SAMPLE
 
+NEARLY_ALL = 0.9  # equipment that fewer homes have is their own, and no standard
 NOTICE_DAYS = "reception.notice_days"
 STANDARD = standard((NOTICE_DAYS,))
 
@@ -111,6 +120,24 @@ def standards_for(township: Township) -> QuerySet[HomeStandard]:
     return standards.order_by(F("county").asc(nulls_last=True), "pk")
 
 
+def items_in_force(township: Township) -> list[StandardItem]:
+    """Return the required items of all standards in force, each text once.
+
+    Until a standard asks for more than equipment, those of the sample come first; they are unsaved
+    unless a home was checked by them.
+    """
+    rows = StandardItem.objects.filter(standard__in=standards_for(township), required=True)
+    stored = list(rows.select_related("standard").order_by("standard", "pk"))
+    own = [item for item in stored if item.standard.name != SAMPLE.name]
+    sample = [item for item in stored if item not in own]
+    if any(item.evidence != Evidence.EQUIPMENT for item in own):
+        sample = []
+    elif not sample:
+        standard = HomeStandard(township=township, name=SAMPLE.name)
+        sample = [StandardItem(standard=standard, text=t, evidence=e) for t, e in SAMPLE.items]
+    return list({item.text: item for item in (*sample, *own)}.values())
+
+
 def required_equipment(township: Township) -> tuple[str, ...]:
     """Return the equipment that the standards in force require."""
     items = StandardItem.objects.filter(
@@ -194,3 +221,21 @@ def duties_of_year(home: Home, today: date) -> Counter[Person]:
         event__held_on__gt=months_after(today, -12),
     )
     return Counter(who for row in rows.prefetch_related("on_duty") for who in row.on_duty.all())
+
+
+def proposed_items(township: Township) -> list[str]:
+    """Return the items that nearly all homes have, or [] if a standard requires equipment."""
+    demanded = StandardItem.objects.filter(
+        standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
+    )
+    if demanded.exists():
+        return []
+    things = list(
+        Equipment.objects.counted()
+        .filter(home__township=township)
+        .values("item")
+        .annotate(homes=Count("home", distinct=True))
+        .order_by("-homes", "item")
+    )
+    most = things[0]["homes"] if things else 0
+    return [thing["item"] for thing in things if thing["homes"] >= NEARLY_ALL * most]

@@ -15,8 +15,13 @@ _NUMBER = re.compile(r"^(?:\d+[.、．](?!\d)|[一二三四五六七八九十]+�
 
 def read_items(text: str) -> dict[str, Evidence]:
     """Parse the lines in order, dropping repeats. Raises ValidationError naming the bad line."""
-    lines = (_NUMBER.sub("", line.strip()) for line in text.splitlines())
+    lines = (without_number(line.strip()) for line in text.splitlines())
     return dict(_parse_item(line) for line in lines if line)
+
+
+def without_number(line: str) -> str:
+    """Return a line of a list without the 1. or 一、 before it."""
+    return _NUMBER.sub("", line)
 
 
 def _parse_item(line: str) -> tuple[str, Evidence]:

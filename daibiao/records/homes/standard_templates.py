@@ -1,24 +1,14 @@
-"""Starting points for a home standard: templates, and items proposed from the equipment."""
+"""Starting points for a home standard: a sample, and other places' standards."""
 
 from dataclasses import dataclass
 
-from django.db.models import Count
-
-from daibiao.core.places.models import Township
-from daibiao.records.homes.models.equipment import Equipment
-from daibiao.records.homes.models.standards import Evidence, StandardItem
-from daibiao.records.homes.queries import standards_for
+from daibiao.records.homes.models.standards import Evidence
 
 Item = tuple[str, Evidence]
 EQUIPMENT = Evidence.EQUIPMENT
 BOOK = Evidence.BOOK
 BOARD = Evidence.BOARD
 OTHER = Evidence.OTHER
-
-NEARLY_ALL = 0.9  # what fewer homes have is their own, and no standard
-
-
-# Other places' standards as templates; the county's own items come first.
 
 
 @dataclass(frozen=True)
@@ -84,21 +74,3 @@ TEMPLATES = (
     ),
 )
 BY_NAME = {template.name: template for template in TEMPLATES}
-
-
-def proposed_items(township: Township) -> list[str]:
-    """Return the items that nearly all homes have, or [] if a standard requires equipment."""
-    demanded = StandardItem.objects.filter(
-        standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
-    )
-    if demanded.exists():
-        return []
-    things = list(
-        Equipment.objects.counted()
-        .filter(home__township=township)
-        .values("item")
-        .annotate(homes=Count("home", distinct=True))
-        .order_by("-homes", "item")
-    )
-    most = things[0]["homes"] if things else 0
-    return [thing["item"] for thing in things if thing["homes"] >= NEARLY_ALL * most]

@@ -36,15 +36,20 @@ _WORD = re.compile(r"[\d.,:：年月日%*—–-]+|[A-Za-z0-9]+")
 
 MAX_CENTRED_CHARS = 9
 MAX_UNSPLIT_CHARS = 300  # a row with a longer cell may break across pages
+BLANK_CELL = "　\n　"  # two empty lines high
 DATE = "日期"
 BLANKS = {True: "　　　年　　月　　日", False: ""}
 
 
 @dataclass(frozen=True, kw_only=True)
 class PrintedColumn:
-    """A column. `is_key` columns are repeated when a wide register needs several tables."""
+    """A column. `is_key` columns are repeated when a wide register needs several tables.
+
+    `room` is the number of characters to leave for handwriting.
+    """
 
     heading: str
+    room: int = 0
     is_number: bool = False
     is_key: bool = False
 
@@ -57,6 +62,7 @@ class PrintedRegister:
     lines: tuple[str, ...]
     columns: tuple[PrintedColumn, ...]
     rows: tuple[tuple[str, ...], ...]
+    blank_rows: int = 0  # ruled after the others, to be written in
     signed: tuple[str, ...] = SIGNATURE_LABELS
 
 
@@ -141,7 +147,7 @@ def _measure_column(column: PrintedColumn, cells: Sequence[str]) -> ColumnWidth:
     short = min(longest, MIN_SENTENCE_WIDTH if mean > SENTENCE_MEAN_CHARS else MIN_TEXT_WIDTH)
     minimum = max(MIN_HEADING_WIDTH, heading / 3, min(unbroken, MAX_UNBROKEN), short) + FONT_SLACK
     preferred = max(minimum, min(longest, MAX_CELL_CHARS, 3 + mean), min(heading, MIN_TEXT_WIDTH))
-    return ColumnWidth(minimum, preferred)
+    return ColumnWidth(minimum, max(preferred, column.room))
 
 
 def text_length(text: str) -> float:
@@ -228,6 +234,7 @@ def _table_data(register: PrintedRegister, table: TableLayout, part: str) -> dic
         for at, width in zip(table.column_indexes, table.widths, strict=True)
     ]
     rows = [_row_data([row[at] for at in table.column_indexes]) for row in register.rows]
+    rows += [_row_data([BLANK_CELL] * len(columns))] * register.blank_rows
     return {"part": part, "size": table.size, "columns": columns, "rows": rows}
 
 

@@ -40,7 +40,7 @@ class Cover:
 
 @dataclass(frozen=True)
 class Volume:
-    """Pages are numbered from the first leaf. Without a cover there are no contents either."""
+    """Pages are numbered from the first leaf. Contents need a cover before them."""
 
     title: str
     leaves: tuple[Leaf, ...]

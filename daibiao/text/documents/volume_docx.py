@@ -58,6 +58,7 @@ def write(volume: Volume) -> bytes:
     sections: list[tuple[list[Element], Element]] = []
     if volume.cover:
         sections.append((list(_cover(volume.cover)), _section()))
+    if volume.cover and volume.contents:
         sections.append((list(_contents(volume)), _section()))
         # Word breaks pages by its own fonts, so it is asked to count them again on opening.
         document.settings.element.find(qn("w:compat")).addprevious(val("updateFields", "true"))

@@ -32,7 +32,7 @@ from daibiao.papers.reports.signing.publishing import (
 )
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
-from daibiao.papers.walls.queries import boards_of
+from daibiao.papers.walls.deputies import list_deputies
 from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_of
 from daibiao.records.homes.queries import coming_days, receptions_of
@@ -108,7 +108,7 @@ def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
         "token": token,
         "town": home.township,
         "home": home,
-        "board": boards_of([home], today, "", Period(today, today + UPCOMING_PERIOD))[home.pk],
+        "deputies": list_deputies(home, Period(today, today + UPCOMING_PERIOD)),
         "next": next((day for day in coming_days(home, today) if not day.is_vacant), None),
         "phone": public_phone_of(home),
         "came": summarize_opinions(home.township, today, public),

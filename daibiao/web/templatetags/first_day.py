@@ -13,7 +13,7 @@ from daibiao.ops.one_time_urls import is_empty
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.writing.outlines import main_form
 from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
-from daibiao.records.homes.standard_templates import proposed_items
+from daibiao.records.homes.queries import proposed_items
 from daibiao.web.desk.onboarding import HIDDEN_COOKIE, get_progress
 
 register = template.Library()

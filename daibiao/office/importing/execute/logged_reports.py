@@ -44,13 +44,13 @@ def _is_list_of_names(participants: str) -> bool:
 
 @dataclass(frozen=True)
 class ReportLines:
-    """One line for each deputy of `lines`. Unless its row `is_sure`, it is asked about."""
+    """A line for each deputy of the rows in `is_sure`; where that is False, it is asked about."""
 
     lines: Iterable[ImportLine]
     is_sure: Mapping[int, bool]
 
     def __iter__(self) -> Iterator[ImportLine]:
-        for line in self.lines:
+        for line in (line for line in self.lines if line.row in self.is_sure):
             notes = "；".join([as_text(line.values.get("event__remark")), *line.unmapped_cells])
             if len(voters := _VOTERS.findall(notes)) == 1:
                 line.values.set_if_empty("voters", int("".join(voters[0])), FROM_OTHER_CELLS)

@@ -99,18 +99,19 @@ def sort_by_kind(
     registers |= {number: REPORTS for number, is_sure in reports.items() if is_sure}
 
     def belongs_to(slug: str, line: ImportLine) -> bool:
-        is_report = slug == REPORTS and line.row in reports  # one in doubt stays an activity too
-        return is_report or registers.get(line.row, own.kind.slug) == slug
+        return registers.get(line.row, own.kind.slug) == slug
 
     others = sorted({*registers.values(), *([REPORTS] if reports else [])} - {own.kind.slug})
     for slug in others:
         its_rows = [rows[number - 1] for number in registers if registers[number] == slug]
         moved = builder.page(_match_for(slug, own, its_rows))
-        moved.source = SelectedLines(moved.source, partial(belongs_to, slug))
+        moved.source = (
+            ReportLines(moved.source, reports)  # a row in doubt stays an activity too
+            if slug == REPORTS
+            else SelectedLines(moved.source, partial(belongs_to, slug))
+        )
         if slug == "disputes":
             moved.source = _Checked(moved.source, _ask_for_outcome)
-        elif slug == REPORTS:
-            moved.source = ReportLines(moved.source, reports)
         moved.why = f"名称写的是{BY_SLUG[slug].label}的行，登记到“{BY_SLUG[slug].name}”"
         moved.unread = []
         yield moved

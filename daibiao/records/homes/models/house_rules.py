@@ -64,7 +64,7 @@ REGISTER = Register(
             field="gist",
             heading="要点",
             aliases=("主要内容",),
-            help="印在展板上的一两句话，如：每月15日接待，当场能答的当场答",
+            help="印在展板上的一到三句话，如：每月15日接待，当场能答的当场答",
         ),
         Column(field="adopted_by", heading="通过机关", aliases=("通过会议", "制定单位")),
         Column(
@@ -92,7 +92,7 @@ REGISTER = Register(
             field="text",
             heading="全文",
             hidden_in_list=True,
-            help="一条写一行，印在展板页的 Word 文件里",
+            help="一条写一行，印在迎检页的 Word 文件里",
             import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(field="remark", heading="备注", aliases=("说明",)),

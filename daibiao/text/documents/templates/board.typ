@@ -1,168 +1,180 @@
-// The wall board of a home: one sheet, 80 × 120 cm or A3. `u` is a millimetre of the large one.
-#let board = json(bytes(sys.inputs.board))
-#let fonts = board.fonts
-#let u = board.width / 800 * 1mm
-#let (accent, paper, ink, soft, rule, tile) = (
-  rgb(board.accent), rgb("#fbfaf6"), rgb("#1c2124"), rgb("#474e53"), rgb("#c6c2b6"), rgb("#e9e5da"),
+// A home's boards and its name strip, one to a page.
+#import "board_parts.typ": *
+#import "board_roster.typ": roster
+
+#set document(title: wall.pages.first().home, author: wall.pages.first().issuer, date: none)
+#set text(
+  lang: "zh", region: "cn", font: wall.fonts.hei, fill: ink, hyphenate: false,
+  cjk-latin-spacing: none, top-edge: 0.88em, bottom-edge: -0.12em, overhang: false,
 )
-#let side = 48 * u
+#set par(leading: 0.25em, spacing: 0pt, linebreaks: "simple")
+// A long run of letters or digits has no place at which to wrap.
+#show regex("[!-~]{14,}"): run => run.text.clusters().map(box).join()
 
-#set document(title: board.home, author: board.issuer, date: none)
-#set page(width: board.width * 1mm, height: board.height * 1mm, margin: 0pt, fill: paper)
-#set text(lang: "zh", region: "cn", font: fonts.hei, size: 16 * u, fill: ink, hyphenate: false, cjk-latin-spacing: none)
-#set par(leading: 0.45em, spacing: 0pt)
-#set block(spacing: 0pt)
+#let rule-line(y) = trace(1 * u + rgb("#dcc48c"), (0, y), (body-width, y))
 
-// Words on one line: made smaller until they fit, never below `least` of their size.
-#let fit(words, size, least: 0.6, ..look) = layout(room => {
-  let wide = measure(text(size: size * u, ..look, words)).width
-  let share = if wide > room.width { calc.max(least, room.width / wide * 0.995) } else { 1 }
-  text(size: size * u * share, ..look, words)
-})
-#let title(words, size: 32) = text(font: fonts.song, size: size * u, weight: "semibold", words)
-
-#let head = block(width: 100%, fill: accent, inset: (x: side, top: 28 * u, bottom: 28 * u), {
-  set align(center)
-  set text(fill: white)
-  text(size: 28 * u, tracking: 12 * u, board.town)
-  v(22 * u)
-  fit(board.home, 70, least: 0.4, font: fonts.song, weight: "semibold")
-})
-
-// How the deputies stand: few of them large and side by side, many of them small.
-#let count = board.deputies.len()
-#let columns = if count <= 6 { 2 } else if count <= 12 { 3 } else if count <= 20 { 4 } else if count <= 30 { 5 } else { 6 }
-#let rows = calc.max(if count <= 6 { 3 } else { 1 }, calc.ceil(count / columns))
-#let (name-size, word-size, portrait) = (
-  if columns == 2 { (36, 18, 108) } else if columns == 3 { (29, 15, 76) }
-  else if columns == 4 { (25, 13.5, 0) } else if columns == 5 { (23, 12.5, 0) } else { (20, 11, 0) }
-)
-#let called = if board.deputies.any(one => one.phone != "") { 1 } else { 0 }
-#let below = called + if columns == 2 { 4 } else if columns < 6 { 3 } else { 2 }  // lines under a name
-#let needed = calc.max(portrait * 1.32 + 12, name-size * 0.8 + below * word-size * 1.62 + 14)  // in u
-#let face(one, s) = if portrait > 0 or (one.photo != "" and columns == 4) {
-  let wide = if portrait > 0 { portrait } else { 42 } * s * u
-  let frame = box.with(width: wide, height: wide * 1.32, stroke: 1 * u + rule)
-  if one.photo == "" {
-    frame(fill: tile, align(center + horizon, text(
-      font: fonts.song, size: wide * 0.46, fill: rgb("#8a8578"), one.name.clusters().first(),
-    )))
-  } else { frame(clip: true, image(bytes(one.photo), format: "svg", width: 100%, height: 100%)) }
-}
-#let lines(one, s) = align(left, stack(
-  spacing: word-size * 0.52 * s * u,
-  ..(
-    block(height: name-size * 0.8 * s * u, align(bottom, fit(one.name, name-size * s, least: 0.38, weight: "bold"))),
-    fit(one.mandate, word-size * 1.08 * s, fill: accent, weight: "bold"),
-    if one.post != "" and columns == 2 { fit(one.post, word-size * s, fill: soft) },
-    if one.area != "" and columns < 6 { fit(one.area, word-size * s) },
-    if one.duty != "" { fit("接待 " + one.duty, word-size * s, weight: "bold") },
-    if one.phone != "" { fit("电话 " + one.phone, word-size * s, weight: "bold") },
-  ).filter(line => line != none),
-))
-#let deputy(one, s) = {
-  let picture = face(one, s)
-  if picture == none { lines(one, s) } else {
-    grid(columns: (auto, 1fr), column-gutter: 14 * u, align: horizon, picture, lines(one, s))
-  }
-}
-#let people = if count == 0 {
-  align(center + horizon, text(size: 30 * u, fill: soft, "代表名单公布后张贴在这里"))
-} else {
-  block(width: 100%, height: 100%, inset: (x: side, top: 14 * u, bottom: 4 * u), layout(room => {
-    let s = calc.min(1, room.height / rows / (needed * u))
-    grid(
-      columns: (1fr,) * columns, rows: (room.height / rows,) * rows, column-gutter: 22 * u,
-      align: if portrait > 0 { horizon } else { top },
-      inset: (top: if portrait > 0 { 0pt } else { 9 * s * u }),
-      stroke: (_, y) => if y > 0 { (top: 1.2 * u + rule) },
-      ..board.deputies.map(one => deputy(one, s)),
-    )
-  }))
-}
-
-#let plan = {
-  title(str(board.year) + "年安排")
-  v(16 * u)
-  let half = calc.ceil(board.plan.len() / 2)
-  let is-single = board.plan.len() <= 4 or board.rules.len() > 0
-  // All months have one size: that at which the longest line fits.
-  layout(room => {
-    let free = (if is-single { room.width } else { (room.width - 24 * u) / 2 }) - 46 * u
-    let shares = board.plan.map(((_, what)) => free / calc.max(1pt, measure(text(size: 15 * u, what)).width) * 0.995)
-    let size = 15 * u * calc.max(0.62, calc.min(1, ..shares))
-    let line((when, what)) = grid(
-      columns: (46 * u, 1fr), align: horizon, text(size: 15 * u, weight: "bold", fill: accent, when), text(size: size, what),
-    )
-    let stacked(given) = stack(spacing: 8.5 * u, ..given.map(line))
-    if is-single { stacked(board.plan) } else {
-      grid(
-        columns: (1fr, 1fr), column-gutter: 24 * u,
-        stacked(board.plan.slice(0, half)), stacked(board.plan.slice(half)),
-      )
+#let plan(board) = {
+  let count = board.lines.len()
+  let top = if count == 0 { 0 } else { 416 }
+  if count > 0 {
+    section(0, board.heading)
+    let h = calc.min(110, 350 / count)
+    let start = 50 + (350 - h * count) / 2
+    trace(2 * u + gold, (127, start), (127, start + h * count))
+    for (at, line) in board.lines.enumerate() {
+      let y = start + at * h
+      fit(0, y, 106, h, 29, song(fill: red, line.when), at: right)
+      diamond(127, y + h / 2, 13, ivory)
+      diamond(127, y + h / 2, 8.5, red)
+      let has-place = line.where != ""
+      fit(150, y + 3, if has-place { 416 } else { 546 }, h - 6, if count < 4 { 30 } else { 24 }, line.what, at: left)
+      fit(574, y + 3, 122, h - 6, 19, text(fill: soft, line.where), at: right)
     }
-  })
-}
-// A procedure whose gist lists short steps is drawn as a flow chart.
-#let steps-of(name, gist) = {
-  let steps = gist.trim("。").split("、")
-  let is-flow = name.contains("流程") and steps.len() in range(3, 7)
-  if is-flow and steps.all(step => step.clusters().len() <= 4) { steps }
-}
-#let flow(steps) = grid(
-  columns: steps.map(_ => 1fr).intersperse(16 * u), align: center + horizon,
-  ..steps.map(step => block(
-    width: 100%, inset: (x: 2 * u, y: 6 * u), radius: 3 * u, stroke: 1.2 * u + accent, fit(step, 14),
-  )).intersperse(polygon(fill: accent, (0 * u, 0 * u), (8 * u, 5 * u), (0 * u, 10 * u))),
-)
-#let rules = {
-  title(board.rules_title)
-  v(16 * u)
-  stack(spacing: 12 * u, ..board.rules.map(((name, gist)) => {
-    fit(name, 16, weight: "bold", fill: accent)
-    let steps = steps-of(name, gist)
-    if steps != none { v(6 * u) + flow(steps) } else if gist != "" { v(6 * u) + text(size: 14 * u, gist) }
-  }))
-}
-#let plan-and-rules = {
-  let parts = ()
-  if board.plan.len() > 0 { parts.push(plan) }
-  if board.rules.len() > 0 { parts.push(rules) }
-  if parts.len() > 0 {
-    block(width: 100%, inset: (x: side, top: 8 * u), block(
-      width: 100%, stroke: (top: 3 * u + accent), inset: (top: 18 * u),
-      grid(columns: (1fr,) * parts.len(), column-gutter: 32 * u, ..parts),
-    ))
+  }
+  section(top, "代表接待日")
+  fit(0, top + 44, body-width, 36, 21, text(fill: soft, board.note))
+  let (across, k) = if count == 0 { (3, 1.4) } else { (4, 1) }
+  let (w, h) = ((body-width + 10) / across, (body-height - top - 82) / (12 / across))
+  for (at, (day, names)) in board.months.enumerate() {
+    let (x, y) = (calc.rem(at, across) * w, top + 92 + calc.quo(at, across) * h)
+    panel(x, y, w - 10, h - 10)
+    panel(x, y, w - 10, 38 * k, fill: pale)
+    fit(x + 4, y + 2, w - 18, 38 * k - 4, 22 * k, song(fill: red, day))
+    let people = names.split(" ").map(box).join(text(spacing: 0.6em, " "))
+    if names != "" { fit(x + 4, y + 38 * k + 3, w - 18, h - 16 - 38 * k, 21 * k, people) }
   }
 }
 
-#let way(name, words) = grid(
-  columns: (84 * u, 1fr), text(size: 21 * u, weight: "bold", fill: accent, name), fit(words, 21, least: 0.55),
-)
-#let low = block(width: 100%, inset: (x: side, y: 18 * u), block(
-  width: 100%, stroke: (top: 3 * u + accent), inset: (top: 18 * u),
-  grid(
-    columns: (1fr, 176 * u), column-gutter: 32 * u, align: horizon,
-    {
-      title("有话对代表说", size: 36)
-      v(18 * u)
-      stack(spacing: 11 * u, ..(
-        board.ways + if board.code != "" { (("扫码看", "哪天接待、谁在等您，不用登录"),) } else { () }
-      ).map(((name, words)) => way(name, words)))
-      v(15 * u)
-      text(size: 14 * u, fill: soft, board.scope)
-    },
-    if board.code != "" {
-      set align(center)
-      block(fill: white, image(bytes(board.code), format: "svg", width: 100%))
-      v(6 * u)
-      text(size: 20 * u, weight: "bold", "手机扫一扫")
-    },
-  ),
-))
-#let foot = block(
-  width: 100%, inset: (x: side, y: 10 * u), stroke: (top: 1 * u + rule),
-  text(size: 13 * u, fill: soft, [#board.issuer #h(1fr) #board.edition]),
-)
+#let rules(board) = {
+  let count = board.rules.len()
+  let h = calc.min(400, body-height / count)
+  let k = if count < 4 { 1.25 } else { 1 }
+  for (at, rule) in board.rules.enumerate() {
+    let y = (body-height - h * count) / 2 + at * h
+    let (w, high) = (144 * k, 100 * k)
+    if at > 0 { rule-line(y) }
+    panel(0, y + (h - high) / 2, w, high, fill: red, stroke: none)
+    panel(6, y + (h - high) / 2 + 6, w - 12, high - 12, fill: none, stroke: 1 * u + gold)
+    fit(14, y + (h - high) / 2 + 10, w - 28, high - 20, 27 * k, song(fill: light, {
+      let signs = rule.name.clusters()
+      if signs.len() in (5, 6, 7, 8) { signs.slice(0, 4).join() + "\n" + signs.slice(4).join() } else { rule.name }
+    }))
+    fit(w + 24, y + 8, body-width - w - 24, h - 16, if count < 5 { 28 } else { 24 }, at: left, {
+      set par(leading: 0.5em)
+      if rule.lines.len() == 1 { rule.lines.first() } else {
+        grid(columns: 2, align: top + left, row-gutter: 0.5em, ..rule.lines.enumerate(start: 1).map(
+          ((number, line)) => (song(fill: red, numbering("一、", number)), line),
+        ).flatten())
+      }
+    })
+  }
+}
 
-#grid(columns: (1fr,), rows: (auto, 1fr, auto, auto, auto), head, people, plan-and-rules, low, foot)
+#let flow(board) = {
+  let (brown, dashed) = (rgb("#b5842c"), (paint: red, thickness: 2 * u, dash: (6 * u, 4 * u)))
+  for ((name, words), y) in board.steps.zip((0, 76, 306, 382)) {
+    panel(0, y, 640, 52)
+    shape(red, (0, y), (140, y), (158, y + 26), (140, y + 52), (0, y + 52))
+    fit(0, y, 146, 52, 27, song(fill: light, spaced(name)))
+    fit(180, y, 450, 52, 21, words, at: left)
+  }
+  for ((name, words), x) in board.routes.zip((0, 220, 440)) {
+    panel(x, 164, 200, 108, fill: pale, stroke: none)
+    fit(x + 6, 172, 188, 36, 25, song(fill: red, name))
+    fit(x + 6, 210, 188, 54, 19, words)
+  }
+  for points in (
+    ((320, 52), (320, 68)), ((320, 128), (320, 156)), ((320, 272), (320, 298)), ((320, 358), (320, 374)),
+    ((100, 156), (100, 142), (540, 142), (540, 156)), ((100, 272), (100, 285), (540, 285), (540, 272)),
+  ) { trace(2 * u + brown, ..points) }
+  for (x, y) in ((320, 64), (100, 152), (320, 152), (540, 152), (320, 294), (320, 370)) {
+    shape(brown, (x - 8, y), (x + 8, y), (x, y + 11))
+  }
+  trace(dashed, (640, 408), (680, 408), (680, 352))
+  trace(dashed, (680, 160), (680, 102), (650, 102))
+  shape(red, (652, 94), (652, 110), (641, 102))
+  fit(668, 162, 24, 188, 19, text(fill: red, weight: "bold", "不满意　重新办理".clusters().join("\n")))
+}
+
+#let opinions(board) = {
+  section(0, "有话对代表说")
+  panel(0, 52, body-width, 222)
+  let has-code = board.code != ""
+  let (k, h) = (if has-code { 1 } else { 1.2 }, calc.min(80, 202 / board.ways.len()))
+  let (x, end) = if has-code { (26, 476) } else { (56, 676) }
+  for (at, (name, words)) in board.ways.enumerate() {
+    let y = 163 + (at - board.ways.len() / 2) * h
+    fit(x, y, 100 * k, h, 29 * k, song(fill: red, name), at: left)
+    fit(x + 114 * k, y + 3, end - x - 114 * k, h - 6, 22 * k, words, at: left)
+  }
+  if has-code { put(480, 57, image(bytes(board.code), format: "svg", width: 212 * u)) }
+  section(290, "说了以后怎么办")
+  put(0, 342, block(width: body-width * u, flow(board)))
+  fit(0, 786, body-width, 26, 17, text(fill: soft, board.scope))
+}
+
+#let work(board) = {
+  let (count, deeds) = (board.counts.len(), board.deeds.len())
+  let across = if deeds == 0 { if count > 3 { 2 } else { 1 } } else if count == 4 { 2 } else { 3 }
+  let rows = board.counts.chunks(across)
+  let h = if deeds == 0 { calc.min(380, 756 / rows.len()) } else if rows.len() == 1 { 230 + 30 * (4 - deeds) } else { 144 + 32 * (4 - deeds) }
+  let k = calc.min(if across == 3 { 1.3 } else { 1.7 }, h / 144)
+  if count > 0 { section(0, board.heading) }
+  for (down, row) in rows.enumerate() {
+    for (at, one) in row.enumerate() {
+      let w = body-width / row.len()
+      let (x, y) = (at * w, 56 + down * h + if deeds == 0 { (756 - h * rows.len()) / 2 } else { 0 })
+      panel(x, y, w, h)
+      let middle = y + h / 2
+      fit(x + 8, middle - 58 * k, w - 16, 78 * k, 66 * k, text(
+        fill: red, song(str(one.number)) + text(size: 0.3em, " " + one.unit),
+      ))
+      fit(x + 8, middle + 22 * k, w - 16, 32 * k, 22 * calc.sqrt(k), one.label)
+    }
+  }
+  if deeds > 0 {
+    let top = if count > 0 { 82 + rows.len() * h } else { 0 }
+    section(top, "办成的实事")
+    let h = calc.min(200, (body-height - top - 46) / deeds)
+    let k = calc.min(1.3, h / 98)
+    for (at, deed) in board.deeds.enumerate() {
+      let y = top + 46 + (body-height - top - 46 - h * deeds) / 2 + at * h
+      let middle = y + h / 2
+      if at > 0 { rule-line(y) }
+      put(2, middle - 30, circle(radius: 30 * u, stroke: 1.5 * u + gold))
+      put(6, middle - 26, circle(radius: 26 * u, fill: red))
+      fit(6, middle - 26, 52, 52, 25, song(fill: light, numbering("一", at + 1)))
+      fit(80, middle - if deed.detail == "" { 24 } else { 42 } * k, 616, 48 * k, 28 * k, song(deed.title), at: left)
+      fit(80, middle + 7 * k, 616, 32 * k, 21 * k, text(fill: soft, deed.detail), at: left)
+    }
+  }
+}
+
+#let strip(board) = {
+  let (w, h) = wall.strip
+  drawing(
+    w, h,
+    filled(red, "M0 0H" + str(w) + "V" + str(h) + "H0Z"),
+    moved("scale(1.5)", fret(2880)),
+    moved("translate(0 320) scale(1.5)", fret(2880)),
+    moved("translate(900 138) scale(2.3)", cloud("#d3a652")),
+    moved("translate(3420 138) scale(-2.3 2.3)", cloud("#d3a652")),
+  )
+  let long = board.name.clusters().len()
+  fit(1130, 70, 2060, 240, calc.min(176, 1740 / long), song(fill: light, tracking: 0.17em, board.name))
+  fit(200, 70, 600, 240, 88, song(fill: light, tracking: 0.27em, "民有所呼"))
+  fit(3520, 70, 600, 240, 88, song(fill: light, tracking: 0.27em, "我有所应"))
+}
+
+#let bodies = (deputies: roster, plan: plan, rules: rules, opinions: opinions, work: work)
+#for board in wall.pages {
+  if board.kind == "strip" {
+    page(width: wall.strip.first() * u, height: wall.strip.last() * u, margin: 0pt, strip(board))
+  } else {
+    let side = (wall.width * 1mm - 800 * u) / 2
+    page(
+      width: wall.width * 1mm, height: 1200 * u, margin: (x: side, y: 0pt),
+      frame(board, board.kind in ("plan", "opinions"), bodies.at(board.kind)(board)),
+    )
+  }
+}

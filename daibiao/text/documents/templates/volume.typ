@@ -66,7 +66,7 @@
     text(size: 15pt, cover.lines.join("\n"))
     v(35mm)
   }))
-  page({
+  if volume.contents.len() > 0 { page({
     block(width: 100%, below: 7mm, align(center, text(
       font: fonts.title, weight: "bold", size: 20pt, "目　录",
     )))
@@ -85,7 +85,7 @@
         },
       )
     }
-  })
+  }) }
 }
 
 #for (at, leaf) in volume.leaves.enumerate() {

@@ -17,7 +17,7 @@ from daibiao.core.people.models import Person, Term
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.first_session import create_first_session, first_session_of
 from daibiao.office.entries.succession.plan import plan_succession
-from daibiao.papers.walls.queries import stale_boards
+from daibiao.papers.walls.editions import stale_boards
 from daibiao.records.congress.account_handover import find_account_handover
 from daibiao.records.elections.models import Candidate, Credential
 from daibiao.records.elections.models.candidates import Opinion

@@ -28,7 +28,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.changed_plans import describe_who_was_told
 from daibiao.ops.network import site_address
-from daibiao.papers.walls.queries import Stale, stale_boards
+from daibiao.papers.walls.editions import stale_boards
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.activities.models.trainings import TrainingCategory
 from daibiao.records.catalogue import REGISTERS
@@ -37,7 +37,7 @@ from daibiao.records.homes.actions import retire_home
 from daibiao.records.homes.closing import planned_at
 from daibiao.records.homes.membership import members_of, serves_whole_office
 from daibiao.records.homes.models import Equipment, WallBoard
-from daibiao.records.homes.queries import Checked, coming_days, last_checks, rules_of_home
+from daibiao.records.homes.queries import coming_days, rules_of_home
 from daibiao.records.matters.models import Opinion
 from daibiao.records.money.models import BudgetLine, FundEntry
 from daibiao.web.date_fields import DayField, likely_today
@@ -212,14 +212,11 @@ def get_budget(home: Home, period: Period) -> HomeBudget:
 
 @dataclass(frozen=True)
 class HomeLine:
-    """A home in the list; `check` None: it was never checked."""
-
     home: Home
     deputies: int
     last: date | None
     is_idle: bool
-    check: Checked | None
-    stale: Stale | None
+    is_stale: bool
 
 
 @require_safe
@@ -232,16 +229,14 @@ def list_homes(request: HttpRequest) -> HttpResponse:
     members = members_of(open_homes, today)
     last = last_activity_dates(desk.town, today)
     threshold = idle_threshold(desk.town, today)
-    stale = {board.home.pk: board for board in stale_boards(desk.town, today, site_address())}
-    checks = last_checks(open_homes, today)
+    stale = stale_boards(desk.town, today, site_address())
     lines = [
         HomeLine(
             home=home,
             deputies=len(members[home.pk]),
             last=last.get(home.pk),
             is_idle=threshold.is_idle(home, last.get(home.pk)),
-            check=checks.get(home.pk),
-            stale=stale.get(home.pk),
+            is_stale=any(board.home == home for board in stale),
         )
         for home in open_homes
     ]
@@ -249,7 +244,7 @@ def list_homes(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "lines": lines,
         "idle": [line for line in lines if line.is_idle],
-        "stale": list(stale.values()),
+        "stale": stale,
         "quiet": threshold,
         "closed": [home for home in all_homes if home.state == HomeState.CLOSED],
     }
@@ -267,7 +262,6 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
     last = last_activity_dates(desk.town, today).get(home_row.pk)
     threshold = idle_threshold(desk.town, today)
     hanging = WallBoard.objects.filter(home=home_row, taken_down_on=None, standing__in=WALL)
-    stale = stale_boards(desk.town, today, site_address())
     context = row_context(request, desk, entry) | {
         "home": home_row,
         "year": year,
@@ -283,10 +277,9 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "is_idle": threshold.is_idle(home_row, last),
         "quiet": threshold,
         "days": coming_days(home_row, today),
-        "check": last_checks([home_row], today).get(home_row.pk),
         "equipment": Equipment.objects.counted().filter(home=home_row),
-        "boards": hanging.select_related("printed"),
-        "stale": next((board for board in stale if board.home == home_row), None),
+        "boards": hanging,
+        "stale": stale_boards(desk.town, today, site_address(), [home_row]),
         "rules": rules_of_home(home_row, today),
         "merged": Home.objects.filter(merged_into=home_row),
     }

@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.lib.qr import svg
 from daibiao.ops import address_change, network, shared_demo
 from daibiao.ops.network import NetworkSetting, Reach
-from daibiao.papers.walls.queries import stale_boards
+from daibiao.papers.walls.editions import stale_boards
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.form_input import (
     PresenceField,
@@ -182,7 +182,7 @@ def _status(request: HttpRequest, desk: Desk) -> dict[str, object]:
         "boards": [
             board.home
             for board in stale
-            if not board.print.contents["address"].startswith(f"{site}/")
+            if not board.print.contents.get("address", f"{site}/").startswith(f"{site}/")
         ],
         "papers": [(paper, *PAPERS[paper]) for paper in address_change.pending_papers() if site],
     }

@@ -13,9 +13,9 @@ from daibiao.core.people.queries import author_of
 from daibiao.core.registers.author import Author
 from daibiao.records.homes.actions import demand_equipment, save_standard
 from daibiao.records.homes.models.standards import Evidence, HomeStandard
-from daibiao.records.homes.queries import offered_to, standards_for
+from daibiao.records.homes.queries import offered_to, proposed_items, standards_for
 from daibiao.records.homes.standard_items import AN_ITEM, as_lines, lines_of, read_items
-from daibiao.records.homes.standard_templates import BY_NAME, TEMPLATES, proposed_items
+from daibiao.records.homes.standard_templates import BY_NAME, TEMPLATES
 from daibiao.web.desk.access import Desk, get_desk, must_write
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm

@@ -1,0 +1,94 @@
+"""Which rows of a register are a home's: those that name it, its groups or its deputies.
+
+The town's own home also takes the rows that belong to no home.
+"""
+
+from collections.abc import Callable
+from functools import cached_property
+
+from django.db.models import Min, Q
+
+from daibiao.core.people.models import Group
+from daibiao.core.people.queries import held_on, mandates_in_office
+from daibiao.core.places.models import Home
+from daibiao.core.registers.former_values import had_value
+from daibiao.core.registers.register import Register
+from daibiao.lib.periods import Period
+from daibiao.records.events.models import EventKind
+from daibiao.records.homes.membership import Member, members_of, serves_whole_office
+from daibiao.records.households.models import Pairing
+
+DEPUTY_FIELDS = {"visits": "deputy", "suggestions": "lead", "deputy-reports": "deputy"}
+
+
+class HomeRows:
+    """A home's share of the registers in a period, with its groups as of the last day."""
+
+    def __init__(self, home: Home, period: Period) -> None:
+        self.home, self.period = home, period
+        self._homes = list(Home.objects.counted().filter(township=home.township_id))
+
+    @cached_property
+    def is_for_town(self) -> bool:
+        return serves_whole_office(self.home, self.period.last)
+
+    @cached_property
+    def _members(self) -> dict[int, list[Member]]:
+        return members_of([self.home, *self._homes], self.period.last)
+
+    @property
+    def members(self) -> list[Member]:
+        return self._members[self.home.pk]
+
+    def condition(self, register: Register) -> Q:
+        """Return the filter for the home's rows."""
+        home, slug = self.home, register.slug
+        groups = Group.objects.filter(had_value(Group, "home", [home.pk], self.period.last))
+        if slug in DEPUTY_FIELDS:
+            return self._of_deputies(DEPUTY_FIELDS[slug])
+        if register.event_kind:
+            is_own_kind = Q(event__kind=EventKind.ACTIVITY) if slug == "activities" else Q()
+            return is_own_kind & self._held_here(Q(event__group__in=groups))
+        pairings = Pairing.objects.filter(held_on(self.period.last, "deputy"))
+        conditions: dict[str, Callable[[], Q]] = {
+            "homes": lambda: Q(pk=home.pk),
+            "groups": lambda: Q(pk__in=groups),
+            "deputies": self._first_seats,
+            "households": lambda: Q(
+                pk__in=pairings.filter(self._of_deputies("deputy")).values("household")
+            ),
+            "plan-items": lambda: Q(home=home) | Q(group__in=groups) | Q(home=None, group=None),
+            "house-rules": lambda: Q(home=home) | Q(home=None),  # without a home it holds in all
+        }
+        if slug in conditions:
+            return conditions[slug]()
+        return Q(home=home) | Q(home=None) if self.is_for_town else Q(home=home)
+
+    @cached_property
+    def _persons(self) -> set[int]:
+        return {member.person.pk for member in self.members}
+
+    @cached_property
+    def _in_period(self) -> set[int]:
+        """With those who were its deputies when the period began, and have left office since."""
+        former = members_of([self.home], self.period.first)[self.home.pk]
+        return self._persons | ({member.person.pk for member in former} - self._of_any_home)
+
+    @property
+    def _of_any_home(self) -> set[int]:
+        return {member.person.pk for members in self._members.values() for member in members}
+
+    def _of_deputies(self, field: str) -> Q:
+        if self.is_for_town:
+            return ~Q(**{f"{field}__in": self._of_any_home - self._persons})
+        return Q(**{f"{field}__in": self._in_period})
+
+    def _held_here(self, of_own_group: Q) -> Q:
+        if self.is_for_town:
+            of_own_group |= Q(event__group__home=None)
+        return Q(event__home=self.home) | (Q(event__home=None) & of_own_group)
+
+    def _first_seats(self) -> Q:
+        """A deputy of two levels has two rows in the roster, and one line in the book."""
+        seats = mandates_in_office(self.period.last).filter(person__in=self._persons).order_by()
+        return Q(pk__in=seats.values("person").annotate(first=Min("pk")).values("first"))

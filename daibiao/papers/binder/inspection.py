@@ -1,0 +1,127 @@
+"""A home's standard, item by item: what proves it, what is missing, or that somebody must look."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from daibiao.core.places.models import Home
+from daibiao.lib.date_text import format_day
+from daibiao.papers.binder.books import BOOKS_BY_SLUG
+from daibiao.papers.binder.evidence import Scope, rows_in_volume
+from daibiao.papers.binder.findings import UNSEEN, Fact, Finding, HomeFindings, State
+from daibiao.papers.walls.wall import Walls
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.homes.models import HomeCheck, StandardItem
+from daibiao.records.homes.models.standards import Evidence, Result
+from daibiao.records.homes.queries import items_in_force, last_checks
+from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
+
+LOOK = "台账证明不了，请到现场查看"
+
+
+@dataclass(frozen=True)
+class InspectedItem:
+    """`item` is unsaved if it is of the sample. `check` is the look that decided it, if one did."""
+
+    item: StandardItem
+    finding: Finding
+    check: HomeCheck | None = None
+
+
+@dataclass(frozen=True)
+class Inspection:
+    """`counts` are the rows of each book, by slug."""
+
+    home: Home
+    items: tuple[InspectedItem, ...]
+    counts: dict[str, int]
+
+    @property
+    def standard(self) -> str:
+        return "、".join(dict.fromkeys(one.item.standard.name for one in self.items))
+
+    @property
+    def summary(self) -> str:
+        """Return words such as 6项有，3项需补."""
+        states = Counter(one.finding.state for one in self.items)
+        return "，".join(f"{states[state]}项{state}" for state in State if states[state])
+
+    @property
+    def open_items(self) -> list[InspectedItem]:
+        return [one for one in self.items if one.finding.state is not State.HAS]
+
+
+def inspect_home(scope: Scope, walls: Walls | None = None) -> Inspection:
+    """Compare the standards in force with a home's books of the year and with what holds today.
+
+    `walls` may be shared by the homes of a town.
+    """
+    home = scope.share.home
+    walls = walls or Walls([home], scope.today, "")
+    counts = {slug: rows_in_volume(BY_SLUG[slug], scope).count() for slug in BOOKS_BY_SLUG}
+    findings = HomeFindings(home, scope, counts, walls)
+    checked = last_checks([home], walls.on).get(home.pk)
+    checks = checked.by_item if checked else {}
+    items = tuple(
+        _with_check(item, _from_records(item, findings), checks.get(item.pk), scope)
+        for item in items_in_force(home.township)
+    )
+    return Inspection(home, items, counts)
+
+
+def _from_records(item: StandardItem, findings: HomeFindings) -> Finding:
+    """Records can show that 有场所 holds, but not the details of 有场所：不少于30平方米."""
+    head, _, details = item.text.replace(":", "：").replace("，", "：").partition("：")
+    subject = head.strip(" 。；;").removeprefix("有")
+    finding = findings.of_subject(subject)
+    if finding is None:
+        by_evidence = {Evidence.BOOK: findings.of_book, Evidence.BOARD: findings.of_board}
+        finding = (
+            by_evidence.get(Evidence(item.evidence), findings.of_equipment)(subject)
+            if subject
+            else UNSEEN
+        )
+    if details.strip() and finding.state is State.HAS:
+        return replace(finding, state=State.UNSEEN)
+    return finding
+
+
+def _with_check(
+    item: StandardItem, finding: Finding, check: HomeCheck | None, scope: Scope
+) -> InspectedItem:
+    """What somebody saw stands above the records, unless it is of an earlier year or of equipment,
+    whose register a check updates.
+    """
+    is_outdated = check and (
+        item.evidence == Evidence.EQUIPMENT or check.checked_on < scope.period.first
+    )
+    if check is None or (is_outdated and finding.state is not State.UNSEEN):
+        return InspectedItem(item, finding)
+    note = f"（{check.evidence}）" if check.evidence else ""
+    words = f"{format_day(check.checked_on)}查看：{check.get_result_display()}{note}"
+    if check.result == Result.HAS:
+        return InspectedItem(item, Finding(State.HAS, (*finding.facts, Fact(words))), check)
+    return InspectedItem(item, Finding(State.LACKS, finding.facts, words), check)
+
+
+def build_checklist(inspection: Inspection, scope: Scope) -> PrintedRegister:
+    """Return the items as a table, without points."""
+    headings: Sequence[str] = ("标准条目", "情况", "依据", "待补事项")
+    return PrintedRegister(
+        title=f"{scope.owner}标准对照表",
+        lines=(
+            f"标准：{inspection.standard}",
+            f"台账年度：{scope.year}年",
+            f"核对日期：{format_day(scope.today)}",
+        ),
+        columns=tuple(PrintedColumn(heading=heading) for heading in headings),
+        rows=tuple(
+            (
+                one.item.text,
+                one.finding.state.value,
+                "，".join(fact.text for fact in one.finding.facts),
+                LOOK if one.finding.state is State.UNSEEN else one.finding.lack,
+            )
+            for one in inspection.items
+        ),
+    )

@@ -1,0 +1,219 @@
+"""Store what a board showed when it was printed, and say why it is out of date."""
+
+import hashlib
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from datetime import date
+from typing import Any
+
+from daibiao.core.places.models import Home, HomeState, Township
+from daibiao.core.places.queries import period_of
+from daibiao.core.registers.standing import Standing
+from daibiao.lib.periods import Period
+from daibiao.papers.walls.wall import Walls, full_name
+from daibiao.papers.walls.year_of_work import build_work
+from daibiao.records.homes.models import BoardPrint
+from daibiao.text.documents.boards import Board, BoardKind, Content, Roster
+
+Stored = Mapping[str, Any]
+MAX_NAMES = 3
+_COMBINED_MONTHS = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # older boards wrote 3、7、11月15日
+
+
+@dataclass(frozen=True)
+class Stale:
+    """A printed board that no longer matches the registers."""
+
+    home: Home
+    print: BoardPrint
+    changes: tuple[str, ...]
+
+    @property
+    def heading(self) -> str:
+        state = "过时了" if self.print.board.put_up_on else "印好未上墙，已过时"
+        return f"{self.print.board.board}{state}"
+
+
+def serialize_board(board: Board) -> dict[str, Any]:
+    """Return what the board shows as JSON values."""
+    return {"kind": board.kind.value, "home": board.home, **_serialize(board.content)}
+
+
+def _serialize(content: Content | None) -> dict[str, Any]:
+    if isinstance(content, Roster):
+        content = replace(content, deputies=tuple(replace(d, photo=b"") for d in content.deputies))
+    values = asdict(content) if content else {}
+    plain: dict[str, Any] = json.loads(json.dumps(values, default=bytes.decode))
+    return plain
+
+
+def digest_of(contents: Stored) -> str:
+    text = json.dumps(contents, ensure_ascii=False, sort_keys=True)
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+def newest_prints(town: Township, homes: Sequence[Home] | None = None) -> list[BoardPrint]:
+    """Return the last printing of each board of the open homes that hangs or is to be hung."""
+    prints = BoardPrint.objects.filter(
+        board__home__township=town,
+        board__taken_down_on=None,
+        board__standing__in=(Standing.CONFIRMED, Standing.PLANNED),
+    ).exclude(board__home__state=HomeState.CLOSED)
+    if homes is not None:
+        prints = prints.filter(board__home__in=homes)
+    rows = prints.select_related("board__home__township").order_by("pk")
+    return list({(row.board.home_id, kind_of(row)): row for row in rows}.values())
+
+
+def kind_of(printed: BoardPrint) -> BoardKind:
+    """One without a kind is the single board of earlier releases; 代表公示栏 replaces it."""
+    return BoardKind(printed.contents.get("kind", BoardKind.ROSTER))
+
+
+def printed_deeds(home: Home, year: int) -> list[str] | None:
+    """Return the titles of the matters on the home's last board of that year; None without one."""
+    for printed in newest_prints(home.township, [home]):
+        if kind_of(printed) is BoardKind.WORK and printed.contents["year"] == year:
+            return [deed["title"] for deed in printed.contents["deeds"]]
+    return None
+
+
+def stale_boards(
+    town: Township, on: date, site: str, homes: Sequence[Home] | None = None
+) -> list[Stale]:
+    """Return the newest printings that are out of date, of `homes` or of all."""
+    prints = newest_prints(town, homes)
+    if not prints:
+        return []
+    walls = Walls(list({row.board.home: None for row in prints}), on, site)
+    boards = (Stale(row.board.home, row, find_changes(row, walls)) for row in prints)
+    return [stale for stale in boards if stale.changes]
+
+
+def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:
+    """Return why the printing is out of date; that some of its days have passed is no reason."""
+    home, before = printed.board.home, printed.contents
+    if "kind" not in before:
+        return tuple(_single_board_changes(printed, walls))
+    changes = [] if before["home"] == full_name(home) else ["名称有变"]
+    match kind_of(printed):
+        case BoardKind.ROSTER:
+            now = _serialize(walls.roster(home)).get("deputies", [])
+            changes += _deputy_changes(before["deputies"], now)
+        case BoardKind.PLAN:
+            changes += _plan_changes(before, home, walls)
+        case BoardKind.RULES if before["rules"] != _serialize(walls.rules(home)).get("rules"):
+            changes.append("制度有变")
+        case BoardKind.OPINIONS:
+            changes += _way_changes(before, home, walls)
+        case BoardKind.WORK:
+            changes += _work_changes(printed, walls.on)
+    return tuple(changes)
+
+
+def _deputy_changes(before: Sequence[Stored], now: Sequence[Stored]) -> Iterator[str]:
+    """Namesakes are told apart by their order."""
+    printed, current = _by_name(before), _by_name(now)
+    both = [key for key in printed if key in current]
+    hidden = [
+        key
+        for key in both
+        if any(printed[key][part] and not current[key][part] for part in ("portrait", "phone"))
+    ]
+    changed = [key for key in both if key not in hidden and printed[key] != current[key]]
+    for keys, words in (
+        ([key for key in printed if key not in current], "{}已不在名单"),
+        ([key for key in current if key not in printed], "新增{}"),
+        (hidden, "{}不再公开照片或电话，请尽快换下"),
+        (changed, "{}的情况有变"),
+    ):
+        if keys:
+            more = f"等{len(keys)}人" if len(keys) > MAX_NAMES else ""
+            yield words.format("、".join(name for name, _ in keys[:MAX_NAMES]) + more)
+
+
+def _by_name(deputies: Sequence[Stored]) -> dict[tuple[str, int], Stored]:
+    names = [deputy["name"] for deputy in deputies]
+    return {(name, names[:at].count(name)): deputies[at] for at, name in enumerate(names)}
+
+
+def _plan_changes(before: Stored, home: Home, walls: Walls) -> Iterator[str]:
+    year, today = before["year"], walls.on
+    if year < today.year:
+        yield f"印的是{year}年的"
+        return
+    now = _serialize(walls.plan(home, year))
+
+    def coming(plan: Stored) -> list[Stored]:
+        days = plan.get("days", ())
+        return [day for day in days if date(year, day["month"], day["day"]) >= today]
+
+    if before["lines"] != now.get("lines", []):
+        yield "年度安排有变"
+    if coming(before) != coming(now):
+        yield "接待日有变"
+    elif now and before["note"] != now["note"]:
+        yield "接待时间或地点有变"
+
+
+def _way_changes(before: Stored, home: Home, walls: Walls) -> Iterator[str]:
+    # The last way is the code's, or stands in for it.
+    if before["ways"][:-1] != _serialize(walls.opinions(home))["ways"][:-1]:
+        yield "接待时间、地点或电话有变"
+    yield from _code_changes(before["address"], home, walls)
+
+
+def _code_changes(printed: str, home: Home, walls: Walls) -> Iterator[str]:
+    """Where no site is set, a board without a code is right, and a code is judged by its door."""
+    door = walls.doors.get(home.pk)
+    if not printed:
+        if walls.site:
+            yield "现在可以加印二维码"
+    elif not (door and printed.endswith(walls.site + door.path)):
+        yield "二维码的网址有变"
+
+
+def _work_changes(printed: BoardPrint, today: date) -> Iterator[str]:
+    """A running year is compared up to the day of printing, or each new record would outdate it."""
+    home, before = printed.board.home, printed.contents
+    year, last = before["year"], period_of(home.township, before["year"]).last
+    if year < today.year - 1:
+        yield f"印的是{year}年的"
+    elif printed.printed_on < last < today:
+        yield f"印的不是{year}年全年的"
+    else:
+        titles = [deed["title"] for deed in before["deeds"]]
+        now = _serialize(build_work(home, year, printed.printed_on, titles))
+        if before["counts"] != now.get("counts", []):
+            yield "数字有变"
+        if before["deeds"] != now.get("deeds", []):
+            yield "办成的实事有变"
+
+
+def _single_board_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
+    """Compare the single board of earlier releases, whose contents are in the audit log."""
+    home, before, day = printed.board.home, printed.contents, printed.printed_on
+    period = Period(day, date.max) if before.get("coming_only") else Period.year(day.year)
+
+    def expand(found: re.Match[str]) -> str:
+        return "、".join(f"{month}月{found[2]}日" for month in found[1].split("、"))
+
+    deputies = [
+        {key: one.get(key, "") for key in ("name", "mandate", "area", "phone")}
+        | {"duty": _COMBINED_MONTHS.sub(expand, one["duty"]), "portrait": one["photo"]}
+        for one in before["deputies"]
+    ]
+    if before["home"] != home.name:
+        yield "名称有变"
+    yield from _deputy_changes(deputies, [asdict(one) for one in walls.listed(home, period)])
+    if before["year"] < walls.on.year and before["plan"]:
+        yield f"印的是{before['year']}年的安排"
+    rules = [[walls.hide(str(rule)), walls.hide(rule.gist)] for rule in walls.rules_of(home)]
+    if any(rule not in rules for rule in before["rules"]):
+        yield "制度有变"
+    phones = [words.partition("，")[0] for way, words in before["ways"] if way == "打电话"]
+    if phones not in ([], [home.phone]):
+        yield "电话有变"
+    yield from _code_changes(before["address"], home, walls)

@@ -1,0 +1,121 @@
+"""The board 代表履职情况: a year's figures, and the matters that were solved in it."""
+
+import re
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from django.db.models import Q
+
+from daibiao.core.places.models import Home
+from daibiao.core.places.queries import period_of
+from daibiao.figures.codes import AND, of_subject, require_figure
+from daibiao.figures.subjects import Subject, SubjectKind
+from daibiao.lib.periods import Period
+from daibiao.lib.private_matters import is_private_matter
+from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.records.catalogue.reader import mask_for_outside
+from daibiao.records.homes.membership import Member, members_of, serves_whole_office
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.text.documents.boards import Count, Deed, Work
+
+MAX_COUNTS = 6
+MAX_DEEDS = 4
+SOLVED = "A"
+MAX_DEED_CHARS = 80
+# In the order of preference: a figure, its words, and whether a village's home counts its deputies'
+# rows rather than those held in it.
+FIGURES = (
+    ("training.sessions", "学习培训", False),
+    ("inspections.tours", "组织视察", True),
+    ("reception.visitors", "接待群众", False),
+    ("visits.household_visits", "上门走访", True),
+    ("suggestions.received", "提出建议", True),
+    ("disputes.settled_with_deputies", "参与化解纠纷", True),
+    ("opinions.received", "收集群众意见", False),
+    ("deputy_reports.deputies", "代表向选民述职", True),
+    ("activities.own", "开展代表活动", False),
+)
+_SUGGESTION_TITLE = re.compile(r"关于(.{4,}?)的(?:建议|意见|议案)")
+
+
+def build_work(home: Home, year: int, today: date, titles: Collection[str] | None) -> Work | None:
+    """Return the board's content, or None if nothing is known of the year.
+
+    The town's own home shows the whole town. `titles` chooses among `offer_deeds`; None takes the
+    first that are recorded as solved.
+    """
+    whole_year = period_of(home.township, year)
+    if whole_year.first > today:
+        return None
+    period, is_for_town = whole_year.until(today), serves_whole_office(home, today)
+    members = [] if is_for_town else members_of([home], period.last)[home.pk]
+    own = Subject(SubjectKind.HOME, home.pk - home.township_id)
+    labels = {
+        code
+        if is_for_town
+        else of_members(code, members)
+        if by_deputy
+        else of_subject(code, own): label
+        for code, label, by_deputy in FIGURES
+    }
+    counts = count_known(home, period, labels)[:MAX_COUNTS]
+    offered = offer_deeds(home, year, today).items()
+    deeds = [d for d, is_solved in offered if (is_solved if titles is None else d.title in titles)]
+    when = f"{year}年" if period == whole_year else f"{year}年截至{period.last.month}月"
+    heading = f"{home.township.wording('全镇') if is_for_town else ''}{when}做了什么"
+    return Work(year, heading, counts, tuple(deeds[:MAX_DEEDS])) if counts or deeds else None
+
+
+def of_members(code: str, members: Sequence[Member]) -> str:
+    """Return the code of a figure for these deputies together, or "" if it cannot be narrowed."""
+    if all(member.meets_here for member in members):
+        keys = {(m.group.pk - m.group.township_id) for m in members if m.group}
+        subjects = [Subject(SubjectKind.GROUP, key) for key in sorted(keys)]
+    else:
+        offsets = (member.person.pk - member.person.township_id for member in members)
+        subjects = [Subject(SubjectKind.DEPUTY, offset) for offset in offsets]
+    parts = [of_subject(code, subject) for subject in subjects]
+    return AND.join(parts) if all(parts) else ""
+
+
+def count_known(home: Home, period: Period, labels: dict[str, str]) -> tuple[Count, ...]:
+    """Return the totals of the labelled codes, without zeros and those recorded only in part."""
+    figures = [require_figure(code) for code in labels if code]
+    totals = totals_of(home.township, period, figures)
+    return tuple(
+        Count(labels[figure.code], total.value, figure.unit, figure.code)
+        for figure in figures
+        if isinstance((total := totals[figure.code]).value, int)
+        if total.value and not total.basis.is_partial
+    )
+
+
+def offer_deeds(home: Home, year: int, today: date) -> dict[Deed, bool]:
+    """Return the year's concluded suggestions of the home's deputies, and whether each was solved.
+
+    Of one without a class only the clerk can tell. One that names a resident or tells of a private
+    matter is never offered.
+    """
+    period = period_of(home.township, year).until(today)
+    rows = Suggestion.objects.counted().filter(
+        Q(result_class=SOLVED) | Q(result_class="", concluded_on__isnull=False),
+        township=home.township_id,
+        received_on__range=(period.first, period.last),
+    )
+    rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
+    if not serves_whole_office(home, today):
+        rows = rows.filter(lead__in=[m.person for m in members_of([home], period.last)[home.pk]])
+    mask, deeds = mask_for_outside(home.township), dict[str, tuple[Deed, bool]]()
+    for row in sorted(rows.select_related("lead"), key=_best_first):
+        words = f"{row.title}。{row.outcome_line}"
+        if len(words) <= MAX_DEED_CHARS and mask(words) == words and not is_private_matter(words):
+            title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
+            detail = (row.outcome_line.rstrip("。"), f"{row.lead}代表提出" if row.lead else "")
+            deed = Deed(title, "　·　".join(filter(None, detail)))
+            deeds.setdefault(title, (deed, row.result_class == SOLVED))
+    return dict(deeds.values())
+
+
+def _best_first(row: Suggestion) -> tuple[bool, bool, int]:
+    return row.result_class != SOLVED, not row.outcome_line, row.pk
