@@ -32,6 +32,7 @@ BENCHMARKS = {
     "pasting": ("the empty form of a register", ""),
     "news_folder": ("python-docx opening the same files", ""),
     "binder": ("Pillow scaling the same photographs", ""),
+    "home_set": ("the same home's boards alone", ""),
     "second_copy": ("a full copy", ""),
     "county": ("an eighth of the towns, and PostgreSQL's JIT", ""),
     "writers": ("Django's default SQLite settings", ""),

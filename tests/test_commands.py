@@ -330,7 +330,7 @@ def test_binder(office: Installation, tmp_path: Path) -> None:
 @pytest.mark.needs("fonts")
 def test_board(office: Installation, tmp_path: Path) -> None:
     file = tmp_path / "展板.pdf"
-    assert "双峪村人大代表之家展板第1版" in office.run("board", "双峪村", *TOWN, "-o", file)
+    assert "群众意见办理第1版" in office.run("board", "双峪村", *TOWN, "-o", file)
     assert file.read_bytes().startswith(b"%PDF")
 
 

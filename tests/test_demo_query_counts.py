@@ -43,7 +43,7 @@ def test_the_pages_of_one_row_keep_to_their_budget(clerk: Client) -> None:
 
 OF_ONE = {
     "/homes/<pk>/": "homes",
-    "/homes/<pk>/board/": "homes",
+    "/homes/<pk>/inspection/": "homes",
     "/households/<pk>/": "households",
     "/dossier/<pk>/": "deputies",
     "/registers/trainings/<pk>/roll/": "trainings",

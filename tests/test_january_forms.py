@@ -81,7 +81,7 @@ def example_keys(register: Register) -> list[int]:
 
 def register_pages() -> Iterator[str]:
     equipped = require_figure("homes.equipped").rows(Township.objects.all(), LAST_YEAR)
-    yield f"/homes/{equipped.filter(township=main_town()).earliest('pk').pk}/check/"
+    yield f"/homes/{equipped.filter(township=main_town()).earliest('pk').pk}/inspection/"
     meeting_at_a_home = Group.objects.filter(township=main_town()).exclude(home=None)
     yield f"/homes/{meeting_at_a_home.latest('pk').home_id}/close/"
     for register in REGISTERS:
@@ -115,7 +115,7 @@ def required_input(form: PageForm) -> dict[str, Any]:
         empty_days = dict.fromkeys(empty_day_boxes(form), "今天")
         offered = plausible_input(form) | empty_days
         filled = {name: text for name, text in offered.items() if name not in unasked}
-        if form.action.endswith("/check/"):  # 没有 is what would move an equipped home
+        if form.action.endswith("/inspection/"):  # 没有 is what would move an equipped home
             filled |= {name: Result.MISSING for name in filled if name.startswith("result-")}
         return filled
     slug, known = new[1], TownLookups(main_town(), TODAY.year)

@@ -33,6 +33,7 @@ TASKS = {
     "daibiao.core.model_service.tasks.answer": ["request"],
     "daibiao.papers.reports.tasks.answer_reading": ["request"],
     "daibiao.ops.binding.bind": ["town", "year", "home", "ending"],
+    "daibiao.ops.home_sets.pack_sets": ["town", "year", "site", "user", "name", "role"],
     "daibiao.ops.fetching.fetch_model": [],
     "daibiao.ops.packing.pack": ["town", "years", "with_files", "user", "name"],
 }

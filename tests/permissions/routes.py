@@ -187,14 +187,20 @@ WHO: dict[str, Who] = {
     **DUE,
     "homes/codes/": Who(writes=WRITERS, answer=302),  # no home, no codes
     "homes/<int:home>/": A_HOME,
-    "homes/<int:home>/check/": OF_A_HOME,
+    "homes/inspection/": Who(writes=WRITERS),
+    "homes/inspection/progress/": Who(reads=WRITERS),
+    "homes/inspection/end/": WRITTEN_BY_POST,
+    "homes/inspection/file/": Who(reads=WRITERS, answer=404),
+    "homes/<int:home>/inspection/": replace(A_HOME, writes=WRITERS),
+    "homes/<int:home>/inspection/set/": OF_A_HOME_BY_POST,
+    "homes/<int:home>/book/": A_HOME,
+    "homes/<int:home>/rules/": OF_A_HOME_BY_POST,
     "homes/<int:home>/rota/": OF_A_HOME,
     "homes/<int:home>/rota/swap/": OF_A_HOME,
     "homes/<int:home>/rota/notice/": replace(A_HOME, answer=302),  # no day, no notice
-    "homes/<int:home>/board/": A_HOME,
+    "homes/<int:home>/board/proof/": A_HOME,
     "homes/<int:home>/board/picture/": A_HOME,
     "homes/<int:home>/board/texts/": A_HOME,
-    "homes/<int:home>/board/print/": OF_A_HOME_BY_POST,
     "homes/<int:home>/board/hang/": OF_A_HOME_BY_POST,
     "homes/<int:home>/code/": OF_A_HOME,
     "homes/<int:home>/code/print/": replace(A_HOME, answer=404),  # no board printed, no code

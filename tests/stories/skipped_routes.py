@@ -63,7 +63,9 @@ BY_POST = frozenset(
         "report-template-delete",
         "report-hold",
         "my-leave",
-        "home-board-print",
+        "home-set",
+        "home-rules",
+        "homes-sets-end",
         "home-board-hang",
         "reception-came",
         "token-revoke",
@@ -225,6 +227,10 @@ NO_PAGE = frozenset(
         "row-next",  # leads back unless a decision lacks its record
         "row-photos",
         "home-notice",
+        "homes-sets-progress",
+        "homes-sets-file",
+        "home-book",
+        "home-board-proof",
         "home-board-picture",
         "home-board-texts",
         # behind the doors of deputies and units: test_suggestion_pages.py

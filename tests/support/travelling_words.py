@@ -74,7 +74,7 @@ class TravellingWords:
             *(f"/report/{report.pk}/export/txt/?copy=public&anyway=1" for report in self.reports),
         ):
             yield path, self._read(self.clerk.get(path))
-        yield "board", self._read(self.clerk.post(f"/homes/{home.pk}/board/print/"))
+        yield "board", self._read(self.clerk.post(f"/homes/{home.pk}/inspection/set/"))
         sheet = CurrentFactSheet.of_report(self.reports[0])
         yield "request to a model", sheet.request(sheet.offers(with_others=True))
         sent = collect_registers(self.town, year, year_so_far(self.town, self.planted.today))

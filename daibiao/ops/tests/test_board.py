@@ -1,6 +1,8 @@
 """`daibiao board`: one file and one edition, or neither."""
 
+from collections import Counter
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
@@ -28,8 +30,18 @@ def test_board_command_writes_the_file_and_prints_the_edition(
         assert run("柳湾村", "--town", "qingshan", "-o", str(out), "--size", size) == 0
     assert out.read_bytes().startswith(b"%PDF")
     printed = capsys.readouterr()
-    assert printed.out.count("第1版") == 2
+    assert printed.out.count("群众意见办理第1版") == 2
     assert "DAIBIAO_ADDRESS" in printed.err
+
+
+@pytest.mark.slow
+def test_a_zip_is_the_whole_set_without_the_boards_left_out(tmp_path: Path) -> None:
+    a_home(a_township())
+    out = tmp_path / "set.zip"
+    run("柳湾村", "--town", "qingshan", "--year", "2026", "--without", "opinions", "-o", str(out))
+    with ZipFile(out) as files:
+        folders = Counter(name.rpartition("/")[0] for name in files.namelist())
+    assert folders == {"展板": 2, "": 2, "空白表": 20}
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,7 @@
 """Assemble the volume: for each item its tables, record sheets and papers, each bound once."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from itertools import chain, groupby
 from typing import Any
 
@@ -139,7 +140,8 @@ class _Binding:
                 yield book.title, build_book(book, self.scope, proof.keys)
             else:
                 name = self.scope.township.wording(proof.name)
-                yield name, build_bound_table(proof.register, self.scope, proof.keys)
+                scope = replace(self.scope, year=proof.year) if proof.year else self.scope
+                yield name, build_bound_table(proof.register, scope, proof.keys)
             if proof.code == ACTIVITIES:
                 yield from self._sheets(proof.register, proof.keys - self.meetings)
             elif proof.register.event_kind:

@@ -33,6 +33,7 @@ from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.records.events.models import Attendance, Event, EventKind, Way
 
 ACTIVITIES = "activities"
+PLAN = "plan-items"
 REPORTS = "deputy-reports"
 OTHER_NEWS = Item("附录", "信息稿", (BULLETINS,))  # for a checklist that has no place for them
 # The activities that are bound with another register: a check with the inspections.
@@ -99,6 +100,7 @@ class Proof:
     is_written_up: bool = False
     news: int = 0  # of 简报信息: the items that are counted from their events
     texts: tuple[int, ...] = ()
+    year: int = 0  # of its rows, if that is not the volume's
 
     @property
     def name(self) -> str:
@@ -196,6 +198,10 @@ def _home_evidence(scope: Scope) -> list[Evidence]:
         *(Proof(code, _keys(its_rows)) for code, its_rows in rows.items()),
         deputies_proof(scope),
     ]
+    if scope.year < scope.today.year and not rows[PLAN].exists():  # bind the plan on the wall
+        present = replace(scope, year=scope.today.year)
+        plan = Proof(PLAN, _keys(rows_in_volume(BY_SLUG[PLAN], present)), year=present.year)
+        proofs = [plan if proof.code == PLAN else proof for proof in proofs]
     bound = [proof for proof in proofs if proof.keys or proof.code in BOOKS_BY_SLUG]
     evidence = []
     for number, proof in enumerate(bound, 1):

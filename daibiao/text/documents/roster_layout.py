@@ -24,7 +24,7 @@ MAX_CARD_CHARS = 16
 MAX_ROWS_IN_ONE_COLUMN = 24
 CONTINUED = "（续）"
 # In a table of half the board's width: name, seats and role, post, village, households.
-WIDTHS = (66, 52, 105, 64, 36)
+WIDTHS = (66, 52, 102, 64, 39)
 CELL_GAP = 3
 
 Cells = tuple[str, ...]

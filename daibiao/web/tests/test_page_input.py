@@ -141,7 +141,7 @@ def test_a_file_for_the_county_is_asked_for_at_its_field(clerk: Client, town: To
 
 @pytest.mark.slow
 def test_an_unknown_button_does_not_act_as_another(clerk: Client, town: Township) -> None:
-    board = reverse("home-board-print", args=[a_home(town).pk])
+    board = reverse("home-set", args=[a_home(town).pk])
     for url, sent in ((reverse("calendar-link"), {"do": "revok"}), (board, {"size": "a4"})):
         assert MALFORMED in clerk.post(url, sent, follow=True).text
     assert not CalendarLink.objects.exists()

@@ -12,6 +12,7 @@ from openpyxl import Workbook
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.models import District, TownshipKind
 from daibiao.office.importing.actions import confirm
+from daibiao.office.importing.detect.column_doubts import CONSENTED
 from daibiao.office.importing.detect.guesses import ONLY_PLANNED
 from daibiao.office.importing.merge.questions import OTHER_RECORD, SAME_MATTER
 from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess
@@ -344,7 +345,7 @@ def test_a_level_in_a_remark_is_asked_about(clerk: Clerk) -> None:
 
 def test_a_household_keeps_what_no_field_takes(clerk: Clerk) -> None:
     rows = ("代表联系户登记", "户主姓名,所在村,户类型,家庭年收入", "周来福,东坡村,庚类,36000")
-    assert counts(clerk.load(clerk.file("联系户", *rows))) == {"new": 1}
+    assert counts(clerk.load(clerk.file("联系户", *rows), answer=CONSENTED)) == {"new": 1}
     assert all(text in Household.objects.get().remark for text in ("庚类", "36000"))
     assert not IncomeSurvey.objects.exists()
 

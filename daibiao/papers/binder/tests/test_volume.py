@@ -11,7 +11,7 @@ from pytest_django import Settings
 
 from daibiao.core.files.actions import IncomingFile, attach
 from daibiao.core.files.tests.samples import a_photo
-from daibiao.core.places.models import Home, Township
+from daibiao.core.places.models import Township
 from daibiao.core.registers.standing import Standing
 from daibiao.office.entries.register_row import RegisterRow, wrap_row
 from daibiao.papers.binder.assembly import assemble_volume
@@ -55,8 +55,8 @@ def town(settings: Settings, tmp_path: Path) -> Township:
     return a_township()
 
 
-def volume_of(town: Township, checklist: str, home: Home | None = None) -> Volume:
-    scope = Scope(town, 2025, TODAY, home)
+def volume_of(town: Township, checklist: str) -> Volume:
+    scope = Scope(town, 2025, TODAY)
     evidence = gather_evidence(scope, parse_checklist(checklist))
     return assemble_volume(scope, evidence, lambda *_: None)
 
@@ -115,11 +115,11 @@ def test_only_what_took_place_in_the_year_is_evidence(town: Township) -> None:
     ]
 
 
-def test_every_register_can_prove_an_item_of_a_town_or_a_home(town: Township) -> None:
+def test_every_register_can_prove_an_item(town: Township) -> None:
     items = [Item("", "全部", tuple(PROOF_NAMES))]
-    for home in (a_home(town), None):
-        (found,) = gather_evidence(Scope(town, 2025, TODAY, home), items)
-        assert [proof.code for proof in found.proofs if proof.keys] == ["homes"]
+    a_home(town)
+    (found,) = gather_evidence(Scope(town, 2025, TODAY), items)
+    assert [proof.code for proof in found.proofs if proof.keys] == ["homes"]
 
 
 def test_a_table_has_only_filled_columns_and_each_sheet_is_bound_once(town: Township) -> None:
@@ -141,18 +141,6 @@ def test_a_table_has_only_filled_columns_and_each_sheet_is_bound_once(town: Town
     lines = {line.text: line for line in volume.contents}
     assert lines["学习培训"].leaf == lines["又是学习培训"].leaf
     assert (lines["视察"].leaf, lines["视察"].note) == (None, "本册未收")
-
-
-def test_a_homes_volume_has_its_own_events_and_no_least_numbers(town: Township) -> None:
-    home = a_home(town)
-    Event.objects.filter(pk=a_training(town, title="站里的").event_id).update(home=home)
-    a_training(town, title="镇上的")
-    checklist = f"{TRAININGS}，至少4次\n会议：人代会"
-    (found,) = gather_evidence(Scope(town, 2025, TODAY, home), parse_checklist(checklist))
-    assert (found.count, found.gap) == (1, "")
-    volume = volume_of(town, checklist, home)
-    assert volume.title == "柳湾村代表之家2025年度工作台账"
-    assert [line.text for line in volume.contents if "的" in line.text] == ["4月1日　站里的"]
 
 
 def test_a_report_is_bound_as_it_was_signed_and_never_as_a_draft(town: Township) -> None:

@@ -1,28 +1,42 @@
 """Wall boards match the registers, show nothing private, and are flagged when stale."""
 
 from datetime import date
+from typing import Any
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from daibiao.core.people.models import Mandate, Person
+from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
-from daibiao.core.registers.row_creation import record_all
-from daibiao.lib.periods import Period
-from daibiao.papers.walls.actions import print_board
-from daibiao.papers.walls.board_contents import serialize_board
-from daibiao.papers.walls.queries import DAYS_OVER, UnknownHome, boards_of, home_named, stale_boards
-from daibiao.records.homes.actions import hang_board
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.walls.actions import Choice, hang_prints, print_wall
+from daibiao.papers.walls.editions import stale_boards
+from daibiao.papers.walls.queries import UnknownHome, home_named
+from daibiao.papers.walls.wall import Walls, full_name
+from daibiao.papers.walls.year_of_work import offer_deeds
+from daibiao.records.homes.actions import adopt_rule_templates
 from daibiao.records.homes.models import BoardPrint, HouseRule, WallBoard
 from daibiao.records.homes.reception_days import arrange_rota
 from daibiao.records.households.models import Household, Pairing
-from daibiao.text.documents.boards import Board
-from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_village, an_end
+from daibiao.records.matters.models import Suggestion
+from daibiao.records.plans.models import PlanItem
+from daibiao.text.documents.boards import Board, BoardKind
+from tests.support.builders import (
+    OPERATOR,
+    a_deputy,
+    a_home,
+    a_township,
+    a_training,
+    a_village,
+    an_end,
+)
 
 pytestmark = pytest.mark.django_db
 DAY, SITE = date(2025, 11, 20), "https://jia.example.cn"
+ROSTER, PLAN, RULES, OPINIONS, WORK, STRIP = BoardKind
 
 
 @pytest.fixture
@@ -35,103 +49,196 @@ def home() -> Home:
     village = a_village(home.township)
     household = Household.objects.create(township=home.township, head="赵金锁", village=village)
     Pairing.objects.create(household=household, deputy=deputy)
-    arrange_rota(home=home, days=[(date(2025, 12, 15), [deputy])], hours="9:00", by=OPERATOR)
+    plan_days(home, date(2025, 12, 15))
     return home
 
 
-def shown(home: Home, on: date = DAY) -> Board:
-    return boards_of([home], on, SITE)[home.pk]
+def plan_days(home: Home, *days: date) -> None:
+    deputies = list(Person.objects.all())
+    arrange_rota(home=home, days=[(day, deputies) for day in days], hours="9:00", by=OPERATOR)
 
 
-def changes(home: Home, on: date = DAY) -> list[str]:
-    return [change for stale in stale_boards(home.township, on, SITE) for change in stale.changes]
+def shown(home: Home, kind: BoardKind, on: date = DAY) -> Any:
+    boards = Walls([home], on, SITE).boards(home, 2025, [kind])
+    return boards[0].content if boards else None
 
 
-def test_a_deputy_stands_there_with_mandate_area_and_duty(home: Home) -> None:
-    (deputy,) = shown(home).deputies
-    assert (deputy.name, deputy.mandate) == ("王建国", "镇人大代表")
-    assert (deputy.area, deputy.duty) == ("联系柳湾村1户", "12月15日")
+def printed(home: Home, *kinds: BoardKind, on: date = DAY, deeds: Any = None) -> list[Board]:
+    choice = Choice(2025, kinds or tuple(BoardKind), deeds)
+    return print_wall(home=home, choice=choice, on=on, site=SITE, by=OPERATOR)
 
 
-def test_board_shows_no_private_data(home: Home) -> None:
+def changes(home: Home, on: date = DAY, site: str = SITE) -> list[str]:
+    return [change for stale in stale_boards(home.township, on, site) for change in stale.changes]
+
+
+def test_a_deputy_stands_there_with_seat_village_and_households(home: Home) -> None:
+    (one,) = shown(home, ROSTER).deputies
+    assert (one.name, one.mandate, one.village, one.households) == (
+        "王建国",
+        "镇人大代表",
+        "柳湾村",
+        1,
+    )
+
+
+def test_no_board_shows_private_data(home: Home) -> None:
     home.phone = "138 0000 5678"
-    text = str(shown(home))
-    assert "赵金锁" not in text
-    assert "138" not in text
+    for model, fields in (
+        (PlanItem, {"year": 2025, "content": "看望赵金锁"}),
+        (HouseRule, {"name": "接待制度", "gist": "有事打13800001234。"}),
+    ):
+        record(row=model(township=home.township, **fields), by=OPERATOR)
+    text = str(Walls([home], DAY, SITE).boards(home, 2025, [ROSTER, PLAN, RULES, OPINIONS]))
+    assert [word for word in ("赵金锁", "5678", "13800001234") if word in text] == []
     home.phone = "0900-555-0123"
-    assert "0900-555-0123" in str(shown(home))
-
-
-def test_unchanged_contents_keep_their_edition(home: Home) -> None:
-    first = print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    again = print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    assert first.row == again.row
-    assert "第1版" in first.board.edition
-    assert (WallBoard.objects.count(), Door.objects.count()) == (1, 1)
+    assert ("打电话", "0900-555-0123") in shown(home, OPINIONS).ways
 
 
 @pytest.mark.slow
-def test_departed_deputy_makes_the_board_stale_but_keeps_its_code(home: Home) -> None:
-    before = print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    assert changes(home) == []
-    mandate = Mandate.objects.get(person__name="王建国")
-    an_end(mandate, date(2025, 12, 1))
-    # He still sits, but will not on the reception day that the board announces.
-    assert changes(home, date(2025, 11, 30))[0] == "王建国的职务、联系户或接待日有变"
-    assert changes(home, date(2025, 12, 1)) == ["王建国已不在名单", "接待时间或电话有变"]
-    after = print_board(home=home, on=date(2025, 12, 1), site=SITE, by=OPERATOR)
-    assert after.row.edition == 2
-    assert after.board.address == before.board.address
+def test_unchanged_contents_keep_their_edition_and_empty_boards_are_left_out(home: Home) -> None:
+    first = printed(home)
+    assert printed(home) == first
+    assert [board.kind for board in first] == [ROSTER, PLAN, OPINIONS, STRIP]
+    assert (WallBoard.objects.count(), Door.objects.count(), changes(home)) == (4, 1, [])
 
 
-def test_other_changes_are_named(home: Home) -> None:
-    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    rule = HouseRule(township=home.township, name="接待选民制度", gist="当场答复")
-    record_all(rows=[rule], township=home.township_id, by=OPERATOR)
-    Pairing.objects.update(until=date(2025, 11, 1))
-    assert changes(home) == ["王建国的职务、联系户或接待日有变", "制度有变"]
+@pytest.mark.slow
+def test_a_departure_outdates_only_the_boards_that_name_the_deputy(home: Home) -> None:
+    a_deputy(home.township, "李玉梅")
+    before = printed(home)
+    an_end(Mandate.objects.get(person__name="王建国"), date(2025, 12, 1))
+    assert changes(home, date(2025, 11, 30)) == ["接待日有变"]
+    assert changes(home, date(2025, 12, 1)) == ["王建国已不在名单", "接待日有变"]
+    roster, opinions, _ = printed(home, on=date(2025, 12, 1))
+    assert "第2版" in roster.edition
+    assert opinions == before[2]
+
+
+@pytest.mark.slow
+def test_a_plan_stays_good_while_its_days_pass_and_until_its_year_ends(home: Home) -> None:
+    printed(home, PLAN)
+    assert changes(home, date(2025, 12, 31)) == []
+    assert changes(home, date(2026, 1, 1)) == ["印的是2025年的"]
+    plan_days(home, date(2025, 12, 20))
+    record(row=PlanItem(township=home.township, year=2025, content="视察"), by=OPERATOR)
+    assert changes(home) == ["年度安排有变", "接待日有变"]
+
+
+@pytest.mark.parametrize(
+    ("dues", "lines"),
+    [
+        (("春节前", "3月", "第二季度"), ["3月", "4—6月", "春节前"]),
+        (("1月",) * 4 + ("5月",) * 3, ["1月", "5月"]),
+        (
+            ("1月", "2月", "3月", "5月", "7月", "12月", ""),
+            ["1—2月", "3—4月", "5—6月", "7—8月", "11—12月", "其他"],
+        ),
+    ],
+)
+def test_a_long_plan_is_grouped_by_months(home: Home, dues: tuple[str], lines: list[str]) -> None:
+    PlanItem.objects.bulk_create(
+        PlanItem(township=home.township, year=2025, due=due, content=f"事{n}")
+        for n, due in enumerate(dues)
+    )
+    assert [line.when for line in shown(home, PLAN).lines] == lines
+
+
+@pytest.mark.slow
+def test_the_templates_make_a_board_once_they_are_adopted(home: Home) -> None:
+    assert shown(home, RULES) is None
+    for _ in range(2):
+        adopt_rule_templates(home=home, on=DAY, by=OPERATOR)
+    assert [len(rule.lines) for rule in shown(home, RULES).rules] == [3] * HouseRule.objects.count()
+    printed(home, RULES)
+    HouseRule.objects.update(gist="当场答复")
+    assert changes(home) == ["制度有变"]
 
 
 @pytest.mark.slow
 def test_a_closed_code_or_another_site_is_found(home: Home) -> None:
-    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    assert stale_boards(home.township, DAY, "") == []
-    assert stale_boards(home.township, DAY, "https://other.cn")[0].changes == ("二维码的网址有变",)
+    printed(home, OPINIONS)
+    assert changes(home, site="") == []
+    assert changes(home, site="https://other.cn") == ["二维码的网址有变"]
     Door.objects.update(closed_on=DAY)
     assert changes(home) == ["二维码的网址有变"]
 
 
-def test_a_board_counts_from_the_day_on_which_it_hangs(home: Home) -> None:
-    board = print_board(home=home, on=DAY, site=SITE, by=OPERATOR).row.board
-    assert board.standing == "planned"
-    hang_board(board=board, on=DAY, by=OPERATOR)
-    assert WallBoard.objects.get().standing == "confirmed"
+@pytest.mark.slow
+def test_a_running_years_figures_are_outdated_by_corrections_only(home: Home) -> None:
+    home.level = HomeLevel.TOWNSHIP
+    home.save()
+    a_training(home.township)
+    (board,) = printed(home, WORK)
+    assert "number=1, unit='场次'" in str(board.content)
+    a_training(home.township, date(2025, 11, 25))
+    assert changes(home, date(2025, 12, 1)) == []
+    a_training(home.township, date(2025, 5, 5))
+    assert changes(home, date(2025, 12, 1)) == ["数字有变"]
+    assert changes(home, date(2026, 1, 1)) == ["印的不是2025年全年的"]
+
+
+@pytest.mark.slow
+def test_only_solved_or_confirmed_matters_without_residents_are_deeds(home: Home) -> None:
+    days = dict.fromkeys(("received_on", "replied_on", "concluded_on"), date(2025, 3, 1))
+    for title, result_class in (
+        ("关于硬化产业路的建议", "A"),
+        ("关于修建文化广场的建议", ""),
+        ("关于开通公交车的建议", "C"),
+        ("关于给赵金锁家通水的建议", "A"),
+    ):
+        values = {"title": title, "result_class": result_class, "lead": Person.objects.get()}
+        Suggestion.objects.create(township=home.township, **values, **days)
+    assert [deed.title for deed in offer_deeds(home, 2025, DAY)] == ["硬化产业路", "修建文化广场"]
+    assert [deed.title for deed in shown(home, WORK).deeds] == ["硬化产业路"]
+    chosen = printed(home, WORK, deeds=["修建文化广场", "开通公交车"])
+    assert "文化广场" in str(chosen)
+    assert "公交" not in str(chosen)
+    assert printed(home, WORK) == chosen
+
+
+@pytest.mark.slow
+def test_the_single_board_of_an_earlier_release_stays_good_until_it_is_replaced(home: Home) -> None:
+    door = create_wall_code(home=home, token="old", by=OPERATOR)  # noqa: S106
+    old = WallBoard(home=home, board="代表公示栏", put_up_on=DAY)
+    deputy = {"name": "王建国", "mandate": "镇人大代表", "post": "", "photo": ""}
+    contents = {
+        "town": "青山镇", "home": home.name, "year": 2025, "plan": [], "rules": [], "ways": [],
+        "deputies": [deputy | {"area": "联系柳湾村1户", "duty": "12月15日"}],
+        "address": SITE + door.path, "coming_only": True,
+    }  # fmt: skip
+    record(row=old, by=OPERATOR)
+    BoardPrint.objects.create(board=old, edition=1, printed_on=DAY, digest="0", contents=contents)
+    assert changes(home) == []
+    plan_days(home, date(2025, 12, 20))
+    assert changes(home) == ["王建国的情况有变"]
+    roster, opinions = printed(home, ROSTER, OPINIONS)
+    assert "第2版" in roster.edition
+    assert door.path in str(opinions.content)
+    assert len(hang_prints(home=home, kinds=[ROSTER], on=DAY, by=OPERATOR)) == 1
+    hanging = WallBoard.objects.counted().filter(taken_down_on=None)
+    assert [*hanging.values_list("board", "version")] == [("代表公示栏", "第2版")]
 
 
 def test_an_outsider_prints_nothing(home: Home) -> None:
     with pytest.raises(NotAllowed):
-        print_board(home=home, on=DAY, site=SITE, by=Author(name="别镇"))
+        print_wall(home=home, choice=Choice(2025), on=DAY, site=SITE, by=Author(name="别镇"))
     assert (BoardPrint.objects.count(), Door.objects.count()) == (0, 0)
 
 
-def test_an_empty_home_has_a_board_too() -> None:
-    home = Home.objects.create(township=a_township(), name="上堡村代表之家")
-    assert shown(home).deputies == ()
-    assert print_board(home=home, on=DAY, site=SITE, by=OPERATOR).row.edition == 1
-
-
 @pytest.mark.slow
-def test_ten_homes_cost_as_many_queries_as_one(home: Home) -> None:
-    boards_of([home], DAY, SITE)  # the first page of a process also finds the end of the log
-    Home.objects.filter(pk=home.pk).update(name=home.name)  # both follow a write
-    with CaptureQueriesContext(
-        connection,
-    ) as for_one:
-        boards_of([home], DAY, SITE)
-    more = [Home.objects.create(township=home.township, name=f"{n}号之家") for n in range(9)]
-    with CaptureQueriesContext(connection) as ten:
-        boards_of([home, *more], DAY, SITE)
-    assert len(ten) == len(for_one)
+def test_ten_homes_are_compared_in_as_many_queries_as_one(home: Home) -> None:
+    def count_queries() -> int:
+        changes(home)  # the first call after a write also finds the end of the log
+        with CaptureQueriesContext(connection) as queries:
+            changes(home)
+        return len(queries)
+
+    printed(home)
+    for_one = count_queries()
+    for number in range(9):
+        printed(a_home(home.township, f"{number}号之家"))
+    assert count_queries() == for_one
 
 
 def test_home_is_found_by_partial_name(home: Home) -> None:
@@ -143,50 +250,10 @@ def test_home_is_found_by_partial_name(home: Home) -> None:
         home_named(home.township, "马家")
 
 
-def plan(home: Home, *days: date) -> None:
-    deputies = list(Person.objects.all())
-    arrange_rota(home=home, days=[(day, deputies) for day in days], hours="9:00", by=OPERATOR)
-
-
 @pytest.mark.slow
-def test_a_town_level_home_has_the_deputies_of_all_villages(home: Home) -> None:
+def test_the_towns_home_has_all_deputies_even_without_a_type(home: Home) -> None:
     Person.objects.filter(pk=a_deputy(home.township, "李玉梅").pk).update(village=None)
-    assert [deputy.name for deputy in shown(home).deputies] == ["王建国"]
-    home.level = HomeLevel.TOWNSHIP
-    assert [deputy.name for deputy in shown(home).deputies] == ["王建国", "李玉梅"]
-
-
-@pytest.mark.slow
-def test_only_coming_days_are_printed_and_next_year_is_named(home: Home) -> None:
-    plan(home, date(2025, 3, 10), date(2026, 1, 20))
-    board = shown(home)
-    assert board.deputies[0].duty == "12月15日、2026年1月20日"
-    assert board.ways == (("来这里", "接待日 12月15日、2026年1月20日 9:00，不用预约"),)
-    assert shown(home, date(2026, 1, 2)).deputies[0].duty == "1月20日"
-    assert shown(home, date(2026, 1, 21)).ways == ()
-
-
-@pytest.mark.slow
-def test_a_board_stays_good_until_its_last_day_has_passed(home: Home) -> None:
-    plan(home, date(2026, 1, 20))
-    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    assert changes(home, date(2026, 1, 20)) == []
-    assert changes(home, date(2026, 1, 21)) == [DAYS_OVER]
-    print_board(home=home, on=date(2026, 1, 21), site=SITE, by=OPERATOR)
-    assert changes(home, date(2026, 1, 21)) == []
-
-
-@pytest.mark.slow
-def test_days_planned_for_next_year_make_the_board_stale(home: Home) -> None:
-    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    plan(home, date(2026, 1, 20))
-    assert changes(home) == ["王建国的职务、联系户或接待日有变", "接待时间或电话有变"]
-
-
-@pytest.mark.slow
-def test_an_older_printing_of_the_whole_year_stays_good(home: Home) -> None:
-    plan(home, date(2025, 3, 10))
-    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
-    whole_year = boards_of([home], DAY, SITE, Period.year(DAY.year))[home.pk]
-    BoardPrint.objects.update(contents=serialize_board(whole_year))
-    assert changes(home) == []
+    own = Home.objects.create(township=home.township, name="镇机关代表之家")
+    assert [deputy.name for deputy in shown(home, ROSTER).deputies] == ["王建国"]
+    assert [deputy.name for deputy in shown(own, ROSTER).deputies] == ["王建国", "李玉梅"]
+    assert [*map(full_name, (home, own))] == ["青山镇柳湾村代表之家", "青山镇机关代表之家"]

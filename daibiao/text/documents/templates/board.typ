@@ -59,10 +59,10 @@
       let signs = rule.name.clusters()
       if signs.len() in (5, 6, 7, 8) { signs.slice(0, 4).join() + "\n" + signs.slice(4).join() } else { rule.name }
     }))
-    fit(w + 24, y + 8, body-width - w - 24, h - 16, if count < 5 { 28 } else { 24 }, at: left, {
+    fit(w + 24, y + 8, body-width - w - 24, h - 16, (40, 36, 32, 28, 24, 24).at(count - 1), at: left, {
       set par(leading: 0.5em)
       if rule.lines.len() == 1 { rule.lines.first() } else {
-        grid(columns: 2, align: top + left, row-gutter: 0.5em, ..rule.lines.enumerate(start: 1).map(
+        grid(columns: 2, align: top + left, column-gutter: 0.4em, row-gutter: 0.5em, ..rule.lines.enumerate(start: 1).map(
           ((number, line)) => (song(fill: red, numbering("一、", number)), line),
         ).flatten())
       }
@@ -118,7 +118,7 @@
   let across = if deeds == 0 { if count > 3 { 2 } else { 1 } } else if count == 4 { 2 } else { 3 }
   let rows = board.counts.chunks(across)
   let h = if deeds == 0 { calc.min(380, 756 / rows.len()) } else if rows.len() == 1 { 230 + 30 * (4 - deeds) } else { 144 + 32 * (4 - deeds) }
-  let k = calc.min(if across == 3 { 1.3 } else { 1.7 }, h / 144)
+  let k = calc.min((2.4, 1.7, 1.3).at(across - 1), h / 144)
   if count > 0 { section(0, board.heading) }
   for (down, row) in rows.enumerate() {
     for (at, one) in row.enumerate() {

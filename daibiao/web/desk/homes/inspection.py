@@ -29,6 +29,7 @@ from daibiao.records.homes.rule_templates import unused_templates
 from daibiao.records.homes.standard_templates import SAMPLE
 from daibiao.text.documents.board_pdf import SIZES, is_legible
 from daibiao.text.documents.boards import Board, BoardKind, Work
+from daibiao.web.date_fields import likely_today
 from daibiao.web.desk.access import Desk, must_write
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.check_form import CheckForm, result_name
@@ -92,7 +93,7 @@ def show_inspection(request: HttpRequest, home: int) -> HttpResponse:
     form = CheckForm(
         posted_data(request),
         items=[one.item for one in inspection.items],
-        initial={"checked_on": today, "checked_by": str(desk.user)[:40]},
+        initial={"checked_on": likely_today(), "checked_by": str(desk.user)[:40]},
     )
     if form.is_valid() and _try_save(form, home_row, desk):
         messages.success(request, f"已登记{len(form.checks(home_row))}条查看结果。")

@@ -26,7 +26,6 @@ from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import drafted
-from daibiao.papers.walls.queries import boards_of
 from daibiao.records.homes.actions import demand_equipment
 from daibiao.records.homes.models import Equipment
 from daibiao.records.households.models import AssistancePlan, Household, IncomeSurvey, Pairing
@@ -34,6 +33,7 @@ from daibiao.records.households.models.households import REGISTER as HOUSEHOLDS
 from daibiao.records.money.models import FundEntry, Subsidy
 from daibiao.records.plans.models import PlanItem
 from daibiao.records.supervision.models import Appraisal, Finding, FollowUp, LivelihoodProject
+from daibiao.web.desk.homes.check_form import result_name
 from daibiao.web.desk.households.forms import IncomeForm
 from tests.support.builders import (
     OPERATOR,
@@ -193,9 +193,9 @@ def test_an_undated_household_stays_counted_when_it_gets_its_first_deputy(
 @pytest.mark.slow
 def test_a_period_reads_the_last_check_before_its_end(town: Township, clerk: Client) -> None:
     home = a_home(town)
-    result = f"result-{demand_equipment(township=town, items=['电脑'], by=OPERATOR).items.get().pk}"
+    result = result_name(demand_equipment(township=town, items=["电脑"], by=OPERATOR).items.get())
     record(row=Equipment(home=home, item="电脑", condition="broken"), by=OPERATOR)
-    page = f"/homes/{home.pk}/check/"
+    page = f"/homes/{home.pk}/inspection/"
     submit(clerk, page, result, **{result: "has"}, checked_on="今天")
     assert both_years("homes.equipped") == [0, 1]
     assert not open_form(clerk, page, result).value(result)
@@ -203,7 +203,6 @@ def test_a_period_reads_the_last_check_before_its_end(town: Township, clerk: Cli
     assert both_years("homes.equipped") == [0, 0]
     submit(clerk, page, result, **{result: "has", "checked_on": "2025-12-20"})
     assert both_years("homes.equipped") == [1, 0]
-    assert "本页是2025年的情况" not in page_text(clerk, page)
 
 
 @pytest.mark.slow
@@ -464,13 +463,6 @@ def test_an_income_is_read_with_its_unit_or_refused(typed: str, read: int | None
     form = IncomeForm({"income-wage": typed})
     assert ("wage" in form.errors, form.cleaned_data.get("wage")) == (read is None, read)
     assert 'type="text"' in str(form["wage"])
-
-
-def test_the_board_holds_plan_items_without_a_month(town: Township) -> None:
-    for due, content in (("春节前", "走访"), ("3月", "视察")):
-        record(row=PlanItem(township=town, year=2026, due=due, content=content), by=OPERATOR)
-    (board,) = boards_of([a_home(town)], TODAY, "").values()
-    assert board.plan == (("3月", "视察"), ("其他", "走访"))
 
 
 def test_a_deputy_sees_only_his_own_households_and_group(town: Township) -> None:

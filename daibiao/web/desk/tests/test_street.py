@@ -39,7 +39,7 @@ from daibiao.papers.reports.queries import wanted_for_draft
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.walls.queries import boards_of
+from daibiao.papers.walls.wall import Walls
 from daibiao.records.homes.membership import members_of
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.opinion_choices import Route
@@ -133,7 +133,7 @@ def test_letters_and_boards_are_signed_by_the_working_committee(street: Township
     for kind, (_, write) in LETTERS.items():
         assert not OF_A_TOWN.findall(repr(write(paper, TODAY, limits_of(street, TODAY)))), kind
     home = a_home(street)
-    assert boards_of([home], TODAY, "")[home.pk].issuer == "城关街道人大工委"
+    assert Walls([home], TODAY, "").boards(home, 2025)[0].issuer == "城关街道人大工委"
 
 
 def test_the_county_expects_no_sessions_or_own_deputies_of_a_street(street: Township) -> None:
@@ -200,8 +200,8 @@ def test_no_page_of_a_street_in_a_district_has_a_towns_words(
     station = record(row=Home(township=street, name="望湖联络站"), by=OPERATOR)
     paper = Suggestion(township=street, title="关于增设路灯的建议", received_on=TODAY, lead=deputy)
     suggestion = f"/registers/suggestions/{record(row=paper, by=OPERATOR).pk}/"
-    board = boards_of([station], TODAY, "")[station.pk]
-    assert [one.mandate for one in board.deputies] == ["区人大代表"]
+    listed = Walls([station], TODAY, "").listed(station, YEAR)
+    assert [one.mandate for one in listed] == ["区人大代表"]
 
     clerk = clerk_of(street)
     start = ReportStart(township=street, year=2025, period=YEAR, form=main_form(street))

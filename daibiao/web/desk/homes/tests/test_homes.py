@@ -13,10 +13,9 @@ from pytest_django import Settings
 
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Door, Home, HomeLevel, HomeState
-from daibiao.records.homes.actions import demand_equipment
-from daibiao.records.homes.models import BoardPrint, HomeCheck, Reception, StandardItem
+from daibiao.records.homes.models import Reception
 from daibiao.records.homes.queries import coming_days
-from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
+from tests.support.builders import a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 NEXT_YEAR = 2026
@@ -56,23 +55,6 @@ def test_a_home_without_anything_this_year_is_listed_as_idle(clerk: Client, home
 
 
 @pytest.mark.slow
-def test_a_check_is_written_whole_or_not_at_all(clerk: Client, home: Home) -> None:
-    path = f"/homes/{home.pk}/check/"
-    assert "还没有建设标准" in read(clerk, path)
-    demand_equipment(township=home.township, items=("桌椅", "电脑"), by=OPERATOR)
-    first, second = StandardItem.objects.values_list("pk", flat=True)
-    form = {"checked_on": "2025-11-18", "checked_by": "马晓芸", f"result-{first}": "has"}
-    page = clerk.post(path, form).content.decode()
-    assert "请选：有、不全或没有" in page
-    assert HomeCheck.objects.count() == 0
-    form |= {f"result-{second}": "missing", f"note-{second}": "送去修了"}
-    page = clerk.post(path, form, follow=True).content.decode()
-    assert "还缺1样" in page
-    assert "送去修了" in page
-    assert "上次没有" in read(clerk, path)
-
-
-@pytest.mark.slow
 def test_days_are_proposed_corrected_and_written_once(clerk: Client, home: Home) -> None:
     path = f"/homes/{home.pk}/rota/{ROTA_QUERY}"
     assert f"{NEXT_YEAR}年1月15日" in read(clerk, path)
@@ -97,23 +79,6 @@ def test_the_notice_is_a_pdf_and_needs_a_day(clerk: Client, home: Home) -> None:
     assert answer.getvalue().startswith(b"%PDF")
 
 
-@pytest.mark.slow
-def test_a_board_is_printed_hung_and_its_code_opens_without_login(
-    clerk: Client, home: Home
-) -> None:
-    path = f"/homes/{home.pk}/board/"
-    assert "手机扫码打不开" not in read(clerk, path)
-    assert clerk.get(f"{path}picture/")["Content-Type"] == "image/png"
-    assert Door.objects.count() == 0
-    assert f"{path}print/?colour=red" in clerk.get(path, {"colour": "red"}).text
-    assert clerk.post(f"{path}print/?colour=red", {"size": "a3"}).getvalue().startswith(b"%PDF")
-    printed = BoardPrint.objects.get()
-    clerk.post(f"{path}hang/", {"print": printed.pk})
-    assert clerk.post(f"{path}hang/", {"print": printed.pk}).status_code == 404
-    assert "王建国" in read(Client(), Door.objects.get().path)
-    assert Client().get("/d/nix/").status_code == 404
-
-
 def test_all_codes_are_printed_at_once_and_a_home_without_one_gets_it(
     clerk: Client, home: Home
 ) -> None:
@@ -124,7 +89,7 @@ def test_all_codes_are_printed_at_once_and_a_home_without_one_gets_it(
 
 @pytest.mark.slow
 def test_the_code_of_a_merged_home_leads_to_the_other(clerk: Client, home: Home) -> None:
-    clerk.post(f"/homes/{home.pk}/board/print/")
+    clerk.post("/homes/codes/")
     other = Home.objects.create(township=home.township, name="上堡村代表之家")
     form = {"on": "2025-11-18", "merged_into": other.pk}
     page = clerk.post(f"/homes/{home.pk}/close/", form, follow=True).content.decode()
@@ -137,7 +102,7 @@ def test_an_address_of_this_machine_is_warned_of(
     clerk: Client, home: Home, settings: Settings
 ) -> None:
     settings.ADDRESS = "http://127.0.0.1:8000"
-    assert "手机扫码打不开" in read(clerk, f"/homes/{home.pk}/board/")
+    assert "手机扫码打不开" in read(clerk, f"/homes/{home.pk}/inspection/")
 
 
 @pytest.mark.slow
@@ -177,7 +142,7 @@ def test_the_rota_of_a_town_level_home_offers_all_deputies(clerk: Client, home: 
 def test_an_edited_template_replaces_the_model_text_in_the_word_file(
     clerk: Client, home: Home
 ) -> None:
-    path = f"/homes/{home.pk}/board/"
+    path = f"/homes/{home.pk}/inspection/"
     links = re.findall(r'href="(/registers/house-rules/new/[^"]+)"', read(clerk, path))
     texts = dict(clerk.get(unescape(links[2])).context["shown"].texts)
     assert texts["name"] == "接待选民制度"
@@ -186,7 +151,7 @@ def test_an_edited_template_replaces_the_model_text_in_the_word_file(
     assert read(clerk, path).count("/house-rules/new/") == len(links) - 1
     form = {"day-0": f"{NEXT_YEAR}-01-15", "who-0-0": home.township.person_set.earliest("pk").pk}
     clerk.post(f"/homes/{home.pk}/rota/{ROTA_QUERY}", form)
-    with ZipFile(BytesIO(clerk.get(f"{path}texts/").getvalue())) as file:
+    with ZipFile(BytesIO(clerk.get(f"/homes/{home.pk}/board/texts/").getvalue())) as file:
         words = re.sub("<[^>]+>", "", file.read("word/document.xml").decode())
     assert "每逢集日接待" in words
     assert "按值班表轮流接待" not in words

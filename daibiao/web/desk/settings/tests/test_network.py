@@ -14,9 +14,9 @@ from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.ops import network
 from daibiao.ops.address_change import pending_papers
-from daibiao.papers.walls.actions import print_board
+from daibiao.papers.walls.actions import Choice, print_wall
 from daibiao.papers.walls.annual_poster import build_poster
-from daibiao.papers.walls.queries import stale_boards
+from daibiao.papers.walls.editions import stale_boards
 from daibiao.text.documents.pdf import NoChineseFont
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_training
 
@@ -51,7 +51,8 @@ def test_no_code_for_this_computer_is_printed(clerk: Client, town: Township) -> 
     (slip,) = clerk.post("/settings/accounts/codes/", {"person": deputy.pk}).context["slips"]
     assert slip.picture == ""
     site = network.site_address("http://127.0.0.1:8000")
-    assert print_board(home=home, on=TODAY, site=site, by=OPERATOR).board.address == ""
+    boards = print_wall(home=home, choice=Choice(2025), on=TODAY, site=site, by=OPERATOR)
+    assert "/d/" not in str(boards)
     assert build_poster(town, period_of(town, 2025), site).address == ""
     assert stale_boards(town, TODAY, site) == []
 
@@ -113,12 +114,12 @@ def test_a_lost_ip_stops_the_codes(clerk: Client, monkeypatch: pytest.MonkeyPatc
 def test_a_new_address_lists_the_papers_to_reprint(clerk: Client, town: Township) -> None:
     home = a_home(town)
     choose(clerk, "office")
-    print_board(home=home, on=TODAY, site=network.site_address(), by=OPERATOR)
+    print_wall(home=home, choice=Choice(2025), on=TODAY, site=network.site_address(), by=OPERATOR)
     choose(clerk, "computer")
     assert "要重印" not in choose(clerk, "office").text
     assert choose(clerk, "public").context["boards"] == [home]
     assert pending_papers() == ["doors", "poster"]
-    print_board(home=home, on=TODAY, site=PUBLIC, by=OPERATOR)
+    print_wall(home=home, choice=Choice(2025), on=TODAY, site=PUBLIC, by=OPERATOR)
     for paper in pending_papers():
         clerk.post(PAGE, {"replaced": paper})
     assert "要重印" not in clerk.get(PAGE).text

@@ -1,0 +1,139 @@
+"""A home's books and its standard: whose rows they hold, what they prove, and what they hide."""
+
+from datetime import date
+
+import pytest
+
+from daibiao.core.people.models import Person
+from daibiao.core.people.models.mandates import Level, Mandate
+from daibiao.core.places.models import Home
+from daibiao.core.registers.row_creation import record
+from daibiao.papers.binder.assembly import assemble_volume
+from daibiao.papers.binder.book_tables import COMPUTED, build_book
+from daibiao.papers.binder.books import BOOKS
+from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.inspection import inspect_home
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.models import Event
+from daibiao.records.homes.actions import check_home, save_standard
+from daibiao.records.homes.models import Equipment, HomeCheck, HomeStandard
+from daibiao.records.homes.queries import items_in_force
+from daibiao.records.homes.standard_items import read_items
+from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.money.models import BudgetLine
+from daibiao.records.plans.models import PlanItem
+from daibiao.text.documents.printed_register import PrintedRegister
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_training, a_village
+
+pytestmark = pytest.mark.django_db
+TODAY = date(2025, 11, 20)
+
+
+@pytest.fixture
+def home() -> Home:
+    home = a_home(a_township())
+    home.address = "村委会一楼"
+    home.save()
+    a_deputy(home.township)
+    return home
+
+
+def scope_of(home: Home) -> Scope:
+    return Scope(home.township, 2025, TODAY, home)
+
+
+def books_of(home: Home) -> dict[str, PrintedRegister]:
+    scope = scope_of(home)
+    keys = {one.proofs[0].code: one.proofs[0].keys for one in gather_evidence(scope, ())}
+    return {book.slug: build_book(book, scope, keys[book.slug]) for book in BOOKS}
+
+
+def states(home: Home) -> dict[str, str]:
+    return {one.item.text: one.finding.state for one in inspect_home(scope_of(home)).items}
+
+
+def test_every_column_of_a_book_exists_and_is_not_restricted() -> None:
+    for book in BOOKS:
+        public = {column.field for column in BY_SLUG[book.slug].columns if not column.restricted}
+        assert {column.field for column in book.columns} <= public | COMPUTED.keys()
+
+
+@pytest.mark.slow
+def test_a_household_is_a_number_and_a_deputy_of_two_levels_one_line(home: Home) -> None:
+    town, deputy = home.township, Person.objects.get()
+    Mandate.objects.create(person=deputy, level=Level.COUNTY)
+    Household.objects.create(township=town, head="孙有财")
+    household = Household.objects.create(township=town, head="赵金锁", village=a_village(town))
+    Pairing.objects.create(household=household, deputy=deputy)
+    seen = {"head": "赵金锁", "village": a_village(town), "matter": "卧病在床", "form": "home"}
+    record(row=Visit(township=town, deputy=deputy, visited_on=TODAY, **seen), by=OPERATOR)
+    books = books_of(home)
+    assert [row[1:3] for row in books["deputies"].rows] == [("王建国", "县、镇人大代表")]
+    assert books["households"].rows == (("1", "002", "柳湾村", "王建国", "", "1"),)
+    assert books["visits"].rows == (("1", "11.20", "王建国", "", "柳湾村", "002", "入户走访"),)
+    assert (books["opinions"].rows, books["opinions"].blank_rows) == ((), 26)
+
+
+@pytest.mark.slow
+def test_the_towns_home_takes_the_rows_that_name_no_home(home: Home) -> None:
+    own = Home.objects.create(township=home.township, name="镇机关代表之家")
+    Event.objects.filter(pk=a_training(home.township, title="站里的").event_id).update(home=home)
+    a_training(home.township, date(2025, 5, 6), "镇里的")
+    titles = [[row[3] for row in books_of(one)["trainings"].rows] for one in (home, own)]
+    assert titles == [["站里的"], ["镇里的"]]
+
+
+@pytest.mark.slow
+def test_a_homes_volume_is_its_books_numbered_through(home: Home) -> None:
+    line = {"approved_on": TODAY, "purpose": "活动经费", "amount": 5000}
+    record(row=BudgetLine(township=home.township, home=home, **line), by=OPERATOR)
+    record(row=PlanItem(township=home.township, year=2026, content="视察"), by=OPERATOR)
+    scope = Scope(home.township, 2025, date(2026, 1, 9), home)
+    volume = assemble_volume(scope, gather_evidence(scope, ()), lambda *_: None)
+    lines = [line.text for line in volume.contents]
+    assert lines[:3] == ["标准对照表", "一、代表名册", "二、联系户登记表"]
+    assert lines[10:] == [
+        "十、代表述职登记簿",
+        "十一、年度工作计划",
+        "十二、活动经费预算",
+        "十三、代表之家登记",
+    ]
+    assert [line.leaf for line in volume.contents] == [*range(14)]
+    assert "2026年年度工作计划" in str(volume.leaves[11].content)
+
+
+@pytest.mark.slow
+def test_the_sample_is_compared_with_the_records_and_a_look_decides(home: Home) -> None:
+    record(row=Equipment(home=home, item="电脑", condition="missing"), by=OPERATOR)
+    found = states(home)
+    assert [text for text, state in found.items() if state != "需补"] == [
+        "有场所",
+        "有牌子",
+        "有组织",
+    ]
+    assert (len(found), found["有牌子"]) == (10, "待查看")
+    for result, state in (("has", "有"), ("missing", "需补")):
+        check = HomeCheck(home=home, item=items_in_force(home.township)[1], result=result)
+        check.checked_on = TODAY
+        check_home(checks=[check], township=home.township_id, by=OPERATOR)
+        assert states(home) == found | {"有牌子": state}
+    assert HomeStandard.objects.get().name == "十有（示例）"
+
+
+@pytest.mark.slow
+def test_the_countys_lines_replace_the_sample_and_prove_no_more_than_the_records(
+    home: Home,
+) -> None:
+    record(row=Equipment(home=home, item="电脑", condition="good"), by=OPERATOR)
+    expected = {
+        "有固定场所": "有",
+        "有场所：不少于30平方米": "待查看",
+        "有电脑": "有",
+        "有专人管理": "待查看",
+        "有活动经费": "需补",
+        "接待登记簿": "需补",
+    }
+    wanted = read_items("\n".join(expected).replace("接待", "簿册：接待"))
+    standard = HomeStandard(township=home.township, name="六有")
+    save_standard(standard=standard, wanted=wanted, by=OPERATOR)
+    assert states(home) == expected

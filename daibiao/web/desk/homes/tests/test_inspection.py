@@ -1,0 +1,103 @@
+"""The page for an inspection: checks, the set of one home and of all, and the demo's figures."""
+
+import re
+from html import unescape
+from io import BytesIO
+from typing import Any
+from zipfile import ZipFile
+
+import pytest
+from django.test import Client
+from django.utils import timezone
+
+from daibiao.core.people.models import Role, User
+from daibiao.core.places.models import Door, Home
+from daibiao.papers.walls.queries import open_homes
+from daibiao.papers.walls.wall import Walls
+from daibiao.records.homes.models import BoardPrint, HomeCheck, WallBoard
+from daibiao.text.documents.boards import BoardKind
+from tests.support.builders import a_deputy, a_home, a_township, an_account
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+
+
+@pytest.fixture
+def home() -> Home:
+    home = a_home(a_township())
+    a_deputy(home.township)
+    return home
+
+
+@pytest.fixture
+def clerk(home: Home) -> Client:
+    client = Client()
+    client.force_login(an_account(Role.CLERK, home.township))
+    return client
+
+
+def names_in(answer: Any) -> list[str]:
+    return ZipFile(BytesIO(answer.getvalue())).namelist()
+
+
+def test_a_check_needs_a_result_and_shows_on_the_page(clerk: Client, home: Home) -> None:
+    path = f"/homes/{home.pk}/inspection/"
+    field = clerk.get(path).context["items"][1]["field"]
+    form = {"checked_on": "2025-11-18", "checked_by": "马晓芸"}
+    assert "请至少选一条" in clerk.post(path, form).text
+    form |= {field: "missing", field.replace("result", "note"): "送去修了"}
+    assert "2025年11月18日查看：没有（送去修了）" in clerk.post(path, form, follow=True).text
+    assert HomeCheck.objects.get().item.text == "有牌子"
+
+
+def test_every_link_of_the_standard_opens(clerk: Client, home: Home) -> None:
+    page = clerk.post(f"/homes/{home.pk}/rules/", follow=True).text
+    assert "6项制度" in page
+    card = page.partition('id="standard"')[2].partition("</section>")[0]
+    links = {unescape(link) for link in re.findall(r'href="(/[^"]+)"', card)}
+    assert len(links) > 7
+    assert [link for link in links if clerk.get(link).status_code != 200] == []
+
+
+def test_the_set_has_the_ticked_boards_which_are_then_hung(clerk: Client, home: Home) -> None:
+    path = f"/homes/{home.pk}/"
+    assert clerk.get(f"{path}board/picture/?kind=deputies")["Content-Type"] == "image/png"
+    assert clerk.get(f"{path}board/proof/?kind=rules").status_code == 404
+    assert (Door.objects.count(), BoardPrint.objects.count()) == (0, 0)
+    form = {"is_chosen": "1", "boards": ["deputies", "opinions"], "size": "60x90"}
+    names = names_in(clerk.post(f"{path}inspection/set/", form))
+    assert names[:3] == ["展板/1-代表公示栏.pdf", "展板/2-群众意见办理.pdf", "展板/制作说明.txt"]
+    assert {"标准对照表.pdf", "簿册/01-代表名册.docx", "空白表/10-代表述职登记簿.pdf"} < {*names}
+    page = clerk.post(f"{path}board/hang/", form | {"boards": ["opinions"]}, follow=True)
+    states = [line.state for line in page.context["boards"]]
+    assert states == ["已下载", "未上墙", "未上墙", "已上墙", "未上墙"]
+    assert WallBoard.objects.counted().get().board == "群众意见办理"
+    assert "王建国" in Client().get(Door.objects.get().path).text
+
+
+def test_all_homes_are_packed_into_a_folder_each(clerk: Client, home: Home) -> None:
+    Home.objects.create(township=home.township, name="上堡村/联络站")
+    page = clerk.post("/homes/inspection/", {"year": 2025}, follow=True).text
+    assert "没有代表归到这里" in page
+    folders = {name.split("/")[0] for name in names_in(clerk.get("/homes/inspection/file/"))}
+    assert len(folders) == 2
+    assert "1-柳湾村代表之家" in folders
+    clerk.post("/homes/inspection/end/")
+    assert clerk.get("/homes/inspection/file/").status_code == 404
+
+
+@pytest.mark.usefixtures("story")
+def test_each_figure_on_the_demos_boards_equals_the_one_on_its_page() -> None:
+    user, clerk = User.objects.get(username="maxiaoyun"), Client()
+    clerk.force_login(user)
+    homes = open_homes(user.identities.get().township)[:2]  # type: ignore[arg-type]
+    walls = Walls(homes, timezone.localdate(), "")
+    counts = [
+        count
+        for home in homes
+        for board in walls.boards(home, 2025, [BoardKind.ROSTER, BoardKind.WORK])
+        for count in getattr(board.content, "counts", ())
+        if count.code
+    ]
+    assert len(counts) > 10
+    for count in counts:
+        assert clerk.get(f"/figures/{count.code}/").context["line"].now.value == count.number
