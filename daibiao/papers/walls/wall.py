@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
@@ -63,7 +63,7 @@ class Walls(PublicDeputies):
         deeds: Collection[str] | None = None,
     ) -> list[Board]:
         """Return those of `kinds` that have content. `year` and `deeds` are for 代表履职情况."""
-        builders = {
+        builders: dict[BoardKind, Callable[[], Content | None]] = {
             BoardKind.ROSTER: lambda: self._with_counts(home, self.roster(home)),
             BoardKind.PLAN: lambda: self.plan(home, self.plan_year(home)),
             BoardKind.RULES: lambda: self.rules(home),
@@ -71,9 +71,7 @@ class Walls(PublicDeputies):
             BoardKind.WORK: lambda: build_work(home, year, self.on, deeds),
             BoardKind.STRIP: lambda: Strip(home.name),
         }
-        contents: dict[BoardKind, Content | None] = {
-            kind: build() for kind, build in builders.items() if kind in kinds
-        }
+        contents = {kind: build() for kind, build in builders.items() if kind in kinds}
         town = self.town
         return [
             Board(

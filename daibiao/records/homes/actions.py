@@ -116,7 +116,7 @@ def check_home(*, checks: Sequence[HomeCheck], township: int, by: Author) -> Non
     A check holds from its day until the next one, even if that was entered before it.
     A check of the sample standard stores that standard.
     """
-    if unsaved := [check.item for check in checks if check.item.pk is None]:
+    if unsaved := [check.item for check in checks if not check.item.pk]:
         standard = unsaved[0].standard
         save_standard(standard=standard, wanted=dict(SAMPLE.items), by=by)
         stored = {item.text: item for item in standard.items.all()}

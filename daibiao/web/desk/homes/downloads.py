@@ -52,7 +52,10 @@ class SetForm(YearForm):
 
     is_chosen = forms.BooleanField(required=False)
     size = forms.TypedChoiceField(
-        label="尺寸", choices=[(name, name) for name in SIZES], coerce=SIZES.get, required=False
+        widget=forms.HiddenInput,
+        choices=[(name, name) for name in SIZES],
+        coerce=SIZES.get,
+        required=False,
     )
     boards = forms.TypedMultipleChoiceField(
         label="展板",

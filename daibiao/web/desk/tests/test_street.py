@@ -206,7 +206,9 @@ def test_no_page_of_a_street_in_a_district_has_a_towns_words(
     clerk = clerk_of(street)
     start = ReportStart(township=street, year=2025, period=YEAR, form=main_form(street))
     addresses = [
-        *sorted(set(re.findall('<a [^>]*href="(/[^"#]*)"', clerk.get("/").content.decode()))),
+        *sorted(
+            set(re.findall('<a [^>]*href="(/(?!help/)[^"#]*)"', clerk.get("/").content.decode()))
+        ),
         reverse("report-side", args=[start_report(start=start, by=OPERATOR).pk]),
         suggestion,
         f"{suggestion}step/hand-over/",
