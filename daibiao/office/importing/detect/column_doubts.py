@@ -56,12 +56,15 @@ def find_undecided_columns(
     """Yield a question for each unread column of numbers, days or a few repeated words."""
     unread = {column.heading: column for page in pages for column in page.unread}
     kind = register_schema(plan.register or "")
+    # A table with the kinds of income is asked for the consent when they are written.
+    has_incomes = any(column.use.startswith("income__") for column in plan.columns)
+    asks_consent = kind.slug == "households" and not has_incomes
     for name, heading in table.columns(plan.blocks).items():
         column, found = plan.column(name), unread.get(" ".join(heading.text.split()) or name)
         if column is None or column.block:
             continue
         is_open = column.use == EXTRA and column.origin != "user" and not column.confirmed
-        if is_open and kind.slug == "households" and _INCOME_HEADING.search(name):
+        if is_open and asks_consent and _INCOME_HEADING.search(name):
             yield _about_income(kind, name, cell_name(plan.first_row, heading.column))
         elif is_open and found:
             guess = _about_numbers(table, kind, name, heading, lines)
@@ -83,6 +86,7 @@ def _about_income(kind: RegisterSchema, name: str, cell: str) -> TableGuess:
         cell,
         subject=name,
         evidence="不导入这一列，联系户照常登记",
+        holds=False,
         uses=uses,
     )
 

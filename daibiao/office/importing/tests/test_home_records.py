@@ -65,7 +65,7 @@ def test_a_list_of_homes_gives_their_type_budget_and_lacks(
 
 
 @pytest.mark.parametrize(
-    ("answer", "stored"), [("", []), (LEAVE_OUT, [False]), (CONSENTED, [True])]
+    ("answer", "stored"), [("", [False]), (LEAVE_OUT, [False]), (CONSENTED, [True])]
 )
 def test_an_income_is_stored_only_with_consent(
     clerk: Clerk, answer: str, stored: list[bool]

@@ -61,7 +61,7 @@ def _changes_reading(guess: TableGuess) -> bool:
     if guess.kind is GuessKind.UNIT:
         return not _is_tried_while_open(guess)
     if guess.kind is GuessKind.UNDECIDED_COLUMN:
-        return guess.uses.get(guess.answer, EXTRA) != EXTRA
+        return guess.uses[guess.answer or guess.choices[0]] != EXTRA
     return not (guess.is_agreed or _is_tried_while_open(guess) or guess.kind is GuessKind.HELD)
 
 
@@ -74,7 +74,9 @@ def _apply(guess: TableGuess, plan: TablePlan) -> None:
             column.unit = YUAN if guess.answer == YUAN else MYRIAD_YUAN
         else:
             column.use = REMARK
-    elif guess.is_agreed and guess.uses.get(guess.answer) != IGNORE:
+    elif guess.uses.get(guess.answer or guess.choices[0]) == IGNORE:
+        plan.set_uses({guess.subject: IGNORE})
+    elif guess.is_agreed:
         return
     elif guess.answer in guess.uses:
         plan.set_uses({guess.subject: guess.uses[guess.answer]})

@@ -77,7 +77,7 @@ class BoardLine:
             return WHY_NO_BOARD[self.kind]
         if self.printed:
             return f"第{self.printed.edition}版"
-        return "另行制作的，未核对" if self.hangs else ""
+        return "内容未核对" if self.hangs else ""
 
 
 @never_cache
