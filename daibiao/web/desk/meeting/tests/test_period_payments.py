@@ -553,8 +553,8 @@ def test_what_bounces_is_one_deputys_sum_in_one_list(office: Office) -> None:
     assert office.owed() == {"王建国": (0.5, 40)}
     office.pay()
     page = "".join(office.clerk.get(QUARTER).text.split())
-    assert page.count("登记银行退票：王建国40.00元（卡号有误）") == 1
-    assert "其中退票重发：王建国40.00元" in page
+    assert page.count("登记银行退票：王建国，40.00元（卡号有误）") == 1
+    assert "其中退票重发：王建国，40.00元" in page
     assert "实发200.00元" in page
 
 
@@ -576,7 +576,7 @@ def test_a_paid_list_and_its_two_files_never_change(office: Office) -> None:
     )
     Subsidy.objects.filter(deputy=office.deputies["王"]).update(amount=70)
     assert (office.reprints(), bank_file(paid_lists(office)[0])) == (sheets, sent)
-    assert "此后在台账里退回或更正：王建国10.00元" in office.clerk.get(QUARTER).text
+    assert "此后在台账里退回或更正：王建国，10.00元" in office.clerk.get(QUARTER).text
 
 
 @pytest.mark.slow
@@ -584,7 +584,7 @@ def test_a_payment_that_was_on_no_list_can_bounce(office: Office) -> None:
     a_payment(office.held(date(2025, 4, 1), "王"), office.deputies["王"], date(2025, 4, 2))
     office.bounce("王")
     assert office.owed() == {"王建国": (1, 80)}
-    assert "登记银行退票：王建国80.00元" in office.clerk.get(QUARTER).text
+    assert "登记银行退票：王建国，80.00元" in office.clerk.get(QUARTER).text
 
 
 @pytest.mark.slow
