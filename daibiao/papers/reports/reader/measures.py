@@ -286,7 +286,7 @@ class MeasureReader:
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
     def _with_other_readings(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
-        """Add the other figures that the wording may mean: the `listed` ones, or the figure's own."""
+        """Add the other figures that the wording may mean: those `listed`, or the figure's own."""
         clause = self._clause
         if listed:
             codes = (one.removeprefix(_EITHER) for one in listed)

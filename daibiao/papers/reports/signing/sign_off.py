@@ -28,7 +28,6 @@ from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.own_file import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
-from daibiao.papers.reports.filling.learnt_wordings import learn_wordings
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
@@ -40,6 +39,7 @@ from daibiao.papers.reports.signing.editions import (
     sign_off_blockers,
     with_sentence_facts,
 )
+from daibiao.papers.reports.signing.learnt_wordings import learn_wordings
 from daibiao.papers.reports.signing.signing_day import dated_on
 from daibiao.papers.reports.signing.typed_numbers import TypedNumber, numbers_needing_source
 from daibiao.papers.reports.writing.facts.citations import Citation
