@@ -18,7 +18,7 @@ from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Meaning
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted, retype
-from daibiao.records.households.models import Pairing, Visit
+from daibiao.records.households.models import Household, Pairing, Visit
 from daibiao.records.matters.models import Dispute, Suggestion
 from tests.support.builders import an_account
 from tests.support.example_town import load_example_town
@@ -122,6 +122,7 @@ def test_the_deputies_who_have_households_are_a_reading_without_any_visit(
     Visit.objects.filter(township=town).update(standing="void")
     pairings = Pairing.objects.filter(household__township=town)
     pairings.exclude(deputy=pairings.earliest("pk").deputy).delete()
+    Household.objects.exclude(pk__in=pairings.values("household")).update(standing="void")
     words = "全镇XX名人大代表立足自身实际，详细调查掌握所帮联户收入情况。"
     page = PaperPage(clerk, pasted(clerk, TITLE + words))
     assert [offer.words for offer in page.row("XX名").offers[:2]] == ["52名", "1名"]

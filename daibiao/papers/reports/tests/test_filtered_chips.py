@@ -13,7 +13,7 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.reader.figure_search import search_figures
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
-from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
+from daibiao.papers.reports.tests.drafting import signed
 from daibiao.records.households.models import Visit
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_report, a_township, a_village
@@ -65,7 +65,7 @@ def test_filtered_chip_is_stored_and_refreshed(report: Report, town: Township) -
 
 @pytest.mark.slow
 def test_filtered_chip_is_frozen_with_its_rows(report: Report, town: Township) -> None:
-    edition = sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
+    edition = signed(report)
     (frozen,) = [figure for figure in frozen_figures_of(edition) if figure.code == PART]
     assert (frozen.name, frozen.value) == ("收集群众意见建议（柳湾村）", "1")
     assert frozen.keys == {Opinion.objects.get(village__name="柳湾村").pk}
