@@ -122,7 +122,9 @@
           this.logIn(),
         );
       if (response.status === 404)
-        return this.failed("这份文稿已经删除，文字还在这一页上。", "恢复文稿", () => this.undelete());
+        return this.failed("这份文稿已经删除，文字还在这一页上。", "恢复文稿", () =>
+          this.undelete(),
+        );
       const answer = await response.json();
       this.hasConflict = response.status === 409;
       if (this.hasConflict) return this.failed(answer.why, "看两边的差别", () => this.compare());
