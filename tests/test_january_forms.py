@@ -163,7 +163,7 @@ def send(client: Client, form: PageForm, filled: dict[str, Any]) -> list[Entry]:
     last = Entry.objects.latest("pk").pk
     answer = form.send(client, **filled)
     if answer.status_code == 422:
-        marks = html.fromstring(answer.content).xpath("//input[@name='confirmed']/@value")
+        marks = html.fromstring(answer.content).xpath("//*[@name='confirmed']/@value")
         if marks:
             form.send(client, **filled, confirmed=marks)
     return list(Entry.objects.filter(pk__gt=last).exclude(verb="show"))

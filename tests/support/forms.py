@@ -105,7 +105,7 @@ def send_after_expiry(
 def confirm_questions(client: Client, form: PageForm, /, **changes: Any) -> str:
     """Send a form that must raise questions, confirm them, and return the page that asked."""
     asked = form.send(client, **changes)
-    marks = html.fromstring(asked.content).xpath("//input[@name='confirmed']/@value")
+    marks = html.fromstring(asked.content).xpath("//*[@name='confirmed']/@value")
     assert marks
     assert form.send(client, **changes, confirmed=marks).status_code == 302
     return str(asked.text)
