@@ -9,7 +9,7 @@ from daibiao.lib.qr import drawing
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_filter import filter_content
 from daibiao.text.documents import roster_layout
-from daibiao.text.documents.boards import Board, Deputy, DutyDay, Opinions, Plan, Roster, Strip
+from daibiao.text.documents.boards import Board, Deputy, DutyDay, Opinions, Plan, Roster
 from daibiao.text.documents.pdf import available_families, render_first_page, typeset
 from daibiao.text.documents.pdf_data import Json
 
