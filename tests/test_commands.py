@@ -26,6 +26,7 @@ from daibiao.office.importing.review.questions.question_workbook import ANSWER, 
 from daibiao.ops.commands import COMMANDS
 from daibiao.text.documents.reader import read
 from tests.support.command_line import TIMEOUT, Installation, clean_environment
+from tests.support.county_forms import build_form, rows_in, spare_rows
 from tests.support.data_folders import demo_office, empty_office
 
 PROJECT = Path(__file__).parent.parent
@@ -221,6 +222,16 @@ def test_slots(no_database: Installation, text: Path) -> None:
         "99起": "disputes.settled",
         "XX个": "homes.built",
     }
+
+
+@pytest.mark.slow
+def test_collect(no_database: Installation, tmp_path: Path) -> None:
+    headings = "序号|乡镇|建议标题"
+    form, answer, out = (tmp_path / f"{name}.xlsx" for name in ("空表", "青山镇", "汇总"))
+    form.write_bytes(build_form(f"建议汇总表\n{headings}\n{spare_rows(2, 3)}", "xlsx"))
+    answer.write_bytes(build_form(f"建议汇总表\n{headings}\n1||修路", "xlsx"))
+    assert no_database.json("collect", form, answer, "-o", out)["rows"] == 1
+    assert rows_in(out.read_bytes(), "xlsx")[1] == ["1", "青山镇", "修路"]
 
 
 @pytest.mark.slow
