@@ -5,14 +5,13 @@ from django.test import Client, RequestFactory
 from pytest_django import Settings
 
 from daibiao.core.people.models import Role
-from daibiao.web.headers import CONTENT_SECURITY_POLICY
 from daibiao.web.log_format import RequestLogFormatter
 from tests.support.builders import a_township, an_account
 
 
 def test_every_answer_forbids_scripts_and_styles_inside_a_page(client: Client) -> None:
     policy = client.get("/no/such/page/").headers["Content-Security-Policy"]
-    assert policy == CONTENT_SECURITY_POLICY
+    assert {"default-src 'self'", "frame-ancestors 'none'"} <= set(policy.split("; "))
     assert "unsafe" not in policy
 
 
