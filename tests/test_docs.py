@@ -32,7 +32,7 @@ def manual(name: str) -> str:
 def section(page: str, heading: str) -> str:
     """What stands under a heading of the second level."""
     _, separator, rest = manual(page).partition(f"\n## {heading}\n")
-    assert separator, f"{page}.md has no heading “{heading}”: run just manual"
+    assert separator, f"{page}.md has no heading “{heading}”: run script/generate manual"
     return rest.partition("\n## ")[0]
 
 

@@ -21,7 +21,7 @@ def current_digests() -> dict[str, str]:
 
 
 def land() -> None:
-    """Add what is new; what is listed stays as it is. `just landed` calls it."""
+    """Add what is new; what is listed stays as it is. `script/generate landed` calls it."""
     lines = sorted((path, digest) for path, digest in {**current_digests(), **listed()}.items())
     LIST.write_text("".join(f"{digest}  {path}\n" for path, digest in lines), encoding="utf-8")
 
@@ -33,4 +33,4 @@ def test_no_landed_migration_was_changed() -> None:
 
 
 def test_every_migration_is_listed_as_landed() -> None:
-    assert current_digests().keys() - listed().keys() == set(), "run: just landed"
+    assert current_digests().keys() - listed().keys() == set(), "run: script/generate landed"

@@ -1,6 +1,7 @@
 """Tell whether the code that opens old data has changed since every release was last opened.
 
-`just opened` opens them all and then records the digest. Until it has, every run opens them all.
+`script/generate opened` opens them all and then records the digest. Until it has, every run opens
+them all.
 """
 
 import hashlib

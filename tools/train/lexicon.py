@@ -1,7 +1,7 @@
 """Build the word frequencies, the homophone groups and the idioms from jieba's dictionary (MIT).
 
 Words of the sample reports weigh more. `new_words.txt` adds recent words, and `rare_readings.txt`
-removes readings that nobody types. Run it with `just train`.
+removes readings that nobody types. Run it with `script/generate weights`.
 """
 
 import json

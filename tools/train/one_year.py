@@ -1,6 +1,6 @@
 """Train the classifier of sentences and clauses that apply to one year only.
 
-    just train
+    script/generate weights
 
 Logistic regressions over `one_year.tsv` and `taught/one_year_words.txt` in `tests/samples/reading`;
 the weights are written to `reports/uploads/renewing`. `tools/evaluate/scores/renewal.py` measures

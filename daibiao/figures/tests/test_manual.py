@@ -20,6 +20,6 @@ def test_no_heading_stands_twice() -> None:
 
 
 def test_each_figure_is_as_the_manual_says() -> None:
-    """After a deliberate change, `just manual` writes the page again."""
+    """After a deliberate change, `script/generate manual` writes the page again."""
     manual = Path(__file__).parents[3] / "docs/manual/figures.md"
     assert set(page().splitlines()) - set(manual.read_text(encoding="utf-8").splitlines()) == set()
