@@ -15,7 +15,7 @@ from daibiao.text.proofreading.rules import RULES
 PROJECT = Path(__file__).parent.parent
 MANUAL = PROJECT / "docs/manual"
 PAGES = [
-    *(PROJECT / name for name in ("README.md", "README.en.md", "CONTRIBUTING.md")),
+    *(PROJECT / name for name in ("README.md", "README.en.md", "CONTRIBUTING.md", "SECURITY.md")),
     PROJECT / "CHANGELOG.md",
     *sorted((PROJECT / "docs").rglob("*.md")),
 ]
@@ -104,7 +104,7 @@ def anchors_of(page: Path) -> set[str]:
 
 def test_every_anchor_of_a_link_is_a_heading() -> None:
     checked, broken = 0, []
-    for page in (*PAGES, *PROJECT.glob("daibiao/**/README.md"), PROJECT / "SECURITY.md"):
+    for page in (*PAGES, *PROJECT.glob("daibiao/**/README.md")):
         for link in LINK.findall(FENCED.sub("", page.read_text(encoding="utf-8"))):
             path, _, anchor = unquote(link).partition("#")
             target = page.parent / path if path else page
