@@ -122,7 +122,7 @@ ABOVE: dict[str, Who] = {
     "county/notices/": Who(reads=OFFICERS, town=False),
     "county/notices/new/": Who(reads=OFFICERS, writes=OFFICERS, town=False),
     "county/notices/<int:pk>/": OF_A_NOTICE,
-    "county/notices/<int:pk>/drop/": replace(OF_A_NOTICE, answer=405),
+    "county/notices/<int:pk>/drop/": replace(OF_A_NOTICE, writes=("county",), answer=405),
     "county/notices/<int:pk>/remind/": replace(OF_A_NOTICE, writes=("county",), answer=405),
     "county/cells/<slug:town>/": replace(OF_A_NOTICE, examples={"<slug:town>": "qingshan"}),
     "county/collect/": SET,
