@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from functools import reduce
 from operator import or_
@@ -26,21 +26,29 @@ _NO_ROW = has(pk__isnull=True)
 
 @dataclass(frozen=True)
 class Selection:
-    """The rows that have one value, what must be recorded to count them, and the value in words."""
+    """The rows that have one value, what must be recorded to count them, and the value in words.
+
+    `aliases` are the other words in which forms ask for it.
+    """
 
     label: str
     where: PeriodCondition
     needs: Needs
+    aliases: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, eq=False)
 class QueryColumn(ABC):
-    """`key` names it in a code. It is in use where some row has a value at the lookup `path`."""
+    """`key` names it in a code. It is in use where some row has a value at the lookup `path`.
+
+    `aliases` are its other headings.
+    """
 
     key: str
     heading: str
     path: str
     source: Source
+    aliases: tuple[str, ...] = field(default=(), kw_only=True)
 
     @abstractmethod
     def select(self, value: str) -> Selection | None:
@@ -54,10 +62,14 @@ class QueryColumn(ABC):
 
 @dataclass(frozen=True, eq=False)
 class ChoiceColumn(QueryColumn):
-    """A choice, a yes or no, or a state. A state is taken on the cut-off day, not from `path`."""
+    """A choice, a yes or no, or a state. A state is taken on the cut-off day, not from `path`.
+
+    If it `is_ordered`, its options ascend.
+    """
 
     options: Mapping[str, Selection]
     is_state: bool = False
+    is_ordered: bool = False
 
     def select(self, value: str) -> Selection | None:
         return self.options.get(value)

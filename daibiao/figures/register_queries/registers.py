@@ -38,6 +38,7 @@ class QueryRegister:
     `states` has a heading and, by label, the figure that defines that state on the cut-off day.
     A register of what there is, such as homes, counts the rows of the figure `stock`. It may have
     `own_columns` in place of those of its form. A list inside its rows has a `part_name`.
+    `aliases` are what people call its rows beside the `subject`.
     """
 
     source: Source
@@ -49,6 +50,11 @@ class QueryRegister:
     stock: Figure | None = None
     own_columns: tuple[QueryColumn, ...] = ()
     part_name: str = ""
+    aliases: tuple[str, ...] = ()
+
+    @property
+    def nouns(self) -> tuple[str, ...]:
+        return (self.subject, *self.aliases)
 
     @property
     def register(self) -> Register:
@@ -115,9 +121,10 @@ class QueryRegister:
             if column.kind is Kind.DATE and not self.stock:
                 yield DayColumn(name, heading, name, source)
             elif column.kind in LINK_KINDS:
-                yield NameColumn(name, heading, f"{name}__name", source)
+                yield NameColumn(name, heading, f"{name}__name", source, aliases=column.aliases)
             elif name in self.fixed:
-                yield ChoiceColumn(name, heading, name, source, self._options(column))
+                options = self._options(column)
+                yield ChoiceColumn(name, heading, name, source, options, aliases=column.aliases)
         for name, (heading, codes) in self.states.items():
             options = {
                 code.rpartition(".")[2]: Selection(label, BY_CODE[code].where, BY_CODE[code].needs)
@@ -242,6 +249,7 @@ _QUERY_REGISTERS = (
         "件",
         fixed=("in_session", "is_key", "topic"),
         states=_SUGGESTION_STATES,
+        aliases=("建议", "人大代表建议"),
     ),
     QueryRegister(_source_of("bills.received"), "代表联名提出的事项", "件", fixed=("kind",)),
     QueryRegister(
@@ -250,17 +258,30 @@ _QUERY_REGISTERS = (
         "条",
         fixed=("channel", "topic"),
         states=_OPINION_STATES,
+        aliases=("意见",),
     ),
     QueryRegister(_source_of("reception.days"), "接待日", "次"),
-    QueryRegister(_source_of("activities.held"), "代表活动", "次", fixed=("kind",)),
-    QueryRegister(_source_of("training.sessions"), "学习培训", "场次", fixed=("category",)),
+    QueryRegister(
+        _source_of("activities.held"), "代表活动", "次", fixed=("kind",), aliases=("活动",)
+    ),
+    QueryRegister(
+        _source_of("training.sessions"), "学习培训", "场次", fixed=("category",), aliases=("培训",)
+    ),
     QueryRegister(
         _source_of("inspections.tours"), "视察调研", "次", fixed=("kind", "has_report", "area")
     ),
     QueryRegister(_source_of("special_reports.heard"), "专项工作报告", "项", fixed=("area",)),
     QueryRegister(_source_of("appraisals.units"), "测评对象", "个"),
-    QueryRegister(_source_of("deputy_reports.reports"), "代表述职", "人次", fixed=("form",)),
-    QueryRegister(_source_of("livelihood.collected"), "民生实事项目", "项", states=_PROJECT_STATES),
+    QueryRegister(
+        _source_of("deputy_reports.reports"), "代表述职", "人次", fixed=("form",), aliases=("述职",)
+    ),
+    QueryRegister(
+        _source_of("livelihood.collected"),
+        "民生实事项目",
+        "项",
+        states=_PROJECT_STATES,
+        aliases=("民生实事",),
+    ),
     QueryRegister(
         _source_of("disputes.found"),
         "排查的矛盾纠纷",
@@ -268,6 +289,7 @@ _QUERY_REGISTERS = (
         fixed=("kind", "source"),
         states={"outcome": ("调解结果", _DISPUTE_OUTCOMES)},
         where=BY_CODE["disputes.found"].where,
+        aliases=("矛盾纠纷", "纠纷"),
     ),
     QueryRegister(_source_of("visits.household_visits"), "联系选民", "户次", fixed=("form",)),
     QueryRegister(
@@ -276,7 +298,7 @@ _QUERY_REGISTERS = (
         "条",
         states={"state": ("整改情况", _FINDING_STATES)},
     ),
-    _of_stock("deputies.persons", "人大代表", own_columns=roster_columns()),
+    _of_stock("deputies.persons", "人大代表", own_columns=roster_columns(), aliases=("代表",)),
     _of_stock("homes.built", "代表之家", fixed=("level",)),
     _of_stock("households.linked", "联系户", fixed=("status",)),
 )

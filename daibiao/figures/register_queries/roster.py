@@ -1,7 +1,7 @@
 """The columns by which a query splits the deputies who are in office on the cut-off day."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -35,6 +35,7 @@ from daibiao.lib.periods import Period
 from daibiao.records.congress.models import posts
 from daibiao.records.congress.queries import office_holders
 
+KEY, OWN_LEVEL = "deputies", Level.TOWNSHIP.value
 LEVEL, SEX, PARTY_KEY, CATEGORY = "level", "sex", "party", "category"
 OTHER_LEVEL = "also"
 ETHNICITY, EDUCATION, AGE, PRESIDIUM = "ethnicity", "education", "age", "presidium"
@@ -48,9 +49,15 @@ SCHOOLING = {
     "bachelor": "本科|大学",
     "graduate": "研究生|硕士|博士",
 }
+# 中专 is no alias: a form that names it apart from 高中 wants two counts.
+_SCHOOLING_ALIASES = {
+    "senior": ("高中中专", "高中（中专）"),
+    "college": ("专科", "大学专科"),
+    "bachelor": ("大学本科",),
+}
 MAX_AGE = 120
 _AGE_VALUE = lazy_re(r"(0|[1-9][0-9]{0,2})-([1-9][0-9]{0,2})")
-_AGE_WORDS = lazy_re(
+AGE_WORDS = lazy_re(
     r"(?P<low>[0-9]{2})周?岁?[-—–~～至到](?P<high>[0-9]{2})周?岁?"
     r"|(?P<limit>[0-9]{2})周?岁(?:[（(]含[^）)]*[）)])?及?以(?P<side>[上下])"
 )
@@ -67,7 +74,7 @@ class AgeColumn(ChoiceColumn):
 
 def parse_age_range(words: str) -> str:
     """Return the value for the last range in the words, as 0-35 for 35岁以下; "" without one."""
-    for match in reversed([*_AGE_WORDS.finditer(words)]):
+    for match in reversed([*AGE_WORDS.finditer(words)]):
         if match["low"]:
             return f"{match['low']}-{match['high']}"
         return f"0-{match['limit']}" if match["side"] == "下" else f"{match['limit']}-{MAX_AGE}"
@@ -105,7 +112,8 @@ def _schooling(key: str) -> Selection:
     where = has(person__education__regex=SCHOOLING[key])
     for other in others:
         where &= ~has(person__education__regex=SCHOOLING[other])
-    return Selection(SCHOOLING[key].partition("|")[0], where, _known("person__education"))
+    label = SCHOOLING[key].partition("|")[0]
+    return Selection(label, where, _known("person__education"), _SCHOOLING_ALIASES.get(key, ()))
 
 
 def _presidium(township: Any, period: Period) -> QuerySet[Any]:
@@ -132,8 +140,16 @@ def _is_unclear_member(period: Period) -> Exists:
     return Exists(members.filter(~Exists(named) | is_ambiguous))
 
 
-def _choice(key: str, heading: str, options: Mapping[str, Selection]) -> ChoiceColumn:
-    return ChoiceColumn(key, heading, key, MANDATES, options, is_state=True)
+def _choice(
+    key: str, heading: str, options: Mapping[str, Selection], *aliases: str
+) -> ChoiceColumn:
+    return ChoiceColumn(key, heading, key, MANDATES, options, is_state=True, aliases=aliases)
+
+
+def _level_aliases(level: Level) -> tuple[str, ...]:
+    names = ("镇", "乡", "乡镇") if level is Level.TOWNSHIP else (str(level.label),)
+    endings = ("级", "代表", "级代表", "人大代表", "级人大代表")
+    return tuple(name + ending for name in names for ending in endings)
 
 
 def _has_seat(level: Level, period: Period) -> Exists:
@@ -146,7 +162,10 @@ def roster_columns() -> tuple[QueryColumn, ...]:
     """Return the columns, the level first: a town's papers mostly speak of its own deputies."""
     levels = {
         level.value: Selection(
-            level.label, has(level=level), ROSTER if level is Level.TOWNSHIP else HIGHER_LEVELS
+            level.label,
+            has(level=level),
+            ROSTER if level is Level.TOWNSHIP else HIGHER_LEVELS,
+            _level_aliases(level),
         )
         for level in Level
     }
@@ -156,12 +175,14 @@ def roster_columns() -> tuple[QueryColumn, ...]:
     }
     is_woman, is_han = has(person__sex=Sex.FEMALE), has(person__ethnicity__startswith="汉")
     sexes = {
-        Sex.FEMALE.value: Selection("女", is_woman, SEX_KNOWN),
-        Sex.MALE.value: Selection("男", ~is_woman, or_unknown(SEX_KNOWN)),
+        Sex.FEMALE.value: Selection("女", is_woman, SEX_KNOWN, ("女性", "妇女")),
+        Sex.MALE.value: Selection("男", ~is_woman, or_unknown(SEX_KNOWN), ("男性",)),
     }
     parties = {
-        Party.CPC.value: Selection(Party.CPC.label, PARTY, PARTY_KNOWN),
-        NON_PARTY: Selection("非中共党员", ~PARTY, or_unknown(PARTY_KNOWN)),
+        Party.CPC.value: Selection(Party.CPC.label, PARTY, PARTY_KNOWN, ("党员", "中共")),
+        NON_PARTY: Selection(
+            "非中共党员", ~PARTY, or_unknown(PARTY_KNOWN), ("非党员", "非党", "非中共", "非党人士")
+        ),
     }
     categories = {
         one.value: Selection(
@@ -180,15 +201,17 @@ def roster_columns() -> tuple[QueryColumn, ...]:
     members_known = some_row(MANDATES, "还没有登记主席团成员", is_member) + or_unknown(
         no_row("有{rows}名主席团成员在名册里对不上人", unclear)
     )
+    members = Selection("是", is_member, members_known)
+    schooling = {key: _schooling(key) for key in SCHOOLING}
     return (
-        _choice(LEVEL, "代表层级", levels),
+        _choice(LEVEL, "代表层级", levels, "层级", "级别"),
         _choice(OTHER_LEVEL, "同时担任", other_levels),
         _choice(SEX, "性别", sexes),
-        _choice(PARTY_KEY, "政治面貌", parties),
-        _choice(EDUCATION, "文化程度", {key: _schooling(key) for key in SCHOOLING}),
+        _choice(PARTY_KEY, "政治面貌", parties, "党派"),
+        replace(_choice(EDUCATION, "文化程度", schooling, "学历", "文化"), is_ordered=True),
         AgeColumn(AGE, "年龄", AGE, MANDATES, ages, is_state=True),
-        _choice(CATEGORY, "代表类别", categories),
+        _choice(CATEGORY, "代表类别", categories, "类别", "职业", "身份"),
         _choice(ETHNICITY, "民族", ethnicities),
-        _choice(PRESIDIUM, "主席团成员", {"yes": Selection("是", is_member, members_known)}),
+        _choice(PRESIDIUM, "主席团成员", {"yes": members}),
         NameColumn("person__village", "所在村", "person__village__name", MANDATES),
     )

@@ -29,8 +29,14 @@ class UnknownFigure(Refused):
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     add_town_year(parser)
-    parser.add_argument(
+    which = parser.add_mutually_exclusive_group()
+    which.add_argument(
         "--code", nargs="+", action="extend", default=[], metavar="CODE", help="只要这些指标"
+    )
+    which.add_argument(
+        "--ask",
+        metavar="WORDS",
+        help="用话问一个数，如“女代表 占比”“水利站 满意”“去年 议案”；最像的排在前面，问不出返回 1",
     )
     parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
 
@@ -39,6 +45,8 @@ def run(args: argparse.Namespace) -> int:
     wanted = [find_figure(code) for code in args.code] or list(FIGURES)
     town = find_town(args.town)
     days = period_from_args(town, args)
+    if args.ask is not None:
+        return _answer(args.ask, town, days, wants_json=args.json)
     towns = Township.objects.filter(pk=town.pk)
     counts = count(towns, days, wanted)
     totals = as_totals(counts, town, days)
@@ -53,6 +61,34 @@ def run(args: argparse.Namespace) -> int:
         warn_of_unwritten(unwritten)
     # Unlike `report`, 0 even with unwritten rows: existing scripts take any other code as failure.
     return 0
+
+
+def _answer(words: str, town: Township, days: Period, *, wants_json: bool) -> int:
+    """Print what the words may mean, and return the exit code."""
+    # The reader of prose takes longer to load than all figures take to count.
+    from daibiao.papers.reports.figure_answers import count_asked  # noqa: PLC0415
+
+    period, totals = count_asked(words, town, days)
+    if wants_json:
+        span = {"from": period.first.isoformat(), "as_of": period.last.isoformat()}
+        print_json({"town": town.code, **span, "answers": [*map(_answer_entry, totals.values())]})
+    elif totals:
+        print_figures(town, period, totals.values(), {})
+    else:
+        print_line(f"看不出“{words}”问的是哪个数。请用台账里的栏目和选项来说，如“建议 教育 满意”。")
+    return 0 if totals else 1
+
+
+def _answer_entry(total: FigureResult) -> dict[str, Any]:
+    figure = total.figure
+    return {
+        "code": figure.code,
+        "name": figure.name,
+        "value": as_json(total.value),
+        "unit": figure.unit,
+        "basis": total.basis.value,
+        "rule": figure.counts,
+    }
 
 
 def warn_of_unwritten(unwritten: UnwrittenWork) -> None:

@@ -198,3 +198,31 @@ def test_there_is_no_warning_when_no_row_is_waiting(office: Office, capsys: Capt
     assert printed_json(capsys)["unwritten"] == {"rows": 0, "sheets": 0, "files": []}
     run(figures, *TOWN, "--code", "opinions.received")
     assert "没有写入" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("words", "first", "value"),
+    [
+        ("意见 交村组办理", "2023-01-01", 2),
+        ("一季度 群众意见", "2023-01-01", 3),
+        ("去年 群众意见", "2022-01-01", 1),
+        ("群众意见 两年", "2022-01-01", 4),
+    ],
+)
+def test_a_figure_is_asked_for_in_words(
+    office: Office, capsys: Capture, words: str, first: str, value: int
+) -> None:
+    Opinion.objects.create(township=office.township, received_on=date(2022, 5, 1), content="路")
+    assert run(figures, *TOWN, "--ask", words, "--json") == 0
+    document = printed_json(capsys)
+    best = document["answers"][0]
+    assert (document["from"], best["value"], best["unit"]) == (first, value, "条")
+
+
+def test_words_that_name_no_figure_or_no_clear_time_get_no_number(
+    office: Office, capsys: Capture
+) -> None:
+    assert run(figures, *TOWN, "--ask", "火星", "--json") == 1
+    assert printed_json(capsys)["answers"] == []
+    with pytest.raises(Refused, match="哪段时间"):
+        run(figures, *TOWN, "--ask", "近年来 群众意见")

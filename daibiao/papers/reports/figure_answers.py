@@ -10,20 +10,24 @@ from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import FigureResult
+from daibiao.figures.count import Counts, FigureResult
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.everyday import HOW_MANY, everyday_label, figure_with_own_name, split_unit
 from daibiao.figures.figure import OWN_DEPUTIES, Figure
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.queries import places_of
-from daibiao.papers.reports.reader.figure_search import match_figures, search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures, match_figures
 from daibiao.papers.reports.values import format_value
 from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.text.prose.lexicon.vocabulary import words_of
+from daibiao.text.prose.outline import first_of_years
 from daibiao.text.prose.periods import NamedPeriod, read_period
 
 MAX_QUESTIONS = 20
 MAX_OFFERS = 3
+MAX_YEARS = 10
 ALL_DEPUTIES = "deputies.persons"
 _PRESENT = "现有"  # asks about today, whichever year was named before
 _NOT_THE_TOTAL = re.compile("[上下]一?[次回场]|每|平均|最[多少近]|还[差要]")
@@ -94,12 +98,39 @@ def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]
             figures = [BY_CODE[ALL_DEPUTIES] if f.code == OWN_DEPUTIES else f for f in figures]
         is_sure = len(figures) == 1 and not unclear_time
         if not figures and HOW_MANY.search(named.rest):
-            figures = search_figures(named.rest, places_of(town))
+            figures = ask_figures(named.rest, places_of(town))
         if figures or HOW_MANY.search(named.rest):
             period = period or period_of(town, year)
             values = tuple(count_values(figures[:MAX_OFFERS], town, period))
             answers.append(FigureAnswer(question, period, values, is_sure, unclear_time))
     return answers
+
+
+def count_asked(words: str, town: Township, period: Period) -> tuple[Period, Counts]:
+    """Return the days that some words name, and the totals that they may mean, best first.
+
+    Without a time they mean `period`, from which 去年 and 两年来 are counted too. Raises
+    Refused if they name a time that is not understood.
+    """
+    named = _read_time(words)
+    year = named.year_from(period.book_year)
+    if named.is_unclear:
+        period = Period(period_of(town, _first_year(named.words, year)).first, period.last)
+    elif named.ends or year != period.book_year:
+        period = named.part_of(year) or period_of(town, year)
+    figures = ask_figures(named.rest, places_of(town))
+    counts = totals_of(town, period, figures) if figures else {}
+    return period, {figure.code: counts[figure.code] for figure in figures}
+
+
+def _first_year(time: str, last_year: int) -> int:
+    """Return the first of several years that end with `last_year`, or raise Refused."""
+    written = f"{time}来" if time.endswith("年") else time
+    words = words_of(written, 0, len(written))
+    first = first_of_years(words[0], written, last_year) if len(words) == 1 else None
+    if first is None or last_year - first >= MAX_YEARS:
+        raise Refused(f"看不出“{time}”是哪段时间，请写明年份或月份。")
+    return first
 
 
 def unanswered_parts(text: str, answers: Sequence[FigureAnswer]) -> list[str]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
-from daibiao.core.people.models import Person
+from daibiao.core.people.models import HandlingUnit, Person
 from daibiao.core.people.term_change import terms_until
 from daibiao.core.places import queries as place_queries
 from daibiao.core.places.models import County, Home, ReportYear, Township, Village
@@ -418,11 +418,12 @@ def names_of(place: Township | County) -> list[str]:
 
 
 def places_of(place: Township | County) -> dict[Holds, list[str]]:
-    """Return a town's homes and villages for figure search; a county has too many, so none."""
+    """Return a town's homes, villages and units for figure search; a county has too many."""
     town = place if isinstance(place, Township) else None
+    models = ((Holds.HOME, Home), (Holds.VILLAGE, Village), (Holds.UNIT, HandlingUnit))
     return {
         kind: list(model.objects.filter(township=town).values_list("name", flat=True))
-        for kind, model in ((Holds.HOME, Home), (Holds.VILLAGE, Village))
+        for kind, model in models
     }
 
 

@@ -16,7 +16,7 @@ from daibiao.papers.reports.uploads.renewing.doubts import CLASS_C
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.uploads.renewing.numbers import (
     bindings_of,
-    has_no_rows,
+    is_doubtful_zero,
     withholding_reason,
 )
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
@@ -137,7 +137,9 @@ class FigureNamer:
     def _totals(self, codes: Iterable[str], context: ReportContext) -> tuple[Fact, ...]:
         values = (context.values[code] for code in codes if code in context.values)
         return self._book.facts_of(
-            one.code for one in values if AGAINST in one.code or not has_no_rows(one)
+            one.code
+            for one in values
+            if AGAINST in one.code or not is_doubtful_zero(one, context.values)
         )
 
 

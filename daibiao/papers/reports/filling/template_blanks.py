@@ -12,7 +12,7 @@ from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.template_places import TemplatePlace, blank_for, replaced_values
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
-from daibiao.papers.reports.uploads.renewing.numbers import has_no_rows
+from daibiao.papers.reports.uploads.renewing.numbers import is_doubtful_zero
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import with_typed_number
 
@@ -169,7 +169,7 @@ def _left_to_others(text: str, blanks: Sequence[OpenPlace]) -> Iterator[OpenPlac
 def counted_chip(code: str, per: str, context: ReportContext) -> Chip | None:
     """Return a figure's value; None where it is unknown, or known only as a lower bound."""
     counted = context.values.get(code)
-    if counted is None or counted.unfilled or has_no_rows(counted):
+    if counted is None or counted.unfilled or is_doubtful_zero(counted, context.values):
         return None
     words = number_of(code, per, context)
     return chip(code, words, per) if words else None

@@ -32,7 +32,7 @@ from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.periods import spans_of
 from daibiao.papers.reports.queries import places_of
-from daibiao.papers.reports.reader.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.catalogue import BY_SLUG
@@ -103,7 +103,7 @@ class ChooserContent:
 
 def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
     """Return the figures that the words may mean in this paper, best first."""
-    found = search_figures(words, places_of(facts.scope.place))
+    found = ask_figures(words, places_of(facts.scope.place))
     scope = ParagraphScope(facts.scope.subject)
     codes = dict.fromkeys(scope.narrow(figure.code, facts.scope.period) for figure in found)
     return [*filter(None, map(figure_of, codes))]
@@ -128,7 +128,7 @@ def choices_for(
     counter = _Counter(place, reader, ranker.scope_at(place))
     registers = counter.registers_in_use()
     if words:
-        found = search_figures(words, places_of(facts.scope.place))
+        found = ask_figures(words, places_of(facts.scope.place))
         parts = counter.parts({figure.code: figure.name for figure in found})
         return ChooserContent(
             _tabs(registers, ""), (), [ChoiceGroup(f"“{words}”", parts)] * bool(parts), records

@@ -33,6 +33,7 @@ from daibiao.figures.everyday import (
 )
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import DAYS, NAMES, forms_of
+from daibiao.figures.register_queries.questions import PlaceName, read_queries
 from daibiao.figures.subperiods import TIME
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.paper import name_figures
@@ -148,6 +149,21 @@ def search_figures(words: str, names: Names | None = None) -> list[Figure]:
     )
     wanted = [require_figure(code) for code in parts]
     return [*_list_figures(wanted, forms), *wanted][:MAX_RESULTS]
+
+
+def ask_figures(words: str, names: Names) -> list[Figure]:
+    """Return what `search_figures` does, and the queries whose columns and choices the words name.
+
+    A query accounts for every word, so it precedes all but the catalogue's figure of that name.
+    """
+    # A unit may stand in two columns of a register, which only a query tells apart.
+    found = search_figures(words, {kind: names[kind] for kind in names if kind is not Holds.UNIT})
+    period = read_period(words.strip()[:MAX_QUERY_CHARS], timezone.localdate())
+    places = [PlaceName(kind, name, name) for kind, called in names.items() for name in called]
+    readings = [] if period.ends else read_queries([period.rest], places)
+    own = found[:1] if match_figures(period.rest).is_sure else []
+    figures = (*own, *(require_figure(reading.code) for reading in readings), *found)
+    return [*{figure.code: figure for figure in figures}.values()][:MAX_RESULTS]
 
 
 def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:

@@ -25,6 +25,8 @@ from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
 )
 from daibiao.papers.reports.filling.lists.titles import read_title, title_among
+from daibiao.papers.reports.reader.setting import TownSetting
+from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
 from daibiao.papers.reports.uploads.structure import SourceStructure
@@ -168,8 +170,19 @@ class _ShapeReader:
             settings = self._settings(reader)
             for column in self._typed_columns(settings):
                 named = settings.with_link(column, NOTHING).changed(name_column=column)
+                if self._is_cross_table(named):
+                    return
                 if self._has_only_names(named) and self._names_records(named):
                     yield named
+
+    def _is_cross_table(self, settings: ListSettings) -> bool:
+        """Return whether the rows name places, and every other column a condition to count."""
+        links = [link for link in settings.links if link not in {SERIAL, NOTHING}]
+        if settings.register_slug == DEPUTIES or {*links} != {OPEN}:
+            return False
+        columns = zip(settings.links, self.shape.headings, strict=True)
+        asked = (headings for link, headings in columns if link == OPEN)
+        return all(read_cross_cell(headings, self.title, TownSetting()) for headings in asked)
 
     def _typed_columns(self, settings: ListSettings) -> list[int]:
         first = enumerate(self.shape.rows[0][: len(settings.links)])

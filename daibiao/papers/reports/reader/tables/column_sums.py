@@ -16,7 +16,7 @@ from daibiao.papers.reports.values import format_number
 COLUMN_SUM = "table.sum"  # the code of a chip that holds such a sum
 COLUMN_SUM_NAME = "本列合计"
 _NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
-_NOT_ADDED_UP = lazy_re("[率比均%％‰]|排名|名次|年龄|年[度份]$|增[长幅]|标准|单价")
+_NOT_ADDED_UP = lazy_re("[率比均%％‰]|排名|名次|年龄(?!.*[0-9]周?岁)|年[度份]$|增[长幅]|标准|单价")
 _PART_OF_A_ROW = lazy_re("^其中|小计")
 
 

@@ -6,12 +6,13 @@
 import re
 from bisect import bisect
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from operator import attrgetter
 
-from daibiao.figures.codes import figure_of
+from daibiao.figures.codes import figure_of, is_of_stocks, require_figure
 from daibiao.figures.comparisons import AGAINST, MORE
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
+from daibiao.figures.register_queries.roster import parse_age_range
 from daibiao.figures.subperiods import YEAR_TO_DATE
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to
 from daibiao.papers.reports.reader.label_counts import (
@@ -23,7 +24,13 @@ from daibiao.papers.reports.reader.label_counts import (
 from daibiao.papers.reports.reader.paragraphs import ScopedParagraph
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
-from daibiao.papers.reports.reader.tables.form_cells import CellKind, FormSlot, form_cells
+from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
+from daibiao.papers.reports.reader.tables.form_cells import (
+    CellKind,
+    FormSlot,
+    form_cells,
+    names_total,
+)
 from daibiao.papers.reports.reader.tables.headings import (
     MEASURES,
     figure_for_headings,
@@ -84,6 +91,7 @@ _STEPS_OF_MATTERS = frozenset(
         *(f"opinions.{step}" for step in ("closed", "concluded", "told_back")),
     }
 )
+_OF_ANOTHER_REGISTER = "这一格的标题几本台账里都有，请看数的是哪一本"
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
@@ -92,7 +100,8 @@ _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
     """Yield the slots that fill a cell below a heading, each with its measure word."""
-    by_span = {(slot.start, slot.text): slot for slot in slots if PLAIN_NUMBER.match(slot.text)}
+    counts = (slot for slot in slots if not parse_age_range(slot.text))  # 36-55岁 is a heading
+    by_span = {(slot.start, slot.text): slot for slot in counts if PLAIN_NUMBER.match(slot.text)}
     for heads, *rows in tables_in(text):
         if any((head.start, head.text) in by_span for head in heads):
             continue
@@ -182,6 +191,26 @@ def total_column_figures(
 # Binding the cells.
 
 
+@dataclass(frozen=True)
+class _TableTitle:
+    """The line over a table, and the noun and measure word that say what it counts."""
+
+    caption: str
+    subject: list[str]
+
+
+@dataclass(frozen=True)
+class _CellReading:
+    """The `figure` that settles a cell, or `why` none does and the codes that are `likely`."""
+
+    figure: str = ""
+    why: str = ""
+    likely: tuple[str, ...] = ()
+
+
+_NO_TITLE = _TableTitle("", [])
+
+
 def with_cells(
     text: str,
     from_prose: Sequence[NumberBinding],
@@ -225,37 +254,73 @@ def _cell_bindings(
     for rows in tables_in(text):
         selection = _selection_at(text, rows[0][-1].start, paragraphs, town)
         is_whole = not (selection.doubt or selection.names)
-        subject, text_above = _table_subject(text, rows), lines_above_table(text, rows)
-        figures, problems = dict[int, str](), dict[int, str]()
+        title = _TableTitle(caption_of(text, rows), _table_subject(text, rows))
+        text_above, read = lines_above_table(text, rows), dict[int, _CellReading]()
         numbers = [one for one in _labelled(rows, blanks, names) if taken.isdisjoint(one[0].places)]
         for cell, labels in numbers if is_whole else ():
             untimed, time = split_time(labels, frame)
             read_labels = [time_words.get(label, in_yuan(label)) for label in untimed]
             read_labels += [unit_heading(measured[cell.start])] if cell.start in measured else []
             blank = blanks.get(cell.start)
-            about = [] if blank and not blank.above else subject  # a card's title counts nothing
+            about = _NO_TITLE if blank and not blank.above else title  # a card's counts nothing
             why = (
                 _why_no_count(blank, untimed, town)
                 if time.is_countable and has_period
                 else _NOT_OF_THE_PERIOD
             )
             readings = _under_name(card_names.get(cell.start), read_labels, town)
-            match = ("", why) if why else _first_match(readings, about, names)
-            figures[cell.start], problems[cell.start] = _in_its_time(match, time)
-        figures = _with_totals(rows, figures)
+            read[cell.start] = (
+                _CellReading(why=why) if why else _read_headings(readings, about, time, town)
+            )
+        figures = _with_totals(rows, {start: one.figure for start, one in read.items()})
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
-            why = problems.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
+            reading = read.get(cell.start, _CellReading(why=_NOT_OF_THE_YEAR))
             if cell.text in NIL_MARKS and not (figure or is_among_numbers(cell, rows)):
                 continue
-            binding = _cell_binding(cell, (figure, "" if figure else why))
+            binding = _cell_binding(cell, (figure, "" if figure else reading.why))
             named, *_ = _under_name(card_names.get(cell.start), labels, town)
             binding = _for_its_rows(binding, named, selection, town, text.partition("\n")[0])
+            binding = _with_first_offers(binding, reading.likely, town)
             yield (
                 replace(binding, slot=measured[cell.start])
                 if cell.start in measured
                 else apply_money_scale(binding, labels, text_above)
             )
+
+
+def _read_headings(
+    readings: list[list[str]], title: _TableTitle, time: HeadingTime, town: TownSetting
+) -> _CellReading:
+    """Return the catalogue's figure for a cell's headings, or else the queries that they mean."""
+    code, why = _first_match(readings, title.subject, town.names)
+    is_sum_of_rows = any(map(names_total, readings[0][:1]))
+    queries = [] if is_sum_of_rows else read_cross_cell(readings[0], title.caption, town)
+    if code and (not queries or any(_has_same_rows(code, one.code) for one in queries)):
+        return _CellReading(*_in_its_time((code, why), time))
+    # Under a title of suggestions, 道路交通 is not the category of opinions that has this name.
+    why = why or _OF_ANOTHER_REGISTER
+    is_settled = len(queries) == 1 and queries[0].is_exact
+    # A later quarter's 已答复 may also mean the replies to earlier matters.
+    if is_settled and (not town.frame.begins_late or is_of_stocks(queries[0].code)):
+        return _CellReading(*_in_its_time((queries[0].code, ""), time))
+    likely = (time.narrow(query.code) for query in queries)
+    return _CellReading(why=why, likely=tuple(filter(None, likely)))
+
+
+def _has_same_rows(code: str, other: str) -> bool:
+    return require_figure(code).source.register is require_figure(other).source.register
+
+
+def _with_first_offers(
+    binding: NumberBinding, codes: Iterable[str], town: TownSetting
+) -> NumberBinding:
+    """Return the binding with these codes, counted for its rows, before its other offers."""
+    narrowed = (binding.selection.narrow(code, town) for code in codes)
+    offers = [link_to(code) for code, left in narrowed if not left]
+    if not offers or binding.figure:
+        return binding
+    return replace(binding, offers=tuple(dict.fromkeys((*offers, *binding.offers))), is_likely=True)
 
 
 def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from daibiao.figures.codes import base_of, figure_of, require_figure, without_subject
 from daibiao.figures.cut_off import counted_until
+from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.numerals import to_number
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to
@@ -28,6 +29,7 @@ from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.standing_rules import is_standing_rule
 from daibiao.papers.reports.values import (
     FigureValue,
+    Values,
     format_for_slot,
     format_number,
 )
@@ -156,7 +158,7 @@ def withholding_reason(binding: NumberBinding, context: ReportContext) -> str:
     )
     if problem:
         return problem
-    if counted and counted.value is not None and not has_no_rows(counted):
+    if counted and counted.value is not None and not is_doubtful_zero(counted, context.values):
         return ""
     if counted and counted.value == 0 and binding.is_cell and _is_past_months(counted, context):
         return ""
@@ -196,6 +198,18 @@ def _which_session_message(slot: Slot, counted: FigureValue | None, context: Rep
     return "本年开了几次人代会，请写明是哪一次的人数" if is_of_a_session and not is_one else ""
 
 
-def has_no_rows(counted: FigureValue) -> bool:
-    """Whether a part counts nothing: its name is more often written otherwise than truly at 0."""
-    return "@" in without_subject(counted.code) and not counted.value
+def is_doubtful_zero(counted: FigureValue, values: Values) -> bool:
+    """Return whether a part counts nothing, perhaps only because the records name it otherwise.
+
+    That is ruled out if each of its filters has rows in some other figure of its register, and for
+    a query, which is unknown unless its names are in use and its columns are filled.
+    """
+    base, *filters = without_subject(counted.code).split("@")
+    if counted.value or not filters:
+        return False
+    if counted.value is None:
+        return True
+    register = f"{base.partition('.')[0]}."
+    with_rows = (code for code, one in values.items() if one.value and code.startswith(register))
+    in_use = {part for code in with_rows for part in code.split("@")[1:]}
+    return not (is_query(base) or in_use.issuperset(filters))
