@@ -164,7 +164,8 @@ class _Binding:
             self.step(row.event.title)
             is_bare = register.event_kind in ROUTINE_EVENTS and not _has_more_than_its_row(entry)
             if not is_bare and not self._is_bound_elsewhere(entry):
-                yield _name_of(row.event), build_record_sheet(entry, self.showing)
+                sheet = build_record_sheet(entry, self.showing, clear=self.scope.clear)
+                yield f"{_day_of(row.event)}　{self.scope.clear(row.event.title)}", sheet
 
     def _is_bound_elsewhere(self, entry: RegisterRow) -> bool:
         """A training is also listed as an activity; its sheet goes with the trainings."""
@@ -181,10 +182,9 @@ def _has_more_than_its_row(entry: RegisterRow) -> bool:
     return bool(narrative.story or narrative.is_bound or files_of(entry.shared))
 
 
-def _name_of(event: Any) -> str:
+def _day_of(event: Any) -> str:
     has_month = event.month_only and not is_year_only(event.held_on)
-    day = f"{event.held_on.month}月" if has_month else format_month_day(event.held_on)
-    return f"{day}　{event.title}"
+    return f"{event.held_on.month}月" if has_month else format_month_day(event.held_on)
 
 
 def _list_news(scope: Scope) -> PrintedRegister:

@@ -1,10 +1,10 @@
 """The rows and papers that prove a checklist's items, and what is missing."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any
 
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
@@ -27,6 +27,7 @@ from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, PAPERS, PROOF_
 from daibiao.papers.binder.home_rows import HomeRows
 from daibiao.papers.binder.loose_news import BULLETINS, loose_notes, texts_by_proof, wholly_struck
 from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.follow_ups import ledger_of
@@ -78,6 +79,11 @@ class Scope:
         if self.home is None:
             raise ValueError(self)
         return HomeRows(self.home, self.period)
+
+    @cached_property
+    def clear(self) -> Callable[[str], str]:
+        """The filter for each typed text. A home's books lie open, so theirs is the public's."""
+        return cache(PublicGate(self.township).clear) if self.home else str
 
     @property
     def owner(self) -> str:

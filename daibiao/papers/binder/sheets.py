@@ -16,7 +16,7 @@ from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.cells import make_text_reader, shown_columns
 from daibiao.office.exports.printed_rows import format_cell, without_single_number
 from daibiao.papers.binder.news import Narrative, narrative_of
-from daibiao.papers.binder.tables import is_shown, unit_of
+from daibiao.papers.binder.tables import FREE_TEXT, is_shown, unit_of
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
 from daibiao.text.documents.paper import Paper, Picture, body, line
@@ -44,18 +44,23 @@ MAX_HALF_ROW_CHARS = 14
 
 
 def build_record_sheet(
-    entry: RegisterRow, showing: CellFormatter, account: Sequence[str] = ()
+    entry: RegisterRow,
+    showing: CellFormatter,
+    account: Sequence[str] = (),
+    clear: Callable[[str], str] = str,
 ) -> RecordSheet:
     """Return the sheet of an event's row; `showing` formats its cells.
 
-    `account` holds the paragraphs of a pasted text that is not bound with it.
+    `account` holds the paragraphs of a pasted text that is not bound with it. `clear` filters
+    the typed texts of the row and of its files.
     """
     event, narrative = entry.shared, narrative_of(entry)
     files = files_of(event)
     scans = [file for file in files if file.is_picture and _scan_title(file)]
     photos = [file for file in files if file.is_picture and file not in scans]
-    others = "、".join(str(file) for file in files if not file.is_picture)
+    others = "、".join(clear(str(file)) for file in files if not file.is_picture)
     side = SINGLE_PHOTO_SIDE if len(photos) == 1 else PHOTO_SIDE
+    captions = {file.pk: clear(file.words) for file in photos}  # the scaling threads cannot query
     roll = roll_names(event, showing)
     wide = [*roll, *narrative.story]
     account = _without_name_lists(account) if roll else account
@@ -69,12 +74,12 @@ def build_record_sheet(
         title="会议记录表" if event.kind in MEETINGS else "活动记录表",
         under=(entry.township.office, entry.township.wording(entry.register.name)),
         rows=(
-            (("名称", event.title),),
-            *_in_pairs(list(_facts(entry, showing))),
+            (("名称", clear(event.title)),),
+            *_in_pairs(list(_facts(entry, showing, clear))),
             *((fact,) for fact in wide),
             SIGNATURES,
         ),
-        photos=_scale_all(photos, side, lambda file: file.words),
+        photos=_scale_all(photos, side, lambda file: captions[file.pk]),
         scans=_scale_all(scans, SCAN_SIDE, lambda file: f"附：{_scan_title(file)}"),
         news=_news_paper(narrative) if narrative.is_bound else None,
     )
@@ -118,13 +123,15 @@ def _called(row: Attendance, showing: CellFormatter) -> str:
     return f"{person.name}（{person.village}）" if is_shared else person.name
 
 
-def _facts(entry: RegisterRow, showing: CellFormatter) -> Iterator[Fact]:
+def _facts(
+    entry: RegisterRow, showing: CellFormatter, clear: Callable[[str], str]
+) -> Iterator[Fact]:
     register, event = entry.register, entry.shared
     hours = event.hours or getattr(entry.row, "hours", "")
-    if when := f"{describe_day(event)} {hours}".strip():
+    if when := f"{describe_day(event)} {clear(hours)}".strip():
         yield "时间", when
     if event.place:
-        yield "地点", event.place
+        yield "地点", clear(event.place)
     written = {"event__title", "event__held_on", "event__hours", "hours", "event__place"}
     written.add("event__length")  # it concerns the pay list alone
     if getattr(entry.row, "local_kind", "") and entry.row.kind == ActivityKind.OTHER:
@@ -135,6 +142,7 @@ def _facts(entry: RegisterRow, showing: CellFormatter) -> Iterator[Fact]:
         value = make_text_reader(register, column, showing)(entry.row)
         text = format_day(value) if isinstance(value, date) else format_cell(value, None)
         if text := without_single_number(entry.row, column, text):
+            text = clear(text) if column.kind in FREE_TEXT else text
             is_number = column.kind in {Kind.NUMBER, Kind.MONEY}
             yield (
                 entry.township.wording(column.heading),

@@ -19,6 +19,7 @@ from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegist
 
 READER = Author()  # whoever is handed the volume: nobody of the office
 NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
+FREE_TEXT = {Kind.TEXT, Kind.ITEMS}
 FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
 
 
@@ -67,7 +68,11 @@ def read_bound_rows(
     part = SheetPart(keys=keys - secret, year=scope.year, viewer=READER, cut_off=scope.period.last)
     count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
     printed = format_printed_rows(register, town, part, scope.year) if keys else PrintedRows((), ())
-    return printed, count
+    filters = [scope.clear if column.kind in FREE_TEXT else str for column in printed.columns]
+    rows = tuple(
+        tuple(clear(text) for clear, text in zip(filters, row, strict=True)) for row in printed.rows
+    )
+    return replace(printed, rows=rows), count
 
 
 def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
@@ -98,9 +103,7 @@ def is_shown(register: Register, column: Column, town: Township) -> bool:
     if column.field == "secret":
         return False
     is_about_household = register.personal_data is PersonalData.HOUSEHOLD
-    is_private = column.restricted or (
-        is_about_household and column.kind in {Kind.TEXT, Kind.ITEMS}
-    )
+    is_private = column.restricted or (is_about_household and column.kind in FREE_TEXT)
     return not is_private or may_unmask(READER, register, town.pk)
 
 

@@ -109,7 +109,7 @@ def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:
         case BoardKind.OPINIONS:
             changes += _way_changes(before, home, walls)
         case BoardKind.WORK:
-            changes += _work_changes(printed, walls.on)
+            changes += _work_changes(printed, walls)
     return tuple(changes)
 
 
@@ -175,9 +175,9 @@ def _code_changes(printed: str, home: Home, walls: Walls) -> Iterator[str]:
         yield "二维码的网址有变"
 
 
-def _work_changes(printed: BoardPrint, today: date) -> Iterator[str]:
+def _work_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
     """A running year is compared up to the day of printing, or each new record would outdate it."""
-    home, before = printed.board.home, printed.contents
+    home, before, today = printed.board.home, printed.contents, walls.on
     year, last = before["year"], period_of(home.township, before["year"]).last
     if year < today.year - 1:
         yield f"印的是{year}年的"
@@ -185,7 +185,7 @@ def _work_changes(printed: BoardPrint, today: date) -> Iterator[str]:
         yield f"印的不是{year}年全年的"
     else:
         titles = [deed["title"] for deed in before["deeds"]]
-        now = _serialize(build_work(home, year, printed.printed_on, titles))
+        now = _serialize(build_work(home, year, printed.printed_on, titles, walls.gate))
         if before["counts"] != now.get("counts", []):
             yield "数字有变"
         if before["deeds"] != now.get("deeds", []):

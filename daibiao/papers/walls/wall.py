@@ -13,6 +13,7 @@ from daibiao.core.people.queries import usual_level
 from daibiao.core.places.models import Door, Home, Village
 from daibiao.core.places.queries import period_of
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.walls.deputies import MAX_VILLAGES, PublicDeputies, dates_of
 from daibiao.papers.walls.queries import is_private
 from daibiao.papers.walls.year_of_work import build_work, count_known, of_members
@@ -52,7 +53,7 @@ class Walls(PublicDeputies):
 
     def __init__(self, homes: Sequence[Home], on: date, site: str) -> None:
         super().__init__(homes, on)
-        self.site = site
+        self.site, self.gate = site, PublicGate(self.town)
         self._plans: dict[int, list[Planned]] = {}
 
     def boards(
@@ -68,7 +69,7 @@ class Walls(PublicDeputies):
             BoardKind.PLAN: lambda: self.plan(home, self.plan_year(home)),
             BoardKind.RULES: lambda: self.rules(home),
             BoardKind.OPINIONS: lambda: self.opinions(home),
-            BoardKind.WORK: lambda: build_work(home, year, self.on, deeds),
+            BoardKind.WORK: lambda: build_work(home, year, self.on, deeds, self.gate),
             BoardKind.STRIP: lambda: Strip(home.name),
         }
         contents = {kind: build() for kind, build in builders.items() if kind in kinds}
@@ -84,6 +85,10 @@ class Walls(PublicDeputies):
             for kind, content in contents.items()
             if content
         ]
+
+    def _clear_notice(self, text: str) -> str:
+        """Return the office's own words, which may name an official but no mobile number."""
+        return self.gate.clear_notice(self.hide(text))
 
     # 代表公示栏
 
@@ -161,11 +166,13 @@ class Walls(PublicDeputies):
         if not (items or days):
             return None
         lines = tuple(
-            PlanLine(line.when, self.hide(line.what), self.hide(line.where))
+            PlanLine(
+                self.gate.clear(line.when), self.gate.clear(line.what), self.gate.clear(line.where)
+            )
             for line in _plan_lines(items)
         )
         owner = self.town.wording("全镇") if is_of_town else ""
-        place = f"地点：{self.hide(home.address)}" if home.address else ""
+        place = f"地点：{self._clear_notice(home.address)}" if home.address else ""
         note = "　".join(filter(None, (self._reception_time(home, year), place)))
         return Plan(year, f"{owner}{year}年活动安排", lines, days, note)
 
@@ -188,7 +195,7 @@ class Walls(PublicDeputies):
     def rules(self, home: Home) -> Rules | None:
         worded = [rule for rule in self.rules_of(home) if rule.gist.strip() or rule.text.strip()]
         rules = tuple(
-            Rule(self.hide(rule.name), tuple(map(self.hide, _rule_lines(rule))))
+            Rule(self._clear_notice(rule.name), tuple(map(self._clear_notice, _rule_lines(rule))))
             for rule in worded[:MAX_RULES]
         )
         return Rules(rules) if rules else None
@@ -202,7 +209,7 @@ class Walls(PublicDeputies):
 
     def opinions(self, home: Home) -> Opinions:
         door = self.doors.get(home.pk) if self.site else None
-        visit = f"到{self.hide(home.address or home.name)}找代表"
+        visit = f"到{self._clear_notice(home.address) or self.hide(home.name)}找代表"
         when = self._reception_time(home, self.plan_year(home))
         ways = [("当面说", "\n".join(filter(None, (when, visit))))]
         if home.phone and not is_private(home.phone):

@@ -11,9 +11,8 @@ from daibiao.core.places.queries import period_of
 from daibiao.figures.codes import AND, of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.lib.private_matters import is_private_matter
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.totals.counting import totals_of
-from daibiao.records.catalogue.reader import mask_for_outside
 from daibiao.records.homes.membership import Member, members_of, serves_whole_office
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.satisfaction import Satisfaction
@@ -39,7 +38,9 @@ FIGURES = (
 _SUGGESTION_TITLE = re.compile(r"关于(.{4,}?)的(?:建议|意见|议案)")
 
 
-def build_work(home: Home, year: int, today: date, titles: Collection[str] | None) -> Work | None:
+def build_work(
+    home: Home, year: int, today: date, titles: Collection[str] | None, gate: PublicGate
+) -> Work | None:
     """Return the board's content, or None if nothing is known of the year.
 
     The town's own home shows the whole town. `titles` chooses among `offer_deeds`; None takes the
@@ -60,7 +61,7 @@ def build_work(home: Home, year: int, today: date, titles: Collection[str] | Non
         for code, label, by_deputy in FIGURES
     }
     counts = count_known(home, period, labels)[:MAX_COUNTS]
-    offered = offer_deeds(home, year, today).items()
+    offered = offer_deeds(home, year, today, gate).items()
     deeds = [d for d, is_solved in offered if (is_solved if titles is None else d.title in titles)]
     when = f"{year}年" if period == whole_year else f"{year}年截至{period.last.month}月"
     heading = f"{home.township.wording('全镇') if is_for_town else ''}{when}做了什么"
@@ -91,7 +92,7 @@ def count_known(home: Home, period: Period, labels: dict[str, str]) -> tuple[Cou
     )
 
 
-def offer_deeds(home: Home, year: int, today: date) -> dict[Deed, bool]:
+def offer_deeds(home: Home, year: int, today: date, gate: PublicGate) -> dict[Deed, bool]:
     """Return the year's concluded suggestions of the home's deputies, and whether each was solved.
 
     Of one without a class only the clerk can tell. One that names a resident or tells of a private
@@ -106,10 +107,10 @@ def offer_deeds(home: Home, year: int, today: date) -> dict[Deed, bool]:
     rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
     if not serves_whole_office(home, today):
         rows = rows.filter(lead__in=[m.person for m in members_of([home], period.last)[home.pk]])
-    mask, deeds = mask_for_outside(home.township), dict[str, tuple[Deed, bool]]()
+    deeds: dict[str, tuple[Deed, bool]] = {}
     for row in sorted(rows.select_related("lead"), key=_best_first):
         words = f"{row.title}。{row.outcome_line}"
-        if len(words) <= MAX_DEED_CHARS and mask(words) == words and not is_private_matter(words):
+        if len(words) <= MAX_DEED_CHARS and gate.clear(words) == words:
             title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
             detail = (row.outcome_line.rstrip("。"), f"{row.lead}代表提出" if row.lead else "")
             deed = Deed(title, "　·　".join(filter(None, detail)))

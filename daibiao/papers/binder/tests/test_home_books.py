@@ -1,18 +1,23 @@
 """A home's books and its standard: whose rows they hold, what they prove, and what they hide."""
 
 from datetime import date
+from typing import Any
 
 import pytest
 
 from daibiao.core.people.models import Person
 from daibiao.core.people.models.mandates import Level, Mandate
 from daibiao.core.places.models import Home
+from daibiao.core.registers.register import Register
 from daibiao.core.registers.row_creation import record
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.book_tables import COMPUTED, build_book
 from daibiao.papers.binder.books import BOOKS
 from daibiao.papers.binder.evidence import Scope, gather_evidence
+from daibiao.papers.binder.home_set import write_book
 from daibiao.papers.binder.inspection import inspect_home
+from daibiao.papers.binder.output import WRITERS, write_volume
+from daibiao.papers.binder.tables import FREE_TEXT
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
 from daibiao.records.homes.actions import check_home, save_standard
@@ -20,13 +25,17 @@ from daibiao.records.homes.models import Equipment, HomeCheck, HomeStandard
 from daibiao.records.homes.queries import items_in_force
 from daibiao.records.homes.standard_items import read_items
 from daibiao.records.households.models import Household, Pairing, Visit
+from daibiao.records.matters.models import Suggestion
 from daibiao.records.money.models import BudgetLine
 from daibiao.records.plans.models import PlanItem
 from daibiao.text.documents.printed_register import PrintedRegister
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_training, a_village
+from tests.support.file_texts import text_of
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)
+# No record knows these people, so only the gate of the public pages can hide them.
+MARKED = "看望村民牛满仓，户主患精神病，已办"
 
 
 @pytest.fixture
@@ -137,3 +146,46 @@ def test_the_countys_lines_replace_the_sample_and_prove_no_more_than_the_records
     standard = HomeStandard(township=home.township, name="六有")
     save_standard(standard=standard, wanted=wanted, by=OPERATOR)
     assert states(home) == expected
+
+
+def a_marked_row(register: Register, home: Home) -> None:
+    """Store a row of the home with MARKED in each typed text of the register."""
+    deputy, model = Person.objects.get(), register.model
+    parts: dict[str, dict[str, Any]] = {"": {}, "event": {}, "person": {}}
+    for column in register.columns:
+        if column.kind in FREE_TEXT and not column.restricted:
+            link, _, name = column.field.rpartition("__")
+            parts.setdefault(link, {})[name] = MARKED
+    if model is Mandate:
+        Person.objects.update(post=MARKED)
+        return
+    values = parts[""] | {"township": home.township, "home": home, "deputy": deputy, "lead": deputy}
+    values |= {"head": "赵金锁", "received_on": TODAY, "replied_on": TODAY, "visited_on": TODAY}
+    if register.event_kind:
+        when = {"kind": register.event_kind, "held_on": TODAY, "home": home}
+        values["event"] = Event.objects.create(township=home.township, **when, **parts["event"])
+    stored = {field.name for field in model._meta.concrete_fields}
+    row = model._default_manager.create(**{k: v for k, v in values.items() if k in stored})
+    if isinstance(row, Suggestion):
+        row.letters.create(words=MARKED)
+    elif isinstance(row, Household):
+        Pairing.objects.create(household=row, deputy=deputy)
+
+
+@pytest.mark.slow
+def test_no_typed_text_brings_a_resident_or_a_private_matter_into_a_book(home: Home) -> None:
+    for book in BOOKS:
+        a_marked_row(BY_SLUG[book.slug], home)
+    PlanItem.objects.create(township=home.township, year=2025, content=MARKED)
+    scope, tables = scope_of(home), books_of(home)
+    for book in BOOKS:
+        typed = {column.field for column in BY_SLUG[book.slug].columns if column.kind in FREE_TEXT}
+        for column, cell in zip(book.columns, tables[book.slug].rows[0][1:], strict=True):
+            if column.field in typed - {"group"}:  # a group is a record of its own
+                assert cell == "看望村民牛**，（略），已办", (book.slug, column.field)
+    for ending in WRITERS:
+        volume = write_volume(scope, gather_evidence(scope, ()), ending, lambda *_: None)
+        for content in (volume, *(write_book(book, scope, ending) for book in BOOKS)):
+            text = text_of(content)
+            assert home.name in text
+            assert [word for word in ("满仓", "精神病", "金锁") if word in text] == []

@@ -12,6 +12,7 @@ from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.walls.actions import Choice, hang_prints, print_wall
 from daibiao.papers.walls.editions import stale_boards
 from daibiao.papers.walls.queries import UnknownHome, home_named
@@ -82,15 +83,20 @@ def test_a_deputy_stands_there_with_seat_village_and_households(home: Home) -> N
     )
 
 
+@pytest.mark.slow
 def test_no_board_shows_private_data(home: Home) -> None:
     home.phone = "138 0000 5678"
     for model, fields in (
         (PlanItem, {"year": 2025, "content": "看望赵金锁"}),
-        (HouseRule, {"name": "接待制度", "gist": "有事打13800001234。"}),
+        (PlanItem, {"year": 2025, "content": "慰问残疾人马二狗", "place": "村民牛满仓家"}),
+        (PlanItem, {"year": 2025, "content": "走访，户主患精神病"}),
+        (HouseRule, {"name": "接待制度", "gist": "有事打13800001234。钥匙在村民刘大柱家。"}),
     ):
         record(row=model(township=home.township, **fields), by=OPERATOR)
     text = str(Walls([home], DAY, SITE).boards(home, 2025, [ROSTER, PLAN, RULES, OPINIONS]))
-    assert [word for word in ("赵金锁", "5678", "13800001234") if word in text] == []
+    private = ("赵金锁", "5678", "13800001234", "马二狗", "牛满仓", "刘大柱", "精神病")
+    assert [word for word in private if word in text] == []
+    assert "走访，（略）" in text
     home.phone = "0900-555-0123"
     assert ("打电话", "0900-555-0123") in shown(home, OPINIONS).ways
 
@@ -186,10 +192,12 @@ def test_only_solved_or_confirmed_matters_without_residents_are_deeds(home: Home
         ("关于修建文化广场的建议", ""),
         ("关于开通公交车的建议", "C"),
         ("关于给赵金锁家通水的建议", "A"),
+        ("关于为村民牛满仓家修通入户路的建议", "A"),  # no record knows him
     ):
         values = {"title": title, "result_class": result_class, "lead": Person.objects.get()}
         Suggestion.objects.create(township=home.township, **values, **days)
-    assert [deed.title for deed in offer_deeds(home, 2025, DAY)] == ["硬化产业路", "修建文化广场"]
+    offered = offer_deeds(home, 2025, DAY, PublicGate(home.township))
+    assert [deed.title for deed in offered] == ["硬化产业路", "修建文化广场"]
     assert [deed.title for deed in shown(home, WORK).deeds] == ["硬化产业路"]
     chosen = printed(home, WORK, deeds=["修建文化广场", "开通公交车"])
     assert "文化广场" in str(chosen)

@@ -184,7 +184,7 @@ def _wall_context(home: Home, year: int, walls: Walls) -> dict[str, Any]:
             line.printed and not line.printed.board.put_up_on for line in (*lines, strip)
         ),
         "sizes": [(name, size.label) for name, size in SIZES.items() if is_legible(boards, size)],
-        "deeds": [(deed, deed in shown) for deed in offer_deeds(home, year, walls.on)],
+        "deeds": [(deed, deed in shown) for deed in offer_deeds(home, year, walls.on, walls.gate)],
     }
 
 
