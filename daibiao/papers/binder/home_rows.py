@@ -15,7 +15,7 @@ from daibiao.core.registers.former_values import had_value
 from daibiao.core.registers.register import Register
 from daibiao.lib.periods import Period
 from daibiao.records.events.models import EventKind
-from daibiao.records.homes.membership import Member, members_of, serves_whole_office
+from daibiao.records.homes.membership import Member, former_members, members_of, serves_whole_office
 from daibiao.records.households.models import Pairing
 
 DEPUTY_FIELDS = {"visits": "deputy", "suggestions": "lead", "deputy-reports": "deputy"}
@@ -49,14 +49,11 @@ class HomeRows:
         if register.event_kind:
             is_own_kind = Q(event__kind=EventKind.ACTIVITY) if slug == "activities" else Q()
             return is_own_kind & self._held_here(Q(event__group__in=groups))
-        pairings = Pairing.objects.filter(held_on(self.period.last, "deputy"))
         conditions: dict[str, Callable[[], Q]] = {
             "homes": lambda: Q(pk=home.pk),
             "groups": lambda: Q(pk__in=groups),
             "deputies": self._first_seats,
-            "households": lambda: Q(
-                pk__in=pairings.filter(self._of_deputies("deputy")).values("household")
-            ),
+            "households": self._households,
             "plan-items": lambda: Q(home=home) | Q(group__in=groups) | Q(home=None, group=None),
             "house-rules": lambda: Q(home=home) | Q(home=None),  # without a home it holds in all
         }
@@ -65,23 +62,24 @@ class HomeRows:
         return Q(home=home) | Q(home=None) if self.is_for_town else Q(home=home)
 
     @cached_property
-    def _persons(self) -> set[int]:
-        return {member.person.pk for member in self.members}
-
-    @cached_property
-    def _in_period(self) -> set[int]:
-        """With those who were its deputies when the period began, and have left office since."""
-        former = members_of([self.home], self.period.first)[self.home.pk]
-        return self._persons | ({member.person.pk for member in former} - self._of_any_home)
-
-    @property
-    def _of_any_home(self) -> set[int]:
-        return {member.person.pk for members in self._members.values() for member in members}
+    def _former(self) -> dict[int, list[Member]]:
+        return former_members(self.home.township_id, self.period)
 
     def _of_deputies(self, field: str) -> Q:
+        """Match the rows of its deputies, with those who have left in the period."""
+        own = _keys_of(self.members, self._former[self.home.pk])
         if self.is_for_town:
-            return ~Q(**{f"{field}__in": self._of_any_home - self._persons})
-        return Q(**{f"{field}__in": self._in_period})
+            of_any_home = _keys_of(*self._members.values(), *self._former.values())
+            return ~Q(**{f"{field}__in": of_any_home - own})
+        return Q(**{f"{field}__in": own})
+
+    def _households(self) -> Q:
+        """The households of a deputy who has left stay, since the book of visits cites them."""
+        first, last = self.period.first, self.period.last
+        of_former = Q(deputy__in=_keys_of(*self._former.values()))
+        in_period = ~Q(since__gt=last) & ~Q(until__lte=first)
+        pairings = Pairing.objects.filter(held_on(last, "deputy") | (of_former & in_period))
+        return Q(pk__in=pairings.filter(self._of_deputies("deputy")).values("household"))
 
     def _held_here(self, of_own_group: Q) -> Q:
         if self.is_for_town:
@@ -90,5 +88,13 @@ class HomeRows:
 
     def _first_seats(self) -> Q:
         """A deputy of two levels has two rows in the roster, and one line in the book."""
-        seats = mandates_in_office(self.period.last).filter(person__in=self._persons).order_by()
+        seats = (
+            mandates_in_office(self.period.last)
+            .filter(person__in=_keys_of(self.members))
+            .order_by()
+        )
         return Q(pk__in=seats.values("person").annotate(first=Min("pk")).values("first"))
+
+
+def _keys_of(*lists: list[Member]) -> set[int]:
+    return {member.person.pk for members in lists for member in members}

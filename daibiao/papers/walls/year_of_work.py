@@ -13,7 +13,7 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.totals.counting import totals_of
-from daibiao.records.homes.membership import Member, members_of, serves_whole_office
+from daibiao.records.homes.membership import Member, former_members, members_of, serves_whole_office
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.satisfaction import Satisfaction
 from daibiao.text.documents.boards import Count, Deed, Work
@@ -22,11 +22,12 @@ MAX_COUNTS = 6
 MAX_DEEDS = 4
 SOLVED = "A"
 MAX_DEED_CHARS = 80
+TOURS = "inspections.tours"  # a group's are those that name it, whoever took part
 # In the order of preference: a figure, its words, and whether a village's home counts its deputies'
 # rows rather than those held in it.
 FIGURES = (
     ("training.sessions", "学习培训", False),
-    ("inspections.tours", "组织视察", True),
+    (TOURS, "组织视察", True),
     ("reception.visitors", "接待群众", False),
     ("visits.household_visits", "上门走访", True),
     ("suggestions.received", "提出建议", True),
@@ -50,12 +51,12 @@ def build_work(
     if whole_year.first > today:
         return None
     period, is_for_town = whole_year.until(today), serves_whole_office(home, today)
-    members = [] if is_for_town else members_of([home], period.last)[home.pk]
+    members, former = ([], []) if is_for_town else _members_in(home, period)
     own = Subject(SubjectKind.HOME, home.pk - home.township_id)
     labels = {
         code
         if is_for_town
-        else of_members(code, members)
+        else of_members(code, members, former)
         if by_deputy
         else of_subject(code, own): label
         for code, label, by_deputy in FIGURES
@@ -68,14 +69,26 @@ def build_work(
     return Work(year, heading, counts, tuple(deeds[:MAX_DEEDS])) if counts or deeds else None
 
 
-def of_members(code: str, members: Sequence[Member]) -> str:
-    """Return the code of a figure for these deputies together, or "" if it cannot be narrowed."""
-    if all(member.meets_here for member in members):
-        keys = {(m.group.pk - m.group.township_id) for m in members if m.group}
-        subjects = [Subject(SubjectKind.GROUP, key) for key in sorted(keys)]
-    else:
-        offsets = (member.person.pk - member.person.township_id for member in members)
-        subjects = [Subject(SubjectKind.DEPUTY, offset) for offset in offsets]
+def _members_in(home: Home, period: Period) -> tuple[list[Member], list[Member]]:
+    """Return the home's deputies on the last day, and those who left before it."""
+    former = former_members(home.township_id, period)
+    return members_of([home], period.last)[home.pk], former[home.pk]
+
+
+def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = ()) -> str:
+    """Return the code of a figure for these deputies together, or "" if it cannot be narrowed.
+
+    A group's figure counts only its present members, so the `former` ones are added singly.
+    """
+    groups, singly = set(), [*members, *former]
+    if all(member.meets_here for member in singly):
+        groups = {(m.group.pk - m.group.township_id) for m in singly if m.group}
+        singly = [] if code == TOURS else [*former]
+    persons = {member.person.pk - member.person.township_id for member in singly}
+    subjects = [
+        *(Subject(SubjectKind.GROUP, key) for key in sorted(groups)),
+        *(Subject(SubjectKind.DEPUTY, key) for key in sorted(persons)),
+    ]
     parts = [of_subject(code, subject) for subject in subjects]
     return AND.join(parts) if all(parts) else ""
 
@@ -106,7 +119,8 @@ def offer_deeds(home: Home, year: int, today: date, gate: PublicGate) -> dict[De
     )
     rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
     if not serves_whole_office(home, today):
-        rows = rows.filter(lead__in=[m.person for m in members_of([home], period.last)[home.pk]])
+        members, former = _members_in(home, period)
+        rows = rows.filter(lead__in=[member.person for member in (*members, *former)])
     deeds: dict[str, tuple[Deed, bool]] = {}
     for row in sorted(rows.select_related("lead"), key=_best_first):
         words = f"{row.title}。{row.outcome_line}"

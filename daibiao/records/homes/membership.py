@@ -7,7 +7,7 @@ only home has all deputies too, unless it is that of one village of a town.
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 
 from django.db.models import Count, Q
 
@@ -18,6 +18,7 @@ from daibiao.core.people.queries import group_roles_on, mandates_in_office
 from daibiao.core.places.models import Home, HomeLevel, TownshipKind
 from daibiao.core.registers.former_values import column_on
 from daibiao.lib.office_wording import COUNTY
+from daibiao.lib.periods import Period
 from daibiao.records.homes.models.homes import TOWN_HOME_NAME
 
 LEVELS = (Level.PROVINCE, Level.CITY, Level.COUNTY, Level.TOWNSHIP)
@@ -67,6 +68,26 @@ def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
         for home in homes
     }
     return {home: _deduplicate(members) for home, members in by_home.items()}
+
+
+def former_members(township: int, period: Period) -> dict[int, list[Member]]:
+    """By home, those who were its deputies in the period and belong to no home on its last day.
+
+    Their work of the period stays with the last home that they had.
+    """
+    homes = list(Home.objects.counted().filter(township=township))
+    ended = Mandate.objects.counted().filter(
+        person__township=township, ended_on__gt=period.first, ended_on__lte=period.last
+    )
+    eves = {day - timedelta(days=1) for day in ended.values_list("ended_on", flat=True) if day}
+    former: dict[int, list[Member]] = defaultdict(list)
+    placed = {one.person for own in members_of(homes, period.last).values() for one in own}
+    for day in sorted({period.first, *eves}, reverse=True):
+        members = members_of(homes, day)
+        for home, own in members.items():
+            former[home] += [one for one in own if one.person not in placed]
+        placed |= {one.person for own in members.values() for one in own}
+    return former
 
 
 def _group_members(

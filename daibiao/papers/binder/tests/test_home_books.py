@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.core.people.models import Person
+from daibiao.core.people.models import Group, GroupRole, Person
 from daibiao.core.people.models.mandates import Level, Mandate
 from daibiao.core.places.models import Home
 from daibiao.core.registers.register import Register
@@ -18,6 +18,7 @@ from daibiao.papers.binder.home_set import write_book
 from daibiao.papers.binder.inspection import inspect_home
 from daibiao.papers.binder.output import WRITERS, write_volume
 from daibiao.papers.binder.tables import FREE_TEXT
+from daibiao.papers.walls.wall import Walls
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
 from daibiao.records.homes.actions import check_home, save_standard
@@ -28,8 +29,17 @@ from daibiao.records.households.models import Household, Pairing, Visit
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.money.models import BudgetLine
 from daibiao.records.plans.models import PlanItem
+from daibiao.text.documents.boards import BoardKind, Work
 from daibiao.text.documents.printed_register import PrintedRegister
-from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_training, a_village
+from tests.support.builders import (
+    OPERATOR,
+    a_deputy,
+    a_home,
+    a_township,
+    a_training,
+    a_village,
+    an_end,
+)
 from tests.support.file_texts import text_of
 
 pytestmark = pytest.mark.django_db
@@ -189,3 +199,36 @@ def test_no_typed_text_brings_a_resident_or_a_private_matter_into_a_book(home: H
             text = text_of(content)
             assert home.name in text
             assert [word for word in ("满仓", "精神病", "金锁") if word in text] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_group", [False, True])
+def test_the_work_of_a_deputy_who_leaves_stays_on_the_board_and_in_the_books(
+    home: Home, has_group: bool
+) -> None:
+    town, day = home.township, date(2025, 6, 1)
+    leaver = a_deputy(town, "何长顺")
+    Mandate.objects.filter(person=leaver).update(started_on=date(2025, 2, 1))
+    group = Group.objects.create(township=town, name="第二组", home=home if has_group else None)
+    for deputy, head in zip(Person.objects.all(), ("孙有财", "赵金锁"), strict=True):
+        GroupRole.objects.create(group=group, person=deputy, part="member")
+        seen = {"head": head, "village": a_village(town)}
+        household = Household.objects.create(township=town, **seen)
+        Pairing.objects.create(household=household, deputy=deputy)
+        visit = Visit(township=town, deputy=deputy, visited_on=day, form="home", **seen)
+        record(row=visit, by=OPERATOR)
+    solved = {"received_on": day, "replied_on": day, "result_class": "A"}
+    Suggestion.objects.create(township=town, title="硬化产业路", lead=leaver, **solved)
+
+    def printed() -> tuple[object, ...]:
+        work = Walls([home], TODAY, "").boards(home, 2025, [BoardKind.WORK])[0].content
+        assert isinstance(work, Work)
+        books = books_of(home)
+        rows = [books[slug].rows for slug in ("households", "visits", "suggestions")]
+        assert [*map(len, rows)] == [2, 2, 1]
+        return {count.label: count.number for count in work.counts}, len(work.deeds), rows
+
+    before = printed()
+    assert before[:2] == ({"上门走访": 2, "提出建议": 1}, 1)
+    an_end(Mandate.objects.get(person=leaver), date(2025, 11, 1))
+    assert printed() == before
