@@ -24,16 +24,20 @@ _COMBINED_MONTHS = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # older boards wr
 
 @dataclass(frozen=True)
 class Stale:
-    """A printed board that no longer matches the registers."""
+    """A printed board that no longer matches the registers.
+
+    It `has_successor` if a newer edition that matches them is printed and does not hang yet.
+    """
 
     home: Home
     print: BoardPrint
     changes: tuple[str, ...]
+    has_successor: bool = False
 
     @property
     def heading(self) -> str:
         state = "过时了" if self.print.board.put_up_on else "印好未上墙，已过时"
-        return f"{self.print.board.board}{state}"
+        return f"{self.print.board.board}{state}{'（新版还没有登记上墙）' if self.has_successor else ''}"
 
 
 def serialize_board(board: Board) -> dict[str, Any]:
@@ -56,6 +60,11 @@ def digest_of(contents: Stored) -> str:
 
 def newest_prints(town: Township, homes: Sequence[Home] | None = None) -> list[BoardPrint]:
     """Return the last printing of each board of the open homes that hangs or is to be hung."""
+    return [editions[-1] for editions in _editions_in_use(town, homes)]
+
+
+def _editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[BoardPrint]]:
+    """Return, for each board, the printing that hangs and then the newest, if that is another."""
     prints = BoardPrint.objects.filter(
         board__home__township=town,
         board__taken_down_on=None,
@@ -64,7 +73,19 @@ def newest_prints(town: Township, homes: Sequence[Home] | None = None) -> list[B
     if homes is not None:
         prints = prints.filter(board__home__in=homes)
     rows = prints.select_related("board__home__township").order_by("pk")
-    return list({(row.board.home_id, kind_of(row)): row for row in rows}.values())
+    in_use: dict[tuple[int, BoardKind], list[BoardPrint]] = {}
+    for row in rows:
+        key = row.board.home_id, kind_of(row)
+        hanging = [one for one in in_use.get(key, ()) if one.board.put_up_on]
+        in_use[key] = [row] if row.board.put_up_on else [*hanging, row]
+    return list(in_use.values())
+
+
+def superseded_boards(home: Home) -> list[int]:
+    """Return the keys of the boards that were printed, never hung, and then printed anew."""
+    newest = [row.pk for row in newest_prints(home.township, [home])]
+    unhung = BoardPrint.objects.filter(board__home=home, board__put_up_on=None)
+    return list(unhung.exclude(pk__in=newest).values_list("board", flat=True))
 
 
 def kind_of(printed: BoardPrint) -> BoardKind:
@@ -83,13 +104,19 @@ def printed_deeds(home: Home, year: int) -> list[str] | None:
 def stale_boards(
     town: Township, on: date, site: str, homes: Sequence[Home] | None = None
 ) -> list[Stale]:
-    """Return the newest printings that are out of date, of `homes` or of all."""
-    prints = newest_prints(town, homes)
-    if not prints:
+    """Return the boards that are out of date, of `homes` or of all.
+
+    One that hangs stays so until another is hung in its place; a printing alone changes no wall.
+    """
+    boards, stale = _editions_in_use(town, homes), []
+    if not boards:
         return []
-    walls = Walls(list({row.board.home: None for row in prints}), on, site)
-    boards = (Stale(row.board.home, row, find_changes(row, walls)) for row in prints)
-    return [stale for stale in boards if stale.changes]
+    walls = Walls(list({editions[0].board.home: None for editions in boards}), on, site)
+    for editions in boards:
+        changes = {row: find_changes(row, walls) for row in editions}
+        if row := next((row for row in editions if changes[row]), None):
+            stale.append(Stale(row.board.home, row, changes[row], not changes[editions[-1]]))
+    return stale
 
 
 def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:

@@ -19,7 +19,7 @@ from daibiao.papers.binder.books import BOOKS
 from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.findings import Action, Fact, State
 from daibiao.papers.binder.inspection import LOOK, Inspection, inspect_home
-from daibiao.papers.walls.editions import find_changes, kind_of, newest_prints, printed_deeds
+from daibiao.papers.walls.editions import Stale, kind_of, newest_prints, printed_deeds, stale_boards
 from daibiao.papers.walls.queries import is_private, open_homes
 from daibiao.papers.walls.wall import Walls
 from daibiao.papers.walls.year_of_work import offer_deeds
@@ -58,12 +58,12 @@ class BoardLine:
     kind: BoardKind
     board: Board | None
     printed: BoardPrint | None
-    changes: tuple[str, ...]
+    stale: Stale | None
     hangs: bool
 
     @property
     def state(self) -> str:
-        if self.changes:
+        if self.stale:
             return "过时"
         if self.printed and not self.printed.board.put_up_on:
             return "已下载"
@@ -71,8 +71,9 @@ class BoardLine:
 
     @property
     def note(self) -> str:
-        if self.changes:
-            return "；".join(self.changes)
+        if self.stale:
+            waiting = ["新版已下载，换上以后请登记上墙"] if self.stale.has_successor else []
+            return "；".join([*self.stale.changes, *waiting])
         if self.board is None:
             return WHY_NO_BOARD[self.kind]
         if self.printed:
@@ -191,6 +192,9 @@ def _wall_context(home: Home, year: int, walls: Walls) -> dict[str, Any]:
 def _board_lines(home: Home, boards: Sequence[Board], walls: Walls) -> list[BoardLine]:
     by_kind = {board.kind: board for board in boards}
     prints = {kind_of(row): row for row in newest_prints(home.township, [home])}
+    stale = {
+        kind_of(one.print): one for one in stale_boards(home.township, walls.on, walls.site, [home])
+    }
     hanging = WallBoard.objects.counted().filter(home=home, taken_down_on=None)
     names = set(hanging.values_list("board", flat=True))
     return [
@@ -198,7 +202,7 @@ def _board_lines(home: Home, boards: Sequence[Board], walls: Walls) -> list[Boar
             kind,
             by_kind.get(kind),
             prints.get(kind),
-            find_changes(prints[kind], walls) if kind in prints else (),
+            stale.get(kind),
             kind.label in names,
         )
         for kind in BoardKind

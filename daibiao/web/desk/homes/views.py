@@ -28,7 +28,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.changed_plans import describe_who_was_told
 from daibiao.ops.network import site_address
-from daibiao.papers.walls.editions import stale_boards
+from daibiao.papers.walls.editions import stale_boards, superseded_boards
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.activities.models.trainings import TrainingCategory
 from daibiao.records.catalogue import REGISTERS
@@ -278,7 +278,7 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "quiet": threshold,
         "days": coming_days(home_row, today),
         "equipment": Equipment.objects.counted().filter(home=home_row),
-        "boards": hanging,
+        "boards": hanging.exclude(pk__in=superseded_boards(home_row)),
         "stale": stale_boards(desk.town, today, site_address(), [home_row]),
         "rules": rules_of_home(home_row, today),
         "merged": Home.objects.filter(merged_into=home_row),

@@ -12,11 +12,12 @@ from django.utils import timezone
 
 from daibiao.core.people.models import Role, User
 from daibiao.core.places.models import Door, Home
+from daibiao.papers.walls.actions import Choice, print_wall
 from daibiao.papers.walls.queries import open_homes
 from daibiao.papers.walls.wall import Walls
 from daibiao.records.homes.models import BoardPrint, HomeCheck, WallBoard
 from daibiao.text.documents.boards import BoardKind
-from tests.support.builders import a_deputy, a_home, a_township, an_account
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -101,3 +102,28 @@ def test_each_figure_on_the_demos_boards_equals_the_one_on_its_page() -> None:
     assert len(counts) > 10
     for count in counts:
         assert clerk.get(f"/figures/{count.code}/").context["line"].now.value == count.number
+
+
+def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
+    clerk: Client, home: Home
+) -> None:
+    path, form = f"/homes/{home.pk}/", {"is_chosen": "1", "boards": ["deputies"]}
+
+    def print_roster() -> None:
+        today, choice = timezone.localdate(), Choice(2025, [BoardKind.ROSTER])
+        print_wall(home=home, choice=choice, on=today, site="", by=OPERATOR)
+
+    def warnings() -> tuple[str, bool, int]:
+        line = clerk.get(f"{path}inspection/").context["boards"][0]
+        overview = clerk.get("/homes/inspection/").text
+        return line.state, "代表公示栏过时了" in overview, clerk.get(path).text.count("还没有上墙")
+
+    print_roster()
+    clerk.post(f"{path}board/hang/", form)
+    for name in ("李玉梅", "何长顺"):
+        a_deputy(home.township, name)
+        print_roster()
+    assert warnings() == ("过时", True, 1)
+    assert "新版已下载" in clerk.get(f"{path}inspection/").text
+    clerk.post(f"{path}board/hang/", form)
+    assert warnings() == ("已上墙", False, 0)
