@@ -101,7 +101,12 @@ class Walls(PublicDeputies):
         members = sorted(
             self.members[home.pk], key=lambda one: (one.group is None, one.group and one.group.pk)
         )
-        return Roster(tuple(map(self._deputy, members))) if members else None
+        if not members:
+            return None
+        # A home at which no group meets has its village's deputies, who may be part of a group.
+        groups = {member.group if member.meets_here else None for member in members}
+        whole = groups.pop() if len(groups) == 1 else None
+        return Roster(tuple(map(self._deputy, members)), group=str(whole or ""))
 
     def _deputy(self, member: Member) -> Deputy:
         person, town, county = member.person, str(self.town), self.town.wording.county
@@ -131,7 +136,8 @@ class Walls(PublicDeputies):
         groups = {member.group for member in members if member.group}
         counts = [Count("代表", len(members), "名")]
         if len(groups) > 1:
-            counts.append(Count("代表小组", len(groups), "个"))
+            has_whole_groups = members[0].meets_here or serves_whole_office(home, self.on)
+            counts.append(Count("代表小组" if has_whole_groups else "分属小组", len(groups), "个"))
         if any(deputy.households for deputy in roster.deputies):
             has_all = serves_whole_office(home, self.on) and not any(m.meets_here for m in members)
             code = HOUSEHOLDS if has_all else of_members(HOUSEHOLDS, members)

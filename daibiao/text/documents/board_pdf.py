@@ -114,10 +114,9 @@ def _contents(board: Board) -> Iterator[dict[str, Json]]:
 
 def _roster_pages(roster: Roster) -> Iterator[dict[str, Json]]:
     counts = [asdict(count) for count in roster.counts]
-    groups = list(dict.fromkeys(deputy.group for deputy in roster.deputies))
     if across := roster_layout.cards_across(roster.deputies):
-        heading = groups[0] if len(groups) == 1 and groups[0] else "我们的代表"
-        cards = [_card(deputy, names_group=len(groups) > 1) for deputy in roster.deputies]
+        heading = roster.group or "我们的代表"
+        cards = [_card(deputy, names_group=not roster.group) for deputy in roster.deputies]
         yield {"counts": counts, "heading": heading, "across": across, "cards": cards}
         return
     pages = roster_layout.lay_out_tables(roster.deputies)

@@ -63,10 +63,11 @@ class Deputy:
 
 @dataclass(frozen=True)
 class Roster:
-    """The deputies of one group stand together."""
+    """The deputies of one group stand together. `group` names the one that they make up, whole."""
 
     deputies: tuple[Deputy, ...]
     counts: tuple[Count, ...] = ()
+    group: str = ""
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.core.people.models import Mandate, Person
+from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
@@ -265,3 +265,14 @@ def test_the_towns_home_has_all_deputies_even_without_a_type(home: Home) -> None
     assert [deputy.name for deputy in shown(home, ROSTER).deputies] == ["王建国"]
     assert [deputy.name for deputy in shown(own, ROSTER).deputies] == ["王建国", "李玉梅"]
     assert [*map(full_name, (home, own))] == ["青山镇柳湾村代表之家", "青山镇机关代表之家"]
+
+
+@pytest.mark.slow
+def test_a_group_heads_the_roster_only_if_all_of_it_is_there(home: Home) -> None:
+    Person.objects.filter(pk=a_deputy(home.township, "李玉梅").pk).update(village=None)
+    group = Group.objects.create(township=home.township, name="第二组")
+    for person in Person.objects.all():
+        GroupRole.objects.create(group=group, person=person, part="member")
+    assert (shown(home, ROSTER).group, len(shown(home, ROSTER).deputies)) == ("", 1)
+    Group.objects.update(home=home)
+    assert (shown(home, ROSTER).group, len(shown(home, ROSTER).deputies)) == ("第二组", 2)
