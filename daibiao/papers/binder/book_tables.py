@@ -1,16 +1,19 @@
 """Fill one of a home's books from its register's printed rows, or rule it as a blank form."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
+from typing import Any
 
 from daibiao.core.people.models import Mandate
 from daibiao.core.registers.register import Register
+from daibiao.office.exports.sheet import SheetPart
 from daibiao.papers.binder.books import Book
 from daibiao.papers.binder.evidence import Scope
-from daibiao.papers.binder.tables import NUMBERED, read_bound_rows
+from daibiao.papers.binder.tables import NUMBERED, READER, read_bound_rows
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Attendance, Presence, Way
 from daibiao.records.households.models import Household, Visit
+from daibiao.records.matters.steps.suggestions import state_of_suggestion
 from daibiao.text.documents.printed_register import PrintedColumn, PrintedRegister
 
 BLANK_ROWS = 26  # two pages
@@ -96,6 +99,19 @@ def _attendees(register: Register, _: Scope, keys: Collection[int]) -> Cells:
     }
 
 
+def _results(register: Register, scope: Scope, keys: Collection[int]) -> Cells:
+    """A suggestion without a class of reply shows how far it had come on the last day."""
+    part = SheetPart(
+        keys=frozenset(keys), year=scope.year, viewer=READER, cut_off=scope.period.last
+    )
+    rows: Iterable[Any] = part.load(register, scope.township)
+    word = scope.township.wording
+    return {
+        row.pk: row.get_result_class_display() or word(state_of_suggestion(row).value)
+        for row in rows
+    }
+
+
 # The columns that a register lacks.
 COMPUTED: dict[str, Callable[[Register, Scope, Collection[int]], Cells]] = {
     "@levels": _levels,
@@ -104,4 +120,5 @@ COMPUTED: dict[str, Callable[[Register, Scope, Collection[int]], Cells]] = {
     "@visited": _visited_numbers,
     "@visits": _visit_counts,
     "@came": _attendees,
+    "@result": _results,
 }

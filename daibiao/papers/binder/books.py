@@ -87,7 +87,7 @@ BOOKS = (
         BookColumn("lead_unit", "承办单位", MEDIUM),
         BookColumn("replied_on", "答复时间"),
         BookColumn("reply", "答复内容", WIDE),
-        BookColumn("result_class", "办理结果"),
+        BookColumn("@result", "办理结果"),
         BookColumn("concluded_on", "办结日期"),
         BookColumn("satisfaction", "代表评价"),
     )),

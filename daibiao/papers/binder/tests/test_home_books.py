@@ -232,3 +232,16 @@ def test_the_work_of_a_deputy_who_leaves_stays_on_the_board_and_in_the_books(
     assert before[:2] == ({"上门走访": 2, "提出建议": 1}, 1)
     an_end(Mandate.objects.get(person=leaver), date(2025, 11, 1))
     assert printed() == before
+
+
+@pytest.mark.slow
+def test_a_suggestion_without_a_class_shows_its_state(home: Home) -> None:
+    begun = {"lead": Person.objects.get(), "received_on": TODAY, "handed_over_on": TODAY}
+    for values in (
+        {"replied_on": TODAY, "result_class": "A"},
+        {"replied_on": TODAY, "concluded_on": TODAY},
+        {},
+    ):
+        Suggestion.objects.create(township=home.township, title="修路", **begun, **values)
+    results = [row[7] for row in books_of(home)["suggestions"].rows]
+    assert results == ["A类（已解决）", "已办结", "办理中"]
