@@ -37,7 +37,8 @@ class Stale:
     @property
     def heading(self) -> str:
         state = "过时了" if self.print.board.put_up_on else "印好未上墙，已过时"
-        return f"{self.print.board.board}{state}{'（新版还没有登记上墙）' if self.has_successor else ''}"
+        waiting = "（新版还没有登记上墙）" if self.has_successor else ""
+        return f"{self.print.board.board}{state}{waiting}"
 
 
 def serialize_board(board: Board) -> dict[str, Any]:

@@ -204,7 +204,7 @@ def test_no_typed_text_brings_a_resident_or_a_private_matter_into_a_book(home: H
 @pytest.mark.slow
 @pytest.mark.parametrize("has_group", [False, True])
 def test_the_work_of_a_deputy_who_leaves_stays_on_the_board_and_in_the_books(
-    home: Home, has_group: bool
+    home: Home, *, has_group: bool
 ) -> None:
     town, day = home.township, date(2025, 6, 1)
     leaver = a_deputy(town, "何长顺")

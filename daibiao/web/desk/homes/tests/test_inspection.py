@@ -86,24 +86,6 @@ def test_all_homes_are_packed_into_a_folder_each(clerk: Client, home: Home) -> N
     assert clerk.get("/homes/inspection/file/").status_code == 404
 
 
-@pytest.mark.usefixtures("story")
-def test_each_figure_on_the_demos_boards_equals_the_one_on_its_page() -> None:
-    user, clerk = User.objects.get(username="maxiaoyun"), Client()
-    clerk.force_login(user)
-    homes = open_homes(user.identities.get().township)[:2]  # type: ignore[arg-type]
-    walls = Walls(homes, timezone.localdate(), "")
-    counts = [
-        count
-        for home in homes
-        for board in walls.boards(home, 2025, [BoardKind.ROSTER, BoardKind.WORK])
-        for count in getattr(board.content, "counts", ())
-        if count.code
-    ]
-    assert len(counts) > 10
-    for count in counts:
-        assert clerk.get(f"/figures/{count.code}/").context["line"].now.value == count.number
-
-
 def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
     clerk: Client, home: Home
 ) -> None:
@@ -127,3 +109,21 @@ def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
     assert "新版已下载" in clerk.get(f"{path}inspection/").text
     clerk.post(f"{path}board/hang/", form)
     assert warnings() == ("已上墙", False, 0)
+
+
+@pytest.mark.usefixtures("story")
+def test_each_figure_on_the_demos_boards_equals_the_one_on_its_page() -> None:
+    user, clerk = User.objects.get(username="maxiaoyun"), Client()
+    clerk.force_login(user)
+    homes = open_homes(user.identities.get().township)[:2]  # type: ignore[arg-type]
+    walls = Walls(homes, timezone.localdate(), "")
+    counts = [
+        count
+        for home in homes
+        for board in walls.boards(home, 2025, [BoardKind.ROSTER, BoardKind.WORK])
+        for count in getattr(board.content, "counts", ())
+        if count.code
+    ]
+    assert len(counts) > 10
+    for count in counts:
+        assert clerk.get(f"/figures/{count.code}/").context["line"].now.value == count.number
