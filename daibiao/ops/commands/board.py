@@ -73,6 +73,8 @@ def run(args: argparse.Namespace) -> int:
         else:
             raise Refused("没有可印的展板，请少写几个 --without。")
         write_atomically(out, content)
+    if home.opened_on and home.opened_on.year > year:
+        progress(f"{home}是{home.opened_on.year}年挂牌的，{year}年的记录在这以前，请核对年度。")
     for board in boards:
         _tell_what_to_check(board, site)
     editions = "、".join(f"{board.kind.label}{board.edition.split()[1]}" for board in boards)

@@ -1,11 +1,13 @@
 """`daibiao board`: one file and one edition, or neither."""
 
 from collections import Counter
+from datetime import date
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
 
+from daibiao.core.places.models import Home
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import board
 from daibiao.ops.parser import Parser
@@ -24,14 +26,18 @@ def run(*argv: str) -> int:
 def test_board_command_writes_the_file_and_prints_the_edition(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    a_home(a_township())
+    Home.objects.filter(pk=a_home(a_township()).pk).update(opened_on=date(2026, 3, 1))
     out = tmp_path / "board.pdf"
     for size in ("80x120", "a3"):
-        assert run("柳湾村", "--town", "qingshan", "-o", str(out), "--size", size) == 0
+        assert (
+            run("柳湾村", "--town", "qingshan", "--year", "2025", "-o", str(out), "--size", size)
+            == 0
+        )
     assert out.read_bytes().startswith(b"%PDF")
     printed = capsys.readouterr()
     assert printed.out.count("群众意见办理第1版") == 2
     assert "DAIBIAO_ADDRESS" in printed.err
+    assert "2026年挂牌" in printed.err
 
 
 @pytest.mark.slow
