@@ -13,6 +13,7 @@ from daibiao.core.people.queries import usual_level
 from daibiao.core.places.models import Door, Home, Village
 from daibiao.core.places.queries import period_of
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.walls.deputies import MAX_VILLAGES, PublicDeputies, dates_of
 from daibiao.papers.walls.queries import is_private
@@ -169,14 +170,9 @@ class Walls(PublicDeputies):
             for day in self.receptions(home, Period.year(year))
             if (held_on := day.event.held_on) and not day.event.month_only
         )
-        if not (items or days):
+        lines = tuple(_plan_lines(items, self.gate.clear))
+        if not (lines or days):
             return None
-        lines = tuple(
-            PlanLine(
-                self.gate.clear(line.when), self.gate.clear(line.what), self.gate.clear(line.where)
-            )
-            for line in _plan_lines(items)
-        )
         owner = self.town.wording("全镇") if is_of_town else ""
         place = f"地点：{self._clear_notice(home.address)}" if home.address else ""
         note = "　".join(filter(None, (self._reception_time(home, year), place)))
@@ -251,28 +247,35 @@ def _photo(digest: str) -> bytes:
         return b""
 
 
-def _plan_lines(items: Sequence[Planned]) -> list[PlanLine]:
-    """Return a line for each item, or for each month or two if they are many; undated ones last."""
+def _plan_lines(items: Sequence[Planned], clear: Callable[[str], str]) -> list[PlanLine]:
+    """Return a line for each item, or for each month or two if they are many; undated ones last.
+
+    Each item passes `clear` by itself, so that a private one takes no other off the wall.
+    """
+    what = {one.item: clear(one.item.content) for one in items}
 
     def month_of(planned: Planned) -> int:
         return planned.when.first.month if planned.when else MONTHS + 1
 
-    items = sorted(items, key=month_of)
+    items = sorted((one for one in items if what[one.item] != LEFT_OUT), key=month_of)
     if len(items) <= MAX_PLAN_LINES:
-        return [PlanLine(_describe_time(one), one.item.content, one.item.place) for one in items]
+        return [
+            PlanLine(_describe_time(one, clear), what[one.item], clear(one.item.place))
+            for one in items
+        ]
     step = 1 if len({*map(month_of, items)}) <= MAX_PLAN_LINES else 2
     lines = []
     for part, planned in groupby(items, key=lambda one: (month_of(one) - 1) // step):
-        first, contents = part * step + 1, [*dict.fromkeys(one.item.content for one in planned)]
+        first, contents = part * step + 1, [*dict.fromkeys(what[one.item] for one in planned)]
         when = "其他" if first > MONTHS else f"{first}月" if step == 1 else f"{first}—{first + 1}月"
         rest = "等" if len(contents) > MAX_ITEMS_PER_LINE else ""
         lines.append(PlanLine(when, "、".join(contents[:MAX_ITEMS_PER_LINE]) + rest))
     return lines
 
 
-def _describe_time(planned: Planned) -> str:
+def _describe_time(planned: Planned, clear: Callable[[str], str]) -> str:
     if planned.when is None:
-        return planned.item.due or "其他"
+        return clear(planned.item.due) or "其他"
     first, last = planned.when.first.month, planned.when.last.month
     return (
         f"{first}月"

@@ -45,7 +45,7 @@ from tests.support.file_texts import text_of
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)
 # No record knows these people, so only the gate of the public pages can hide them.
-MARKED = "看望村民牛满仓，户主患精神病，已办"
+MARKED = "看望村民牛满仓，户主患精神病"
 
 
 @pytest.fixture
@@ -192,7 +192,7 @@ def test_no_typed_text_brings_a_resident_or_a_private_matter_into_a_book(home: H
         typed = {column.field for column in BY_SLUG[book.slug].columns if column.kind in FREE_TEXT}
         for column, cell in zip(book.columns, tables[book.slug].rows[0][1:], strict=True):
             if column.field in typed - {"group"}:  # a group is a record of its own
-                assert cell == "看望村民牛**，（略），已办", (book.slug, column.field)
+                assert cell == "看望村民牛**，（略）", (book.slug, column.field)
     for ending in WRITERS:
         volume = write_volume(scope, gather_evidence(scope, ()), ending, lambda *_: None)
         for content in (volume, *(write_book(book, scope, ending) for book in BOOKS)):

@@ -276,3 +276,12 @@ def test_a_group_heads_the_roster_only_if_all_of_it_is_there(home: Home) -> None
     assert (shown(home, ROSTER).group, len(shown(home, ROSTER).deputies)) == ("", 1)
     Group.objects.update(home=home)
     assert (shown(home, ROSTER).group, len(shown(home, ROSTER).deputies)) == ("第二组", 2)
+
+
+@pytest.mark.slow
+def test_a_private_item_of_the_plan_takes_no_other_off_the_wall(home: Home) -> None:
+    PlanItem.objects.bulk_create(
+        PlanItem(township=home.township, year=2025, due="1月", content=content)
+        for content in ("看望患精神病的户主", *["召开镇人代会"] * 7)
+    )
+    assert [line.what for line in shown(home, PLAN).lines] == ["召开镇人代会"]
