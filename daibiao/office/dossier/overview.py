@@ -3,7 +3,7 @@
 Nobody is ranked: the order is the roster's, and counts are never added up to a total.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
@@ -89,14 +89,18 @@ def overview_of(seats: Sequence[Mandate], period: Period, today: date) -> list[O
 
 
 def build_all_forms(
-    township: Township, period: Period, today: date, only: Collection[int] | None = None
+    township: Township,
+    period: Period,
+    today: date,
+    only: Collection[int] | None = None,
+    clear: Callable[[str], str] = str,
 ) -> list[PrintedForm]:
     """Return the one-page 履职登记表 of all deputies or `only` some, in the overview's order."""
     persons = [seat.person for seat in seats_in(township, period)]
     persons = [person for person in persons if only is None or person.pk in only]
     wording = township.wording
     return [
-        build_dossier_form(dossier, str(township), wording.home, wording.county)
+        build_dossier_form(dossier, str(township), wording.home, wording.county, clear)
         for dossier in dossiers_of(mandates_of_all(persons, min(period.last, today)), period)
     ]
 

@@ -1,6 +1,6 @@
 """The dossier as a printed form (履职登记表) of exactly one page."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 
 from daibiao.lib.date_text import format_day, format_month, format_month_day
@@ -31,9 +31,16 @@ LINES_PER_PART = (5, 3, 5, 8, 6, 3, 3)  # of the parts two to eight
 
 
 def build_dossier_form(
-    dossier: Dossier, town: str, home: str = HOME, county: str = COUNTY
+    dossier: Dossier,
+    town: str,
+    home: str = HOME,
+    county: str = COUNTY,
+    clear: Callable[[str], str] = str,
 ) -> PrintedForm:
-    """Return the deputy's form; `home` and `county` are the office's words for those."""
+    """Return the deputy's form; `home` and `county` are the office's words for those.
+
+    `clear` filters the title of each record.
+    """
     first, last = dossier.period.first, dossier.period.last
     parts = zip(dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True)
     return PrintedForm(
@@ -42,7 +49,7 @@ def build_dossier_form(
         rows=(
             *_basics_rows(dossier.basics, home, county),
             *(
-                _part_row(title, sentence, part.deeds, lines)
+                _part_row(title, sentence, part.deeds, lines, clear)
                 for (title, part), sentence, lines in parts
             ),
         ),
@@ -92,21 +99,27 @@ def _summarize_activities(dossier: Dossier) -> str:
     return "".join(known)[:-1] + "。"
 
 
-def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: int) -> FormRow:
+def _part_row(
+    label: str,
+    summary: str,
+    deeds: Sequence[DossierRecord],
+    lines: int,
+    clear: Callable[[str], str],
+) -> FormRow:
     """Build one part's row. Visits are only counted, because listing them would fill the page."""
     years = {deed.day.year for deed in deeds if deed.day}
     shown = [deed for deed in deeds if deed.register != "visits"]
-    listed = [_format_deed(deed, with_year=len(years) > 1) for deed in shown]
+    listed = [_format_deed(deed, clear(deed.title), with_year=len(years) > 1) for deed in shown]
     text = fit_items(summary, listed, TEXT_WIDTH, lines)
     return FormRow((FormCell(label, LABEL_WIDTH, is_label=True), FormCell(text, TEXT_WIDTH)), lines)
 
 
-def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
+def _format_deed(deed: DossierRecord, title: str, *, with_year: bool) -> str:
     day = format_month_day(deed.day) if deed.day else ""
     year = f"{deed.day.year}年" if deed.day and with_year else ""
     pattern = DEED_PATTERNS.get(deed.register, "{title}")
-    is_quoted = deed.title.startswith("《") and deed.title.endswith("》")
-    words = pattern.format(kind=deed.kind, title=deed.title[1:-1] if is_quoted else deed.title)
+    is_quoted = title.startswith("《") and title.endswith("》")
+    words = pattern.format(kind=deed.kind, title=title[1:-1] if is_quoted else title)
     # The form leaves the office, and a reason for leave may tell of an illness.
     absence = "" if deed.was_there else f"（{deed.presence}）"
     return f"{year}{day}{words}{absence}"

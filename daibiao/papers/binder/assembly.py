@@ -157,15 +157,15 @@ class _Binding:
     def _sheets(
         self, register: Register, keys: frozenset[int]
     ) -> Iterator[tuple[str, RecordSheet]]:
-        town, year = self.scope.township, self.scope.year
+        town, year, clear = self.scope.township, self.scope.year, self.scope.filter_for(register)
         rows: list[Any] = [row for row in rows_of(register, town, year) if row.pk in keys]
         for row in rows:
             entry = wrap_row(register.slug, row, town, year)
             self.step(row.event.title)
             is_bare = register.event_kind in ROUTINE_EVENTS and not _has_more_than_its_row(entry)
             if not is_bare and not self._is_bound_elsewhere(entry):
-                sheet = build_record_sheet(entry, self.showing, clear=self.scope.clear)
-                yield f"{_day_of(row.event)}　{self.scope.clear(row.event.title)}", sheet
+                sheet = build_record_sheet(entry, self.showing, clear=clear)
+                yield f"{_day_of(row.event)}　{clear(row.event.title)}", sheet
 
     def _is_bound_elsewhere(self, entry: RegisterRow) -> bool:
         """A training is also listed as an activity; its sheet goes with the trainings."""
@@ -221,7 +221,9 @@ def _dossiers(scope: Scope, persons: frozenset[int]) -> Iterator[tuple[str, Cont
         signed=(),
     )
     yield "履职情况汇总表", table
-    forms = build_all_forms(scope.township, scope.period, scope.today, only=recorded)
+    forms = build_all_forms(
+        scope.township, scope.period, scope.today, only=recorded, clear=scope.clear
+    )
     for number, form in enumerate(forms):
         yield "" if number else f"履职登记表（有记录的{len(forms)}人，按汇总表的顺序）", form
 

@@ -45,6 +45,8 @@ BOUND_WITH = {
     NamedKind.CHECK: "inspections",
     NamedKind.LIVELIHOOD: "livelihood-projects",
 }
+# The registers of the work among residents, whose typed texts may tell of one.
+AMONG_RESIDENTS = {"plan-items", *BOOKS_BY_SLUG} - {"deputies"}
 # The days between which a row of a permanent list holds.
 LIFETIMES = {
     "deputies": ("started_on", "ended_on"),
@@ -82,8 +84,13 @@ class Scope:
 
     @cached_property
     def clear(self) -> Callable[[str], str]:
-        """The filter for each typed text. A home's books lie open, so theirs is the public's."""
-        return cache(PublicGate(self.township).clear) if self.home else str
+        """The public pages' filter for a typed text; the town's volume may name officials."""
+        gate = PublicGate(self.township)
+        return cache(gate.clear if self.home else gate.clear_notice)
+
+    def filter_for(self, register: Register) -> Callable[[str], str]:
+        """Return `clear`, unless the register is the town's and tells of no residents."""
+        return self.clear if self.home or register.slug in AMONG_RESIDENTS else str
 
     @property
     def owner(self) -> str:

@@ -68,7 +68,10 @@ def read_bound_rows(
     part = SheetPart(keys=keys - secret, year=scope.year, viewer=READER, cut_off=scope.period.last)
     count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
     printed = format_printed_rows(register, town, part, scope.year) if keys else PrintedRows((), ())
-    filters = [scope.clear if column.kind in FREE_TEXT else str for column in printed.columns]
+    filters = [
+        scope.filter_for(register) if column.kind in FREE_TEXT else str
+        for column in printed.columns
+    ]
     rows = tuple(
         tuple(clear(text) for clear, text in zip(filters, row, strict=True)) for row in printed.rows
     )

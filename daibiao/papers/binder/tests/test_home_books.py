@@ -13,6 +13,7 @@ from daibiao.core.registers.row_creation import record
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.book_tables import COMPUTED, build_book
 from daibiao.papers.binder.books import BOOKS
+from daibiao.papers.binder.checklist import EXAMPLE, parse_checklist
 from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.home_set import write_book
 from daibiao.papers.binder.inspection import inspect_home
@@ -193,6 +194,11 @@ def test_no_typed_text_brings_a_resident_or_a_private_matter_into_a_book(home: H
         for column, cell in zip(book.columns, tables[book.slug].rows[0][1:], strict=True):
             if column.field in typed - {"group"}:  # a group is a record of its own
                 assert cell == "看望村民牛**，（略）", (book.slug, column.field)
+    of_town = Scope(home.township, 2025, TODAY)
+    evidence = gather_evidence(of_town, parse_checklist(EXAMPLE))
+    text = text_of(write_volume(of_town, evidence, "docx", lambda *_: None))
+    assert "村民牛**" in text
+    assert [word for word in ("满仓", "精神病", "金锁") if word in text] == []
     for ending in WRITERS:
         volume = write_volume(scope, gather_evidence(scope, ()), ending, lambda *_: None)
         for content in (volume, *(write_book(book, scope, ending) for book in BOOKS)):
