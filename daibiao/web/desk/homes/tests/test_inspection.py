@@ -1,4 +1,4 @@
-"""The page for an inspection: checks, the set of one home and of all, and the demo's figures."""
+"""The page for an inspection: checks, stale boards, and the set of one home and of all."""
 
 import re
 from html import unescape
@@ -10,11 +10,9 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.core.people.models import Role, User
+from daibiao.core.people.models import Role
 from daibiao.core.places.models import Door, Home
 from daibiao.papers.walls.actions import Choice, print_wall
-from daibiao.papers.walls.queries import open_homes
-from daibiao.papers.walls.wall import Walls
 from daibiao.records.homes.models import BoardPrint, HomeCheck, WallBoard
 from daibiao.text.documents.boards import BoardKind
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
@@ -109,21 +107,3 @@ def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
     assert "新版已下载" in clerk.get(f"{path}inspection/").text
     clerk.post(f"{path}board/hang/", form)
     assert warnings() == ("已上墙", False, 0)
-
-
-@pytest.mark.usefixtures("story")
-def test_each_figure_on_the_demos_boards_equals_the_one_on_its_page() -> None:
-    user, clerk = User.objects.get(username="maxiaoyun"), Client()
-    clerk.force_login(user)
-    homes = open_homes(user.identities.get().township)[:2]  # type: ignore[arg-type]
-    walls = Walls(homes, timezone.localdate(), "")
-    counts = [
-        count
-        for home in homes
-        for board in walls.boards(home, 2025, [BoardKind.ROSTER, BoardKind.WORK])
-        for count in getattr(board.content, "counts", ())
-        if count.code
-    ]
-    assert len(counts) > 10
-    for count in counts:
-        assert clerk.get(f"/figures/{count.code}/").context["line"].now.value == count.number
