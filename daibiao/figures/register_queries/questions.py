@@ -10,12 +10,11 @@ from dataclasses import dataclass, replace
 from itertools import islice, product
 
 from daibiao.core.registers.columns import Kind as Holds
-from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, SHARE_OF
 from daibiao.figures.measure import Aggregation
 from daibiao.figures.register_queries import roster
 from daibiao.figures.register_queries.columns import NameColumn
-from daibiao.figures.register_queries.query import Query
+from daibiao.figures.register_queries.query import Query, query_figure
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.register_queries.vocabulary import Term, Vocabulary, units_like, vocabulary_of
 
@@ -66,7 +65,7 @@ def read_queries(
         if not must_name_rows or any(term.names_rows for label in terms for term in label)
         for reading in _readings(register, terms, is_share=counted[-1] != last)
     )
-    return [*{one.code: one for one in readings if figure_of(one.code)}.values()]
+    return [*{one.code: one for one in readings}.values()]
 
 
 def _combinations(
@@ -129,7 +128,7 @@ def _readings(
         return
     how, field = measures.pop() if measures else (Aggregation.COUNT, "")
     query = Query(register, conditions, how, field)
-    figure = figure_of(query.code)
+    figure = query_figure(query.code)
     if figure is None or not (conditions or field) or not headings <= conditions.keys():
         return
     if not {term.unit for term in terms if term.unit} <= units_like(figure.unit):
@@ -141,7 +140,8 @@ def _readings(
         own = replace(query, conditions={roster.LEVEL: [roster.OWN_LEVEL], **conditions})
         meant, is_exact = [own, query], is_exact and roster.LEVEL in conditions
     for one in meant:
-        yield QueryReading(_share_code(one) if is_share else one.code, is_exact)
+        if query_figure(one.code) and (conditions or not is_share):
+            yield QueryReading(_share_code(one) if is_share else one.code, is_exact)
 
 
 def _conditions(labels: Sequence[Sequence[Term]]) -> dict[str, list[str]]:
@@ -155,6 +155,6 @@ def _conditions(labels: Sequence[Sequence[Term]]) -> dict[str, list[str]]:
 
 
 def _share_code(part: Query) -> str:
-    *wider, _ = part.conditions or [""]
+    *wider, _ = part.conditions
     whole = replace(part, conditions={key: part.conditions[key] for key in wider})
-    return f"{part.code}{AGAINST}{SHARE_OF}{whole.code}" if part.conditions else ""
+    return f"{part.code}{AGAINST}{SHARE_OF}{whole.code}"
