@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from urllib.parse import unquote
 
 from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.header_codes import HEADER_ELEMENTS, readings_of
 from daibiao.text.documents.ooxml import Node, local_name
 from daibiao.text.documents.package_parts import PackageParts
 
@@ -36,6 +37,8 @@ def words_of_package(package: bytes, depth: int = 0) -> str | None:
         return None
     lines = ["".join(map(_read, passage)) for root in roots for passage in _passages(root)]
     lines += (words for root in roots for words in _fixed_words(root))
+    for header in (node.text or "" for root in roots for node in _headers(root)):
+        lines += ("".join(header[at] for at in places) for places in readings_of(header))
     for name, blob in parts.contents.items():
         if blob and ("/embeddings/" in name or name.endswith((".mht", ".htm", ".html"))):
             inner = words_of_package(blob, depth + 1) if depth < _MAX_DEPTH else None
@@ -56,13 +59,32 @@ def mask_package(package: bytes, hide: Callable[[str], str]) -> bytes:
             text = "".join(map(_read, passage))
             if (hidden := hide(text)) != text:
                 _write(passage, hidden)
+        for node in _headers(parts.root(name)):
+            node.text = _mask_header(node.text or "", hide)
     return parts.pack()
+
+
+def _headers(root: Node) -> Iterator[Node]:
+    nodes = root.iter(*(f"{{*}}{name}" for name in HEADER_ELEMENTS))
+    return (node for node in nodes if node.text)
+
+
+def _mask_header(header: str, hide: Callable[[str], str]) -> str:
+    signs = list(header)
+    for places in readings_of(header):
+        hidden = hide("".join(header[at] for at in places))
+        for at, sign in zip(places, hidden, strict=True):
+            if sign != header[at]:
+                signs[at] = sign
+    return "".join(signs)
 
 
 def _passages(root: Node) -> Iterator[list[Slot]]:
     blocks: dict[Node, list[Slot]] = {}
     for node in root.iter("*"):
         name = local_name(node)
+        if name in HEADER_ELEMENTS:
+            continue
         for key in map(str, node.attrib):
             own = key.rpartition("}")[2]
             if own in _DESCRIPTIONS or (name in _VALUE_HOLDERS and own in {"val", "name"}):

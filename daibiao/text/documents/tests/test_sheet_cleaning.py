@@ -6,7 +6,9 @@ from io import BytesIO
 import openpyxl
 import pytest
 
+from daibiao.lib.id_numbers import has_id_number, mask_id_numbers
 from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.package_parts import PackageParts
 from daibiao.text.documents.package_words import mask_package, words_of_package
 from daibiao.text.documents.reader_xlsx import read_workbook
 from daibiao.text.documents.sheet_cleaning import clean_workbook
@@ -75,6 +77,30 @@ def test_a_mask_reaches_footers_and_text_boxes(build: Callable[[str], bytes]) ->
     assert NAME in (words_of_package(given) or "")
     masked = text_of(mask_package(given, lambda text: text.replace(NAME, "窦某某")))
     assert (NAME in masked, "窦某某" in masked) == (False, True)
+
+
+@pytest.mark.parametrize(
+    "footer",
+    [
+        "&KFF0000{0}{1}",
+        "&K01+049{0}{1}",
+        "&9{0}{1}",
+        "&10{0}{1}",
+        "&9 {0}{1}",
+        '&"宋体,常规"&10&B{0}{1}&B第&P页',
+        "{0}&B{1}",
+        "{0}{1}&B{0}{1}",
+    ],
+)
+def test_a_mask_reaches_a_number_beside_a_format_code(footer: str) -> None:
+    book, file = openpyxl.Workbook(), BytesIO()
+    book.active.oddFooter.right.text = footer.format("53010219", "7503081222")
+    book.save(file)
+    assert has_id_number(words_of_package(file.getvalue()) or "")
+    sheet = PackageParts(mask_package(file.getvalue(), mask_id_numbers)).root(
+        "xl/worksheets/sheet1.xml"
+    )
+    assert sheet.findtext(".//{*}oddFooter") == "&R" + footer.format("530*****", "******1222")
 
 
 def test_a_damaged_file_is_refused() -> None:
