@@ -7,17 +7,14 @@ from functools import cached_property
 from daibiao.core.places.models import Township
 from daibiao.core.registers.public_numbers import is_public
 from daibiao.lib.id_numbers import mask_id_numbers
-from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.personal_numbers import NumberKind
-from daibiao.lib.private_matters import is_private_matter
+from daibiao.lib.personal_numbers import PHONE_KINDS, NumberKind
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.cleared_news import NewsPassage
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
+from daibiao.papers.reports.writing.sheet.private_clauses import leave_out_private
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
 from daibiao.text.prose.name_tagger.names import is_tagger_available
-
-_CLAUSE = lazy_re(r"[\w.%、*]+")
 
 
 class _NoticeText(PublicText):
@@ -43,8 +40,8 @@ class PublicGate:
         return Reader(OUTSIDER, [self._town.pk])
 
     def clear(self, text: str) -> str:
-        """Return a resident's words without anybody's name, mobile numbers and private matters."""
-        return self._clear(text, PublicText, {NumberKind.MOBILE})
+        """Return a resident's words without anybody's name, telephones and private matters."""
+        return self._clear(text, PublicText, PHONE_KINDS)
 
     def clear_notice(self, text: str) -> str:
         """Like `clear`, for an office's text, which may name an official and say whom to call."""
@@ -58,4 +55,4 @@ class PublicGate:
             return LEFT_OUT
         masked = mask_id_numbers(self._reader.star(text, phones), is_public)
         masked = reading(text, self._residents).star(masked)
-        return _CLAUSE.sub(lambda one: LEFT_OUT if is_private_matter(one[0]) else one[0], masked)
+        return leave_out_private(text, masked)
