@@ -25,7 +25,7 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.county.circulars import send_circular
 from daibiao.county.models import Circular, Enclosure, Receipt, Returned
-from daibiao.county.table_requests import UploadedTable, send_back
+from daibiao.county.table_requests import EnclosureRejected, UploadedTable, send_back
 from daibiao.ops.repairs import repair_after_migrating
 from daibiao.papers.reports.models import Edition, Report, Template
 from daibiao.records.households.models import Household
@@ -194,6 +194,24 @@ def test_files_between_county_and_town_are_cleaned(offices: Offices) -> None:
 
 
 @pytest.mark.parametrize("ending", ENDINGS)
+def test_a_notices_file_has_no_identity_number_in_any_part(offices: Offices, ending: str) -> None:
+    build = a_marked_workbook if ending == "xlsx" else a_marked_document
+    file = UploadedTable(f"附件.{ending}", build(RESIDENT))
+    notice = Circular(county=offices.town.county, title="通知", words="请查收")
+    send_circular(circular=notice, towns=[offices.town], files=[file], by=OPERATOR)
+    sent = text_of(bytes(Enclosure.objects.get().content))
+    assert (ID_NUMBER in sent, f"***{ID_NUMBER[-4:]}" in sent) == (False, True)
+
+
+def test_a_notice_whose_file_cannot_be_masked_is_not_sent(offices: Offices) -> None:
+    file = UploadedTable("附件.xlsx", a_marked_workbook(tab=f"证号{ID_NUMBER}"))
+    notice = Circular(county=offices.town.county, title="通知", words="请查收")
+    with pytest.raises(EnclosureRejected, match="遮不掉"):
+        send_circular(circular=notice, towns=[offices.town], files=[file], by=OPERATOR)
+    assert not Circular.objects.exists()
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
 def test_a_lists_cell_is_hidden_by_its_column(offices: Offices, ending: str) -> None:
     a_deputy(offices.town, "王建国")
     offices.an_opinion(speaker="王建国", phone="8812345", content="路灯不亮")
@@ -228,7 +246,8 @@ def test_a_request_to_a_model_holds_no_row_of_a_list(offices: Offices) -> None:
 def test_the_public_reads_the_masked_words_that_the_clerk_saw(offices: Offices) -> None:
     home = a_home(offices.town)
     door = f"/d/{Door.objects.create(home=home, token=token_hex(8)).token}/"
-    words = f"我是三组的{NAME}，家里老伴瘫痪在床，门口的路灯坏了，邻居刘桂芳也摔过跤。"
+    words = f"我是三组的{NAME}，门口的路灯坏了，邻居刘桂芳也摔过跤。老伴瘫痪，靠人喂饭。"
+    words += f"我电话{PHONE}"
     open_form(offices["nobody"], f"{door}say/", "words").send(
         offices["nobody"], words=words, show="on"
     )
@@ -239,7 +258,7 @@ def test_the_public_reads_the_masked_words_that_the_clerk_saw(offices: Offices) 
     Opinion.objects.update(result="closed", resulted_on=date(2025, 11, 20), topic="roads")
     texts = {path: offices["nobody"].get(door + path).text for path in ("", "screen/", "answers/")}
     assert "门口的路灯坏了" in texts[""]
-    assert not found((NAME, "窦", "瘫痪", "刘桂芳"), texts)
+    assert not found((NAME, "窦", "瘫痪", "喂饭", "刘桂芳", f"*{PHONE[-4:]}"), texts)
     assert preview
     assert preview[1] in texts[""]
 

@@ -13,11 +13,15 @@ from daibiao.county.lists.form import ListForm
 from daibiao.county.models import Circular, Enclosure, Receipt, Returned
 from daibiao.county.request_periods import describe_period, period_of_answer
 from daibiao.lib.cache import LruCache
+from daibiao.lib.id_numbers import has_id_number, mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.text.documents.file_cleaning import clean_any_file
+from daibiao.text.documents.errors import UnreadableDocument
+from daibiao.text.documents.file_changes import NotFillable
+from daibiao.text.documents.file_cleaning import clean_any_file, clean_file
+from daibiao.text.documents.package_words import mask_package, words_of_package
 
 MAX_FILE_BYTES = 10_000_000  # bytes of one file
 MAX_FILES = 10
@@ -86,17 +90,36 @@ def list_form_of(circular: Circular) -> ListForm | None:
 def save_enclosures(
     circular: Circular, files: Iterable[UploadedTable], form: UploadedTable | None
 ) -> None:
-    """Store a notice's files, cleaned. Call this inside the transaction that saves the notice."""
+    """Store a notice's files, cleaned and masked. Raises EnclosureRejected.
+
+    Call this inside the transaction that saves the notice.
+    """
     rows = [
         Enclosure(
             circular=circular,
             name=file.name,
-            content=clean_any_file(file.content).package,
+            content=_clear_enclosure(file),
             is_form=file is form,
         )
         for file in (*files, *([form] if form else []))
     ]
     Enclosure.objects.bulk_create(rows)
+
+
+def _clear_enclosure(file: UploadedTable) -> bytes:
+    """Return a Word or Excel file cleaned, and without identity numbers; any other as it is."""
+    if not file.content.startswith(b"PK"):
+        return file.content
+    try:
+        masked = mask_package(clean_file(file.content).package, mask_id_numbers)
+    except NotFillable, UnreadableDocument:
+        return clean_any_file(file.content).package
+    if has_id_number(words_of_package(masked) or ""):
+        raise EnclosureRejected(
+            f"“{file.name}”的工作表名、公式、链接或嵌入的对象里有身份证号或银行卡号，遮不掉。"
+            "请删去以后再发。"
+        )
+    return masked
 
 
 @transaction.atomic

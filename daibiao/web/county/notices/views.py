@@ -54,7 +54,8 @@ class NoticeForm(forms.ModelForm[Circular]):
     enclosed = FilesField(
         label="附件",
         most=MAX_FILES,
-        help_text="可以一次选几个，每个不超过10 MB。Word、Excel 里的批注、修订和隐藏的内容不会发出",
+        help_text="可以一次选几个，每个不超过10 MB。"
+        "Word、Excel 里的批注、修订和隐藏的内容不会发出，身份证号、银行卡号只留头尾",
     )
     table = forms.FileField(
         label="或者用自己的表",
