@@ -33,6 +33,7 @@ from daibiao.records.money.paid_lists import PaidList
 from daibiao.records.money.payments import (
     CALLED_OFF,
     HALF,
+    NEW_RATE,
     STANDS,
     VOIDED,
     WAGE_UNKNOWN,
@@ -43,8 +44,10 @@ from daibiao.records.money.payments import (
     WageHistory,
     deduction_for,
     ineligibility_reason,
+    lines_for_new_rate,
     lines_of,
     paid_elsewhere_by_event,
+    rate_change_of,
     shortened,
 )
 
@@ -164,32 +167,50 @@ class PayBook:
         """Yield the planned lines, and what those who were paid are still owed or must give back.
 
         A planned line is for no more than the roll gives. A difference is reckoned at the rate of
-        the payment. Without a roll there is nothing to compare.
+        the payment, and a change of that rate has lines of its own.
         """
         for person, rows in self._payments_by_person(event).items():
-            is_comparable = self.attended[event.pk] and all(row.days is not None for row in rows)
-            share = shares[event.pk, person]
-            owed = share.owed * HALF if is_comparable else Decimal()
-            for line in lines_of([row for row in rows if row.standing == Standing.PLANNED]):
-                if not (line.row and (excess := max(min(-owed, line.days), Decimal()))):
-                    yield line
-                    continue
-                owed += excess
-                days, amount = shortened(line.row, excess)
-                if amount:
-                    yield replace(line, days=days, amount=amount)
-            if owed and not event.allowance and not self._is_declined(event, person, owed):
-                yield from self._difference(event, rows, owed, share.due * HALF)
+            lines = [*self._lines_for_days(event, person, rows, shares[event.pk, person])]
+            yield from lines
+            rate = Decimal(self._settings[_day_of(event)][0].value or 0)
+            if rate and self._follows_rate(event, person, rows):
+                paid = lines_of([row for row in rows if row.standing == Standing.CONFIRMED])
+                is_deducted = any(row.deducted for row in rows)
+                elsewhere = self._paid_elsewhere[event.pk].get(person, ()) if is_deducted else ()
+                yield from lines_for_new_rate([*paid, *lines], rate, elsewhere)
+
+    def _lines_for_days(
+        self, event: Event, person: int, rows: Sequence[Subsidy], share: Share
+    ) -> Iterator[OwedLine]:
+        """Without a roll there is nothing to compare."""
+        is_comparable = self.attended[event.pk] and all(row.days is not None for row in rows)
+        owed = share.owed * HALF if is_comparable else Decimal()
+        for line in lines_of([row for row in rows if row.standing == Standing.PLANNED]):
+            if not (line.row and (excess := max(min(-owed, line.days), Decimal()))):
+                yield line
+                continue
+            owed += excess
+            days, amount = shortened(line.row, excess)
+            if amount:
+                yield replace(line, days=days, amount=amount)
+        if owed and not event.allowance and not self._is_declined(event, person, owed):
+            yield from self._difference(event, rows, owed, share.due * HALF)
+
+    def _follows_rate(self, event: Event, person: int, rows: Sequence[Subsidy]) -> bool:
+        """Payments that were typed or imported keep their own rate."""
+        declined = (row for row in self.declined[event.pk] if row.deputy_id == person)
+        is_settled = event.allowance or any(map(rate_change_of, declined))
+        return not is_settled and all(row.line for row in rows)
 
     def _is_declined(self, event: Event, person: int, days: Decimal = HALF) -> bool:
         """Whether a payment to the person was declined or, for negative days, a refund."""
         own = (row for row in self.declined[event.pk] if row.deputy_id == person)
-        return any(((row.days or 0) < 0) == (days < 0) for row in own)
+        return any(((row.days or 0) < 0) == (days < 0) for row in own if not rate_change_of(row))
 
     def _difference(
         self, event: Event, rows: Sequence[Subsidy], days: Decimal, due: Decimal
     ) -> Iterator[OwedLine]:
-        first = rows[0]
+        first = next((row for row in reversed(rows) if rate_change_of(row) == NEW_RATE), rows[0])
         rate = first.rate or (first.days and round((first.amount or 0) / first.days, 2))
         rate = Decimal(rate or self._settings[_day_of(event)][0].value or 0)
         deducted = Decimal()

@@ -34,8 +34,14 @@ from daibiao.records.money.actions import (
 from daibiao.records.money.models import Subsidy
 from daibiao.records.money.models.subsidies import Payer
 from daibiao.records.money.paid_lists import by_event, draw_list
-from daibiao.records.money.pay_sheets import PaySheet, log_sheet, logged_sheets
-from daibiao.records.money.payments import OwedLine, describe_lines, lines_of
+from daibiao.records.money.pay_sheets import PaySheet, last_bank_file, log_sheet, logged_sheets
+from daibiao.records.money.payments import (
+    REPAID,
+    OwedLine,
+    describe_balances,
+    describe_lines,
+    lines_of,
+)
 
 LOOK_BACK = timedelta(days=366)  # for corrections of events that earlier lists have paid
 
@@ -324,6 +330,39 @@ def decide_line(*, event: Event, person: int, period: Period, is_paid: bool, by:
                 store_unpaid_line(line=line, standing=standing, by=by)
 
 
+def questions_on_paying(town: Township, period: Period, pay_list: PeriodPayList) -> list[Question]:
+    """Return what the clerk must confirm before the list is recorded as paid."""
+    return [*filter(None, (pay_list.question, _bank_file_question(town, period, pay_list)))]
+
+
+def _bank_file_question(town: Township, period: Period, pay_list: PeriodPayList) -> Question | None:
+    sent = last_bank_file(town.pk, period)
+    due = {one.person.pk: one.amount for one in pay_list.deputies if one.amount > 0}
+    if sent is None or sent.sums == due:
+        return None
+    persons = Person.objects.filter(pk__in=Keys([*sent.sums, *due])).order_by("pk")
+    changes = "、".join(
+        f"{person.name}由{before:,.2f}元变为{now:,.2f}元"
+        for person in persons
+        if (before := sent.sums.get(person.pk, 0)) != (now := due.get(person.pk, 0))
+    )
+    message = (
+        f"上次导出银行代发表时应{describe_balances([*sent.sums.values()])}，此后{changes}。"
+        "确已按现在的数发放"
+    )
+    return Question("differs_from_bank_file", message, "confirmed")
+
+
+def _refuse_repaying_early(lines: Sequence[OwedLine], on: date) -> None:
+    """A bounce may be recorded days after it, so only the day of its transfer bounds the next."""
+    for line in (one for one in lines if one.row and one.row.remark.startswith(REPAID)):
+        bounced = Subsidy.objects.filter(
+            deputy=line.person, event=line.event, standing=Standing.CANCELLED
+        )
+        if bounced.filter(paid_on__gt=on).exists():
+            raise Refused(f"发放日期早于{line.person.name}被银行退回的那一笔，请核对。")
+
+
 @transaction.atomic
 def pay_period(
     *, town: Township, period: Period, shown: str, on: date, by: Author
@@ -341,8 +380,9 @@ def pay_period(
         raise Refused("点名、标准或发放情况刚有改动，没有登记。请核对下面现在的数，重新打印。")
     if on < max(line.event.held_on or on for line in pay_list.lines):
         raise Refused("发放日期早于其中的活动，请核对。")
+    _refuse_repaying_early(pay_list.lines, on)
     refuse_while_stranded(town.pk, {line.person.pk for line in pay_list.lines})
-    require_confirmation(filter(None, [pay_list.question]), by)
+    require_confirmation(questions_on_paying(town, period, pay_list), by)
     rows = pay_lines(lines=pay_list.lines, on=on, by=by)
     lines = [replace(line, row=row) for line, row in zip(pay_list.lines, rows, strict=True)]
     store_paid_list(paid=draw_list(town, period, lines, on), by=by)

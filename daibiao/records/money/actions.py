@@ -19,6 +19,7 @@ from daibiao.records.events.models import Event
 from daibiao.records.money.models import BankCard, Bounce, Subsidy, Transfer, TransferLine
 from daibiao.records.money.models.subsidies import Payer, PayLine
 from daibiao.records.money.paid_lists import PaidList, PaidTransfer, cards_of
+from daibiao.records.money.pay_sheets import BankFile
 from daibiao.records.money.payments import (
     REPAID,
     STANDS,
@@ -245,10 +246,10 @@ def delete_card(*, card: BankCard, reason: str, by: Author) -> None:
     card.delete()
 
 
-def log_cards_revealed(*, township: int, by: Author) -> None:
+def log_cards_revealed(*, township: int, by: Author, unpaid: BankFile | None = None) -> None:
     """Audit the export of full card numbers for the bank. Raises NotAllowed."""
     by.must_write(township)
-    change = {"opened": "银行卡号（银行代发表）"}
+    change = {"opened": "银行卡号（银行代发表）", **(unpaid.as_logged if unpaid else {})}
     entry = Note(verb="show", table=Subsidy._meta.label, row=None, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])
 

@@ -1,8 +1,9 @@
-"""Remember in the log which of a period's pay lists were printed, and which were paid."""
+"""Remember in the log which of a period's pay lists were printed, sent to the bank and paid."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from daibiao.core.audit.actions import Note, note
 from daibiao.core.audit.models import Entry
@@ -10,7 +11,7 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.periods import Period
 from daibiao.records.money.models import Subsidy
 
-_PRINT, _PAY = "print", "pay"
+_PRINT, _PAY, _SHOW = "print", "pay", "show"
 
 
 @dataclass(frozen=True)
@@ -26,6 +27,19 @@ class PaySheet:
     words: str
     payments: Sequence[int] = ()
     event_days: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class BankFile:
+    """The bank's file of a list that is not paid yet, with the `sums` due by deputy."""
+
+    period: Period
+    sums: Mapping[int, Decimal]
+
+    @property
+    def as_logged(self) -> dict[str, object]:
+        sums = [[deputy, str(amount)] for deputy, amount in self.sums.items()]
+        return {"days": [self.period.first, self.period.last], "sums": sums}
 
 
 def log_sheet(*, township: int, sheet: PaySheet, by: Author) -> None:
@@ -54,4 +68,20 @@ def outdated_print(township: int, period: Period, digest: str) -> PaySheet | Non
     for sheet in logged_sheets(township):
         if sheet.period.first <= period.last and period.first <= sheet.period.last:
             return None if sheet.payments or sheet.digest == digest else sheet
+    return None
+
+
+def last_bank_file(township: int, period: Period) -> BankFile | None:
+    """Return the last file exported for some of these days, unless a list was paid since."""
+    entries = Entry.objects.filter(
+        table=Subsidy._meta.label, row=None, township=township, verb__in=(_SHOW, _PAY)
+    )
+    for verb, change in entries.order_by("-pk").values_list("verb", "change"):
+        if "days" not in change:  # the file of a paid list, or of an earlier release
+            continue
+        days = Period(*map(date.fromisoformat, change["days"]))
+        if days.first <= period.last and period.first <= days.last:
+            if verb == _PAY:
+                return None
+            return BankFile(days, {deputy: Decimal(amount) for deputy, amount in change["sums"]})
     return None

@@ -22,6 +22,8 @@ CALLED_OFF = (Standing.VOID, Standing.CANCELLED)
 HALF = Decimal("0.5")
 SUBSIDY = "补贴"  # names the line of the budget
 REPAID = "退票重发"  # begins the remark of a line that replaces a bounced one
+# A changed rate takes the days back at the old rate, and counts them again at the new one.
+OLD_RATE, NEW_RATE = "按原标准冲回", "按新标准计"
 WAGE = "has_fixed_wage"
 WITH_WAGE = "有固定工资收入"
 VOIDED = "名册里已作废"
@@ -45,6 +47,7 @@ class OwedLine:
 
     One that `is_difference` follows an earlier payment for it, and is negative if that was more.
     `printed_day` is the event's day as a paid list gave it, and `row` the line as it is stored.
+    `rate_change` is OLD_RATE or NEW_RATE for the two lines that follow a change of the rate.
     """
 
     person: Person
@@ -56,12 +59,13 @@ class OwedLine:
     is_difference: bool = False
     printed_day: str = ""
     row: Subsidy | None = None
+    rate_change: str = ""
 
     @property
     def label(self) -> str:
         if not self.is_difference:
             return ""
-        return "补发" if self.days > 0 else "退回"
+        return self.rate_change or ("补发" if self.days > 0 else "退回")
 
     @property
     def words(self) -> str:
@@ -82,10 +86,45 @@ def lines_of(rows: Sequence[Subsidy]) -> list[OwedLine]:
             row.rate,
             is_difference=row.line == PayLine.DIFFERENCE,
             row=row,
+            rate_change=rate_change_of(row),
         )
         for row in rows
         if row.deputy
     ]
+
+
+def rate_change_of(row: Subsidy) -> str:
+    """Return which of the two lines of a changed rate the row is, or ""."""
+    label = row.occasion.partition("：")[0]
+    return label if row.line == PayLine.DIFFERENCE and label in {OLD_RATE, NEW_RATE} else ""
+
+
+def lines_for_new_rate(
+    lines: Sequence[OwedLine], rate: Decimal, elsewhere: Sequence[Subsidy]
+) -> Iterator[OwedLine]:
+    """Yield the pairs of lines that bring one deputy's `lines` for one event to `rate`.
+
+    `elsewhere` are another congress's payments for its days.
+    """
+    for old in sorted({line.rate for line in lines if line.rate} - {rate}):
+        own = [line for line in lines if line.rate == old]
+        if not (days := sum(line.days for line in own)):
+            continue
+        before = after = sum((line.deducted or 0 for line in own), Decimal())
+        if before > 0 and days > 0:
+            after = min(deduction_for(elsewhere, days, rate) or before, days * rate)
+        pair = ((OLD_RATE, -days, old, -before), (NEW_RATE, days, rate, after))
+        for label, count, per_day, deducted in pair:
+            yield OwedLine(
+                own[0].person,
+                own[0].event,
+                count,
+                round(amount_due(count, per_day, deducted), 2),
+                deducted or None,
+                per_day,
+                is_difference=True,
+                rate_change=label,
+            )
 
 
 def describe_lines(lines: Sequence[OwedLine]) -> str:

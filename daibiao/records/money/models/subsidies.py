@@ -1,14 +1,17 @@
 """The register of subsidies to deputies without a fixed wage (G33 误工补贴发放表, 代表法 41)."""
 
 import re
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Protocol
+from typing import Any, Protocol
 
+from django.core.exceptions import ValidationError
 from django.db import models
 
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
+from daibiao.core.registers.author import Author
 from daibiao.core.registers.columns import Column, Kind
 from daibiao.core.registers.derived_columns import Derived, NotesFilled
 from daibiao.core.registers.import_hints import ColumnImportHints, RegisterImportHints
@@ -132,6 +135,26 @@ class Subsidy(Row, NotesFilled):
         return f"补差，扣除已领{deducted.normalize():f}元" if deducted > 0 else ""
 
 
+def guard_paid_sum(row: Subsidy, before: Mapping[str, Any], _by: Author) -> None:
+    """Raise ValidationError if a row of a paid list gets a sum or a deputy that it did not have.
+
+    A sum that was edited before may be put back to what was sent.
+    """
+    if (row.amount, row.deputy_id) == (before["amount"], before["deputy_id"]):
+        return
+    transfers = Subsidy.objects.filter(pk=row.pk).exclude(transfer_line=None)
+    path = "transfer_line__transfer"
+    for transfer, deputy, sent in transfers.values_list(path, f"{path}__deputy", f"{path}__amount"):
+        others = Subsidy.objects.filter(transfer_line__transfer=transfer).exclude(pk=row.pk)
+        if (row.deputy_id, sum(one.paid or 0 for one in (row, *others))) != (deputy, sent):
+            raise ValidationError(
+                {
+                    "amount": "这一笔已按发放表发出，金额和代表不能改。"
+                    "请更正点名、误工时长或补贴标准，差额会列入下一张发放表。"
+                }
+            )
+
+
 REGISTER = Register(
     code="G33",
     slug="subsidies",
@@ -141,6 +164,7 @@ REGISTER = Register(
     model=Subsidy,
     day="paid_on",
     title="deputy__name",
+    guard_change=guard_paid_sum,
     link_related=Subsidy.find_event,
     derived=(
         Derived(

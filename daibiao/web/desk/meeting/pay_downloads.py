@@ -21,7 +21,7 @@ from daibiao.office.entries.period_subsidies import (
 from daibiao.records.money.actions import fix_cards, log_cards_revealed
 from daibiao.records.money.models import Transfer
 from daibiao.records.money.paid_lists import PaidList, cards_of, draw_list, find_paid_lists
-from daibiao.records.money.pay_sheets import PaySheet, log_sheet
+from daibiao.records.money.pay_sheets import BankFile, PaySheet, log_sheet
 from daibiao.records.money.payments import sharing
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.pdf import write_register
@@ -92,7 +92,9 @@ def download_bank_list(request: HttpRequest) -> HttpResponseBase:
         messages.error(request, f"未导出：{refusal}")
         return redirect(choice.address)
     fix_cards(paid=chosen, by=desk.author)
-    log_cards_revealed(township=desk.town.pk, by=desk.author)
+    sums = {key: one.amount for key, one in payees.items()}
+    unpaid = None if choice.payment else BankFile(choice.period, sums)
+    log_cards_revealed(township=desk.town.pk, by=desk.author, unpaid=unpaid)
     missing = "、".join(one.name for key, one in payees.items() if key not in cards)
     listed = (one for key, one in payees.items() if key in cards)
     table = SheetTable(

@@ -70,7 +70,7 @@ class PaidForm(forms.Form):
         widget=text_input("发放日期", "pay-day", placeholder="如：今天"),
     )
     shown = forms.CharField(max_length=40, required=False, widget=forms.HiddenInput)
-    confirmed = forms.CharField(label="误工时长", max_length=40, required=False)
+    confirmed = ListField(forms.CharField(max_length=40), label="请确认", required=False)
 
 
 class LineForm(forms.Form):

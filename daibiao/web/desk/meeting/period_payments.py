@@ -25,6 +25,7 @@ from daibiao.office.entries.period_subsidies import (
     decide_line,
     draw_up_period,
     pay_period,
+    questions_on_paying,
 )
 from daibiao.records.catalogue import EVENT_REGISTERS
 from daibiao.records.events.models import Event, Length
@@ -102,7 +103,7 @@ def record_paid(request: HttpRequest) -> HttpResponse:
     def record(cleaned: dict[str, Any]) -> None:
         shown, on = cleaned["shown"], cleaned["paid_on"]
         printed = outdated_print(desk.town.pk, choice.period, shown)
-        by = desk.author.confirming([cleaned["confirmed"]])
+        by = desk.author.confirming(cleaned["confirmed"])
         paid = pay_period(town=desk.town, period=choice.period, shown=shown, on=on, by=by)
         messages.success(request, f"已登记：{paid.words}。")
         if printed:
@@ -270,6 +271,7 @@ def _render(
         "periods": [(label, ListChoice(choice.year, value)) for value, label in offered],
         "other_years": [ListChoice(choice.year + step, WHOLE_YEAR) for step in (-1, 1)],
         "pay_list": pay_list,
+        "questions": questions_on_paying(desk.town, choice.period, pay_list),
         "printed": outdated_print(desk.town.pk, choice.period, pay_list.digest),
         "paid_lists": paid_lists,
         "paid_total": sum(one.kept for one in paid_lists),

@@ -607,3 +607,87 @@ def test_paying_on_assumed_lengths_is_asked_once(office: Office) -> None:
     assert not Subsidy.objects.exists()
     assert "2次活动的误工时长还没有确认，按暂定的（全天2次）发放" in refusal.text
     assert (office.pay(), Subsidy.objects.count()) == (302, 2)
+
+
+@pytest.mark.slow
+def test_a_list_that_differs_from_the_banks_file_is_asked_about(office: Office) -> None:
+    event = office.held(date(2025, 4, 1), "王", hours="全天")
+    office.clerk.post(CARDS, {"cards": "王建国 6228480000000000017"})
+    assert bank_list(office) == [("王建国", 80)]
+    assert "上次导出" not in office.clerk.get(QUARTER).text
+    office.came(event, "李")
+    refusal = open_form(office.clerk, QUARTER, "shown").send(office.clerk)
+    assert not Subsidy.objects.exists()
+    assert "应发放1人，共80.00元，此后李二梅由0.00元变为80.00元" in refusal.text
+    office.held(date(2025, 4, 2), "王")  # of an assumed length, which is a second question
+    assert office.pay() == 302
+    office.held(date(2025, 4, 3), "王")
+    assert "上次导出" not in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_a_bounced_payment_is_not_made_again_before_it_was_made(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王")
+    office.pay(paid_on="2025-07-02")
+    office.bounce("王")
+    office.pay(paid_on="2025-07-01")
+    assert office.owed() == {"王建国": (1, 80)}
+    office.pay(paid_on="2025-07-02")
+    assert office.owed() == {}
+
+
+def set_rate(office: Office, rate: int) -> None:
+    LocalValue.objects.update_or_create(
+        township=office.town,
+        code="subsidy.per_day",
+        since=date(2025, 4, 1),
+        defaults={"value": rate},
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("rate", [120, 60])
+def test_a_backdated_rate_is_a_difference_of_the_next_list(office: Office, rate: int) -> None:
+    event = office.held(date(2025, 4, 8), "王", "李")
+    office.pay()
+    sheets = office.reprints()
+    office.bounce("李")
+    set_rate(office, rate)
+    assert office.owed() == {"王建国": (0, rate - 80), "李二梅": (1, rate)}
+    assert "4月8日（按原标准冲回1天）、4月8日（按新标准计1天）" in office.clerk.get(QUARTER).text
+    office.pay()
+    assert (office.owed(), office.reprints()[:1]) == ({}, sheets)
+    office.bounce("李")
+    assert office.owed() == {"李二梅": (1, rate)}
+    Event.objects.filter(pk=event.pk).update(hours="上午")
+    assert office.owed() == {"王建国": (-0.5, -rate / 2), "李二梅": (0.5, rate / 2)}
+    office.pay()
+    assert office.owed() == {}
+    assert f"实发{rate}.00元" in office.clerk.get(QUARTER).text
+
+
+@pytest.mark.slow
+def test_a_top_up_deducts_the_countys_payment_and_can_be_declined(office: Office) -> None:
+    day = date(2025, 4, 8)
+    event = office.held(day, "王", "李")
+    county = {"payer": "higher", "paid_on": day, "days": 1, "amount": 50}
+    Subsidy.objects.create(township=office.town, deputy=office.deputies["王"], **county)
+    office.pay()
+    set_rate(office, 120)
+    office.say("decline", event, "李")
+    assert office.owed() == {"王建国": (0, 40)}
+    office.say("pay", event, "李")
+    assert office.owed() == {"王建国": (0, 40), "李二梅": (0, 40)}
+
+
+@pytest.mark.slow
+def test_a_paid_row_keeps_the_sum_that_was_sent(office: Office) -> None:
+    office.held(date(2025, 4, 1), "王")
+    office.pay()
+    address = f"/registers/subsidies/{Subsidy.objects.get().pk}/edit/"
+    for typed in ({"rate": "120"}, {"rate": "120", "amount": "120"}):
+        answer = open_form(office.clerk, address, "rate").send(office.clerk, **typed)
+        assert "金额和代表不能改" in answer.text
+    Subsidy.objects.update(rate=120, amount=120)  # as an earlier release allowed
+    open_form(office.clerk, address, "rate").send(office.clerk, rate="80", amount="80")
+    assert Subsidy.objects.get().amount == 80
