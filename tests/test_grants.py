@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from django.db import transaction
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from pytest_django import Settings
@@ -127,3 +128,21 @@ def test_a_grant_is_on_the_page_of_its_grantor_and_ends_with_her_rights(
             transaction.set_rollback(True)
     assert outcomes == {"in office": True, "closed": False, "revoked": False}
     assert kind.label in administrator.get(f"/settings/accounts/{grantor.clerk.pk}/").text
+
+
+@pytest.mark.parametrize("kind", GRANT_KINDS[:4], ids=lambda kind: kind.code)
+def test_a_closed_account_lists_its_grants_and_reopening_names_those_it_revives(
+    grantor: Grantor, kind: GrantKind
+) -> None:
+    administrator, page = Client(), f"/settings/accounts/{grantor.clerk.pk}/"
+    administrator.force_login(an_account(Role.SYSTEM))
+    works = getattr(grantor, kind.code)()
+    actions.close_account(user=grantor.clerk, by=OPERATOR)
+    closed = administrator.get(page).text
+    assert (kind.label in closed, "恢复以后，上面凭这个账号开通的也重新生效" in closed) == (
+        True,
+        True,
+    )
+    reopen = reverse("account-act", args=[grantor.clerk.pk, "reopen"])
+    assert f"也重新生效了。{kind.label}：" in administrator.post(reopen, follow=True).text
+    assert works()

@@ -22,7 +22,10 @@ from daibiao.records.plans.models.links import CalendarLink
 
 @dataclass(frozen=True)
 class GrantKind:
-    """`describe` returns a phrase for each of an account's grants that is in force."""
+    """`describe` returns a phrase for each of an account's grants that is in force.
+
+    For a closed account it returns those that ended with it, and have not run out.
+    """
 
     code: str
     label: str
@@ -31,23 +34,29 @@ class GrantKind:
 
 def _tokens(user: User) -> Iterable[str]:
     tokens = Token.objects.filter(maker=user.pk, revoked_on=None, ends_on__gte=timezone.localdate())
-    return (f"{one}（至{format_day(one.ends_on)}）" for one in tokens if one.has_issuer())
+    listed = (one for one in tokens if not user.is_active or one.has_issuer())
+    return (f"{one}（至{format_day(one.ends_on)}）" for one in listed)
 
 
 def _calendars(user: User) -> Iterable[str]:
     links = CalendarLink.objects.filter(user=user, revoked_on=None).select_related("township")
-    return (str(one.township) for one in links if can_read(user, one.township_id))
+    listed = (one for one in links if not user.is_active or can_read(user, one.township_id))
+    return (str(one.township) for one in listed)
 
 
 def _entry_codes(user: User) -> Iterable[str]:
     codes = EntryCode.objects.filter(issuer=user, used_at=None, ends_at__gt=timezone.now())
     holders = (one.user for one in codes.select_related("user"))
-    return (str(holder) for holder in holders if still_manages(user.pk, holder))
+    return _holders_of(user, holders)
 
 
 def _first_passwords(user: User) -> Iterable[str]:
     holders = User.objects.filter(password_giver=user, is_active=True).order_by("pk")
-    return (str(holder) for holder in holders if still_manages(user.pk, holder))
+    return _holders_of(user, holders)
+
+
+def _holders_of(user: User, holders: Iterable[User]) -> Iterable[str]:
+    return (str(one) for one in holders if not user.is_active or still_manages(user.pk, one))
 
 
 def _sessions(user: User) -> Iterable[str]:
@@ -76,6 +85,5 @@ GRANT_KINDS = (
 
 
 def list_grants(user: User) -> list[tuple[str, list[str]]]:
-    """Return the label and the phrases of each kind that the account has in force."""
-    kinds = GRANT_KINDS if user.is_active else ()
-    return [(kind.label, phrases) for kind in kinds if (phrases := [*kind.describe(user)])]
+    """Return the label and the phrases of each kind that the account has granted."""
+    return [(kind.label, phrases) for kind in GRANT_KINDS if (phrases := [*kind.describe(user)])]

@@ -211,6 +211,9 @@ def run_account_action(request: HttpRequest, account: int, verb: str) -> HttpRes
     with relaying_for(user):
         if _try_action(request, action, user=user, by=desk.author):
             messages.info(request, message.format(login=user.username, way_in=_way_in(user)))
+            if verb == "reopen" and (grants := list_grants(user)):
+                revived = "；".join(f"{label}：{'、'.join(phrases)}" for label, phrases in grants)
+                messages.warning(request, f"凭这个账号开通的也重新生效了。{revived}。")
     return redirect("one-account", account)
 
 
