@@ -83,7 +83,12 @@ class ReworkResultForm(forms.Form):
         choices=[(answer.value, answer.label) for answer in ANSWERS],
         widget=forms.RadioSelect,
     )
-    answer = forms.CharField(label="告诉反映人的话", max_length=500, widget=LINES)
+    answer = forms.CharField(
+        label="告诉反映人的话",
+        max_length=500,
+        widget=LINES,
+        help_text="主席团和县人大也看得到，不要写病情和家事",
+    )
     outcome = outcome_field()
     outcome_line = outcome_line_field()
     on = DayField(label="办结日期")

@@ -566,7 +566,8 @@ REGISTER = Register(
             heading="答复内容",
             is_personal=True,
             hidden_in_list=True,
-            help="告诉反映人的话：怎么办的，办不了是为什么。本人查回执时看到的就是它",
+            help="告诉反映人的话：怎么办的，办不了是为什么。本人查回执时看到的就是它。"
+            "保密意见的答复，主席团和县人大也看得到，不要写病情和家事",
         ),
         OUTCOME_COLUMN,
         OUTCOME_LINE_COLUMN,
