@@ -15,7 +15,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from daibiao.core.registers.author import Author
-from daibiao.lib.date_ranges import is_before
+from daibiao.lib.date_ranges import is_before, is_month_only
 
 LEFT_EMPTY = "留空"  # as a rule's `advice`, an import offers to leave out the first of its fields
 MIN_ROSTER = 7  # fewer names are a roster that is only begun, and bound nothing
@@ -60,12 +60,13 @@ class Check(Rule):
 def are_in_order(first: str, later: str, row: Any) -> bool:
     """Return whether the row's day `later` may follow its day `first`; an empty one may.
 
-    The first day of the same month passes, because that is how a bare month is stored.
+    A bare month is stored as its first day, and may follow any day of that month.
     """
     ended = getattr(row, later)
     if not ended or not (begun := getattr(row, first)) or not is_before(ended, begun):
         return True
-    return bool(ended.day == 1 and (ended.year, ended.month) == (begun.year, begun.month))
+    is_month = is_month_only(ended) or (ended.day == 1 and getattr(row, "month_only", False))
+    return bool(is_month and (ended.year, ended.month) == (begun.year, begun.month))
 
 
 def order_checks(headings: Mapping[str, str]) -> Iterator[Check]:

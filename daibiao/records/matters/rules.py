@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 from datetime import date
-from functools import partial
+from typing import Any
 
 from daibiao.core.registers.rules import Check, Level, are_in_order
 from daibiao.lib.laws import article
@@ -50,8 +50,16 @@ def warn_of_several_matters(title: str, content: str) -> str:
 
 
 def not_before(code: str, first: str, later: str, message: str) -> Check:
-    """Return a rule that refuses a date `later` which precedes `first`."""
-    holds = partial(are_in_order, first, later)
+    """Return a rule that refuses a date `later` which precedes `first`.
+
+    The first day of the same month passes, because older rows hold a bare month so, unmarked.
+    """
+
+    def holds(row: Any) -> bool:
+        if are_in_order(first, later, row):
+            return True
+        return bool(getattr(row, later) == getattr(row, first).replace(day=1))
+
     return Check(level=Level.REFUSE, code=code, fields=(later, first), holds=holds, message=message)
 
 

@@ -6,7 +6,8 @@ from itertools import combinations
 
 import pytest
 
-from daibiao.core.registers.rules import Check, ProposedValues
+from daibiao.core.registers.rules import Check, Level, ProposedValues
+from daibiao.lib.date_ranges import MonthOnly
 from daibiao.office.entries.actions import InvalidForm, SubmittedForm, change_row
 from daibiao.office.entries.edit_conflicts import digest_fields
 from daibiao.office.importing.resolve.questions import import_rules
@@ -26,9 +27,9 @@ def test_every_declared_pair_is_a_rule_that_an_import_checks_too() -> None:
     for slug, first, later in pairs:
         (rule,) = (one for one in import_rules(slug) if one.fields == (later, first))
         assert isinstance(rule, Check)
-        days = (date(2025, 3, 9), SESSION, date(2025, 3, 1), None)
+        days = (date(2025, 3, 9), date(2025, 3, 1), SESSION, MonthOnly(2025, 3, 1), None)
         holds = [rule.holds(ProposedValues({first: SESSION, later: day})) for day in days]
-        assert holds == [False, True, True, True]
+        assert holds == [False, rule.level is Level.REFUSE, True, True, True]
 
 
 @pytest.fixture
