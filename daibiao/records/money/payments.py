@@ -110,7 +110,7 @@ def lines_for_new_rate(
         own = [line for line in lines if line.rate == old]
         if not (days := sum(line.days for line in own)):
             continue
-        before = after = sum((line.deducted or 0 for line in own), Decimal())
+        before = after = sum((line.deducted or Decimal() for line in own), Decimal())
         if before > 0 and days > 0:
             after = min(deduction_for(elsewhere, days, rate) or before, days * rate)
         pair = ((OLD_RATE, -days, old, -before), (NEW_RATE, days, rate, after))

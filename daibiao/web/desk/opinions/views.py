@@ -152,7 +152,10 @@ class ResultForm(forms.Form):
         initial=Result.CLOSED,
     )
     answer = forms.CharField(
-        label="告诉本人的话", widget=forms.Textarea(attrs=TEXTAREA_ATTRS), max_length=500
+        label="告诉本人的话",
+        widget=forms.Textarea(attrs=TEXTAREA_ATTRS),
+        max_length=500,
+        help_text="保密意见的答复，主席团和县人大也看得到，不要写病情和家事",
     )
     outcome = outcome_field()
     outcome_line = outcome_line_field()
