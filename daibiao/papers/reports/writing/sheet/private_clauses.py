@@ -23,6 +23,7 @@ _AMOUNT = r"[约达仅为有只才不足到了]{0,3}[\d一二两三四五六七�
 _HARDSHIP = lazy_re(
     rf"(?:{_ILLNESS})(?!{_SERVICE})|得了\w{{0,4}}[病症]|(?<![尤与及])其[子女夫妻父母]"
     rf"|(?:人均|家庭|全家|[年月])纯?收入{_AMOUNT}|欠债|负债|外债|欠款{_AMOUNT}"
+    r"|\*家?的?危房"
 )
 _COMMON_PURSE = lazy_re("集体|财政|合作社|企业|全[村乡镇县]")
 _NAME = rf"(?!{NOT_A_NAME})(?P<name>{SURNAME}[\u4e00-\u9fff]{{1,2}}|\w\*+)"
