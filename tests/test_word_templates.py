@@ -118,7 +118,9 @@ def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
     draft = draft_of_report(report).spliced(3, 3, [Paragraph(BODY, ("定稿以后另写的一段。",))])
     save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
     assert clerk.get(f"{edition}export/docx/").content == signed
-    assert "放不回原来的文件" in clerk.get(f"/report/{report.pk}/export/docx/").text
+    own_file = read(clerk.get(f"/report/{report.pk}/export/docx/").content)
+    assert "另写的一段" in own_file
+    assert "茶山村代表之家\t2\t22\t4\n合计\t6\t66\t12\n" in own_file
     assert "另写的一段" in read(
         clerk.get(f"/report/{report.pk}/export/docx/?layout=standard").content
     )
