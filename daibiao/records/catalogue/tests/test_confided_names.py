@@ -20,9 +20,9 @@ ANSWER = "王建国代表和周文斌已约谈赵铁柱、孙桂花，并告知�
 @pytest.mark.parametrize(
     ("summary", "addition", "masked"),
     [
-        ("有人偷采河砂", "还在采", "王建国代表和周文斌已约谈赵**、孙桂花，并告知郑**"),
-        ("赵铁柱偷采河砂", "还在采", "王建国代表和周文斌已约谈赵铁柱、孙桂花，并告知郑**"),
-        ("有人偷采河砂", "孙桂花也看见了", "王建国代表和周文斌已约谈赵**、孙**，并告知郑**"),
+        ("有人偷采河砂", "还在采", "王建国代表和周文斌已约谈赵**、孙桂花，并告知本人"),
+        ("赵铁柱偷采河砂", "还在采", "王建国代表和周文斌已约谈赵铁柱、孙桂花，并告知本人"),
+        ("有人偷采河砂", "孙桂花也看见了", "王建国代表和周文斌已约谈赵**、孙**，并告知本人"),
     ],
 )
 def test_only_the_clerk_reads_the_names_that_the_summary_left_out(
@@ -39,5 +39,5 @@ def test_only_the_clerk_reads_the_names_that_the_summary_left_out(
         viewer = Author(role=role, townships=frozenset({town.pk}))
         return Reader(viewer, [town.pk]).clear(Opinion.objects.get().answer)
 
-    assert read_by(Role.CLERK) == ANSWER
+    assert read_by(Role.CLERK) == ANSWER.replace("郑秋菊", "本人")  # she introduced herself
     assert {*map(read_by, (Role.PRESIDIUM, Role.DEPUTY, Role.UNIT, Role.COUNTY, ""))} == {masked}

@@ -283,7 +283,7 @@ REGISTER = Register(
         ),
         Advice(code="vote_undated", fields=("voted_on",), warn=_warn_of_undated_vote),
     ),
-    day_order=("collected_on", "listed_on", "voted_on", "completed_on"),
+    day_order=("listed_on", "voted_on", "completed_on"),
     columns=(
         Column(
             field="name",
