@@ -223,7 +223,7 @@ class StoryOffice:
             yield f"/registers/opinions/{slip.opinion_id}/"
         yield from (f"/opinions/{slip.opinion_id}/{part}/" for part in ("merge", "anew"))
         here = f"/homes/{door.home_id}/"
-        parts = ("", "check/", "rota/", "rota/swap/", "board/", "code/", "close/")
+        parts = ("", "inspection/", "rota/", "rota/swap/", "code/", "close/")
         yield from (f"{here}{part}" for part in parts)
         yield f"{here}rota/?{ROTA}"
 
