@@ -32,7 +32,7 @@ def test_letterhead_merged_cells_and_attachment_survive_editing(desk: Desk, tmp_
     desk.log_in("maxiaoyun")
     upload(desk, tmp_path / "去年.docx")
     expect(sheet(desk).locator("h1")).to_have_text("青山镇2025年人大工作总结")
-    expect(sheet(desk).locator("td").nth(2)).to_have_css("border-left-style", "hidden")
+    expect(sheet(desk).locator("td", has_text="办理结果")).to_have_attribute("colspan", "2")
     type_after(desk, "修路", "两条")
     saved(desk)
     paper = paper_of(draft_of_report(Report.objects.latest("pk")))
