@@ -34,6 +34,12 @@ def _town_in(words: str, towns: Sequence[str]) -> str:
         names = (name for name in _TOWNSHIP.findall(words) if not _NO_NAME.match(name))
         return str(next(names, "")).rpartition("县")[2].rpartition("年")[2]
     named = [town for town in towns if town in words]
-    named = named or [town for town in towns if len(town) > 2 and _KIND.sub("", town) in words]  # noqa: PLR2004
+    named = named or [town for town in towns if _is_named_without_kind(town, words)]
     longest = [one for one in named if not any(one in other for other in named if other != one)]
     return longest[0] if len(longest) == 1 else ""
+
+
+def _is_named_without_kind(town: str, words: str) -> bool:
+    """Return whether the words hold 柳溪 for 柳溪乡. One character alone names no township."""
+    name = _KIND.sub("", town)
+    return len(name) > 1 and name in words
