@@ -201,6 +201,10 @@ def test_a_notices_file_has_no_identity_number_in_any_part(offices: Offices, end
     send_circular(circular=notice, towns=[offices.town], files=[file], by=OPERATOR)
     sent = text_of(bytes(Enclosure.objects.get().content))
     assert (ID_NUMBER in sent, f"***{ID_NUMBER[-4:]}" in sent) == (False, True)
+    Enclosure.objects.update(content=file.content)
+    repair_after_migrating()
+    mended = text_of(bytes(Enclosure.objects.get().content))
+    assert (ID_NUMBER in mended, f"***{ID_NUMBER[-4:]}" in mended) == (False, True)
 
 
 def test_a_notice_whose_file_cannot_be_masked_is_not_sent(offices: Offices) -> None:

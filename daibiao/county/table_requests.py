@@ -106,15 +106,24 @@ def save_enclosures(
     Enclosure.objects.bulk_create(rows)
 
 
-def _clear_enclosure(file: UploadedTable) -> bytes:
-    """Return a Word or Excel file cleaned, and without identity numbers; any other as it is."""
-    if not file.content.startswith(b"PK"):
-        return file.content
+def _clean(content: bytes) -> bytes:
+    return clean_any_file(content).package
+
+
+def _clean_and_mask(content: bytes) -> bytes:
+    """Return a Word or Excel file cleaned, with its identity numbers masked; any other as it is."""
+    if not content.startswith(b"PK"):
+        return content
     try:
-        masked = mask_package(clean_file(file.content).package, mask_id_numbers)
+        return mask_package(clean_file(content).package, mask_id_numbers)
     except NotFillable, UnreadableDocument:
-        return clean_any_file(file.content).package
-    if has_id_number(words_of_package(masked) or ""):
+        return _clean(content)
+
+
+def _clear_enclosure(file: UploadedTable) -> bytes:
+    """Return the file as it is sent. Raises EnclosureRejected if a number cannot be masked."""
+    masked = _clean_and_mask(file.content)
+    if masked.startswith(b"PK") and has_id_number(words_of_package(masked) or ""):
         raise EnclosureRejected(
             f"“{file.name}”的工作表名、公式、链接或嵌入的对象里有身份证号或银行卡号，遮不掉。"
             "请删去以后再发。"
@@ -184,10 +193,10 @@ def _require_rows(form: ListForm, file: UploadedTable) -> None:
 
 def clean_stored_tables() -> None:
     """Clean the notices' files and the returned tables that an earlier release stored as sent."""
-    for table in (Enclosure, Returned):
+    for table, clean in ((Enclosure, _clean_and_mask), (Returned, _clean)):
         for file in table.objects.iterator(chunk_size=MAX_FILES):
             if isinstance(file.content, bytes):  # else its key has not been entered
-                cleaned = clean_any_file(file.content).package
+                cleaned = clean(file.content)
                 if cleaned != file.content:
                     table.objects.filter(pk=file.pk).update(content=cleaned)
 
