@@ -89,7 +89,7 @@ def test_words_are_public_when_their_speaker_agreed_and_the_office_has_read_them
 
     page = f"/registers/opinions/{opinion.pk}/public/"
     clerk.post(page, {"what": f"words-{opinion.pk}", "act": "read"})
-    assert "路灯坏了，我是138****1234" in wall()
+    assert "路灯坏了，（略）" in wall()  # the speaker was promised that no telephone is shown
     Client().post(f"/slip/{slip.code}/", {"act": "hide"})
     assert "路灯坏了" not in wall()
 
