@@ -61,20 +61,21 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"没有 {out.parent} 这个文件夹，请先建好，或者换一个位置。")
     day, site = timezone.localdate(), site_address()
     year = args.year or year_reported_on(town.pk, day)
+    scope = Scope(town, year, day, home)
     left_out = {*args.without} if is_set else {*args.without, BoardKind.STRIP}
     choice = Choice(year, [kind for kind in BoardKind if kind not in left_out])
     with transaction.atomic():  # roll back the print records if writing the file fails
         boards = print_wall(home=home, choice=choice, on=day, site=site, by=Author.operator())
         board_pdf.require_legible(boards, size)
         if is_set:
-            content = zip_files(write_set(Scope(town, year, day, home), boards, size))
+            content = zip_files(write_set(scope, boards, size))
         elif boards:
             content = board_pdf.write(boards, size)
         else:
             raise Refused("没有可印的展板，请少写几个 --without。")
         write_atomically(out, content)
-    if home.opened_on and home.opened_on.year > year:
-        progress(f"{home}是{home.opened_on.year}年挂牌的，{year}年的记录在这以前，请核对年度。")
+    if scope.early_year_warning:
+        progress(scope.early_year_warning)
     for board in boards:
         _tell_what_to_check(board, site)
     editions = "、".join(f"{board.kind.label}{board.edition.split()[1]}" for board in boards)

@@ -26,6 +26,7 @@ from daibiao.papers.binder.books import BOOKS_BY_SLUG, FURTHER_REGISTERS
 from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, PAPERS, PROOF_NAMES, Item
 from daibiao.papers.binder.home_rows import HomeRows
 from daibiao.papers.binder.loose_news import BULLETINS, loose_notes, texts_by_proof, wholly_struck
+from daibiao.papers.binder.news import mask_for_headings
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
@@ -83,14 +84,29 @@ class Scope:
         return HomeRows(self.home, self.period)
 
     @cached_property
+    def mask_headings(self) -> Callable[[str], str]:
+        years = (self.period.first.year, self.period.last.year)
+        events = Event.objects.filter(township=self.township, held_on__year__range=years)
+        return mask_for_headings(self.township, events.values_list("pk", flat=True))
+
+    @cached_property
     def clear(self) -> Callable[[str], str]:
         """The public pages' filter for a typed text; the town's volume may name officials."""
         gate = PublicGate(self.township)
-        return cache(gate.clear if self.home else gate.clear_notice)
+        clear = gate.clear if self.home else gate.clear_notice
+        return cache(lambda text: clear(self.mask_headings(text)))
 
     def filter_for(self, register: Register) -> Callable[[str], str]:
         """Return `clear`, unless the register is the town's and tells of no residents."""
         return self.clear if self.home or register.slug in AMONG_RESIDENTS else str
+
+    @property
+    def early_year_warning(self) -> str:
+        """What to tell the clerk if the year lies before the home's opening, else ""."""
+        if not (self.home and self.home.opened_on and self.home.opened_on.year > self.year):
+            return ""
+        opened = f"{self.home}是{self.home.opened_on.year}年挂牌的"
+        return f"{opened}，{self.year}年的记录在这以前，请核对年度。"
 
     @property
     def owner(self) -> str:

@@ -15,10 +15,11 @@ from daibiao.papers.binder.evidence import Scope, rows_in_volume
 from daibiao.papers.walls.wall import Walls
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.homes.actions import USABLE
-from daibiao.records.homes.models import Equipment, WallBoard
+from daibiao.records.homes.models import Equipment
 from daibiao.text.documents.boards import BoardKind
 
 MAX_NAMED = 4
+MONEY_LABELS = {"budgets": {"amount": "预算"}, "funds": {"income": "拨入", "expense": "支出"}}
 
 
 class State(StrEnum):
@@ -96,8 +97,7 @@ class HomeFindings:
 
     @cached_property
     def _hanging(self) -> set[str]:
-        rows = WallBoard.objects.counted().filter(home=self.home, taken_down_on=None)
-        return set(rows.values_list("board", flat=True))
+        return {name for home, name in self.walls.hanging if home == self.home.pk}
 
     def of_equipment(self, name: str) -> Finding:
         """One usable piece is enough, as it is for the figure 配齐设施."""
@@ -205,15 +205,15 @@ class HomeFindings:
         return _found(facts, f"{names}{len(empty)}本没有记录", Action("照实补登", empty[0].slug))
 
     def _funds(self) -> Finding:
-        facts = []
-        for slug, field, words in (
-            ("budgets", "amount", "预算"),
-            ("funds", "income", "拨入"),
-            ("funds", "expense", "支出"),
-        ):
+        facts: list[Fact] = []
+        for slug, labels in MONEY_LABELS.items():
             rows = rows_in_volume(BY_SLUG[slug], self.scope).filter(home=self.home)
-            if amount := rows.aggregate(sum=Sum(field))["sum"]:
-                facts.append(Fact(f"{words}{amount.normalize():f}元", register=slug))
+            sums = rows.aggregate(*map(Sum, labels))
+            facts += [
+                Fact(f"{label}{amount.normalize():f}元", register=slug)
+                for field, label in labels.items()
+                if (amount := sums[f"{field}__sum"])
+            ]
         lack = "" if facts else f"没有登记这一家{self.scope.year}年的经费"
         return _found(facts, lack, Action("登记经费", "budgets"))
 

@@ -15,7 +15,7 @@ from daibiao.core.registers.former_values import had_value
 from daibiao.core.registers.register import Register
 from daibiao.lib.periods import Period
 from daibiao.records.events.models import EventKind
-from daibiao.records.homes.membership import Member, former_members, members_of, serves_whole_office
+from daibiao.records.homes.membership import Member, members_during, serves_whole_office
 from daibiao.records.households.models import Pairing
 
 DEPUTY_FIELDS = {"visits": "deputy", "suggestions": "lead", "deputy-reports": "deputy"}
@@ -26,19 +26,12 @@ class HomeRows:
 
     def __init__(self, home: Home, period: Period) -> None:
         self.home, self.period = home, period
-        self._homes = list(Home.objects.counted().filter(township=home.township_id))
+        self._members, self._former = members_during(home, period)
+        self.members = self._members[home.pk]
 
     @cached_property
     def is_for_town(self) -> bool:
         return serves_whole_office(self.home, self.period.last)
-
-    @cached_property
-    def _members(self) -> dict[int, list[Member]]:
-        return members_of([self.home, *self._homes], self.period.last)
-
-    @property
-    def members(self) -> list[Member]:
-        return self._members[self.home.pk]
 
     def condition(self, register: Register) -> Q:
         """Return the filter for the home's rows."""
@@ -60,10 +53,6 @@ class HomeRows:
         if slug in conditions:
             return conditions[slug]()
         return Q(home=home) | Q(home=None) if self.is_for_town else Q(home=home)
-
-    @cached_property
-    def _former(self) -> dict[int, list[Member]]:
-        return former_members(self.home.township_id, self.period)
 
     def _of_deputies(self, field: str) -> Q:
         """Match the rows of its deputies, with those who have left in the period."""

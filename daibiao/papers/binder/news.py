@@ -98,11 +98,17 @@ def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
 
 
 def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:
-    """Like `mask_for_outside`, and keep what the events' cleared news masks out of their headings.
+    """Return `mask_for_headings` followed by `mask_for_outside`."""
+    of_headings, of_residents = mask_for_headings(town, events), mask_for_outside(town)
+    return lambda text: of_residents(of_headings(text))
 
-    An event's title and place are read from its news item, and so repeat the item's words.
+
+def mask_for_headings(town: Township, events: Iterable[int]) -> Callable[[str], str]:
+    """Return the filter that masks in the events' titles and places what their cleared news masks.
+
+    They are read from the news item, and so repeat its words. The filter knows them by their whole
+    text, so it must come before any other.
     """
-    mask = mask_for_outside(town)
     titles: dict[str, str] = {}
     places: dict[str, str] = {}
     for event, news in _released_news(town, events):
@@ -114,7 +120,7 @@ def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], st
     def clear(text: str) -> str:
         for title in longest_first:
             text = text.replace(title, titles[title])
-        return mask(places.get(text, text))
+        return places.get(text, text)
 
     return clear
 

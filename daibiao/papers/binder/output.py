@@ -15,7 +15,7 @@ from daibiao.papers.binder.evidence import Evidence, Scope
 from daibiao.papers.binder.news import mask_for_events, unbound_account
 from daibiao.papers.binder.sheets import build_record_sheet
 from daibiao.papers.binder.story_names import mask_for_stories
-from daibiao.records.events.models import Event
+from daibiao.records.catalogue.reader import mask_for_outside
 from daibiao.text.documents import volume_docx, volume_pdf
 from daibiao.text.documents.record_sheet import RecordSheet
 from daibiao.text.documents.volume import Leaf, Volume
@@ -42,11 +42,8 @@ def write_volume(
 
 def mask_for_volume(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[str], str]:
     """Return the filter that hides residents and private matters in what is bound."""
-    years = (scope.period.first.year, scope.period.last.year)
-    events = Event.objects.filter(township=scope.township, held_on__year__range=years)
-    of_events = mask_for_events(scope.township, events.values_list("pk", flat=True))
-    of_stories = mask_for_stories(scope, evidence)
-    return cache(lambda text: of_events(of_stories(text)))
+    of_stories, of_residents = mask_for_stories(scope, evidence), mask_for_outside(scope.township)
+    return cache(lambda text: of_residents(of_stories(scope.mask_headings(text))))
 
 
 def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:

@@ -42,7 +42,8 @@ class Choice:
 def print_wall(*, home: Home, choice: Choice, on: date, site: str, by: Author) -> list[Board]:
     """Return the boards with their editions; a home without a code gets one. Raises NotAllowed."""
     create_wall_codes(homes=[home], by=by)
-    deeds = printed_deeds(home, choice.year) if choice.deeds is None else choice.deeds
+    prints = newest_prints(home.township, [home])
+    deeds = printed_deeds(prints, choice.year) if choice.deeds is None else choice.deeds
     boards = Walls([home], on, site).boards(home, choice.year, choice.kinds, deeds)
     return print_boards(home=home, boards=boards, on=on, by=by)
 

@@ -3,7 +3,7 @@
 import hashlib
 import json
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import date
 from typing import Any
@@ -13,7 +13,7 @@ from daibiao.core.places.queries import period_of
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
 from daibiao.papers.walls.wall import Walls, full_name
-from daibiao.papers.walls.year_of_work import build_work
+from daibiao.papers.walls.year_of_work import YearOfWork
 from daibiao.records.homes.models import BoardPrint
 from daibiao.text.documents.boards import Board, BoardKind, Content, Roster
 
@@ -61,10 +61,10 @@ def digest_of(contents: Stored) -> str:
 
 def newest_prints(town: Township, homes: Sequence[Home] | None = None) -> list[BoardPrint]:
     """Return the last printing of each board of the open homes that hangs or is to be hung."""
-    return [editions[-1] for editions in _editions_in_use(town, homes)]
+    return [editions[-1] for editions in editions_in_use(town, homes)]
 
 
-def _editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[BoardPrint]]:
+def editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[BoardPrint]]:
     """Return, for each board, the printing that hangs and then the newest, if that is another."""
     prints = BoardPrint.objects.filter(
         board__home__township=town,
@@ -94,9 +94,9 @@ def kind_of(printed: BoardPrint) -> BoardKind:
     return BoardKind(printed.contents.get("kind", BoardKind.ROSTER))
 
 
-def printed_deeds(home: Home, year: int) -> list[str] | None:
-    """Return the titles of the matters on the home's last board of that year; None without one."""
-    for printed in newest_prints(home.township, [home]):
+def printed_deeds(prints: Iterable[BoardPrint], year: int) -> list[str] | None:
+    """Return the titles of the matters on a home's printed board of that year; None without one."""
+    for printed in prints:
         if kind_of(printed) is BoardKind.WORK and printed.contents["year"] == year:
             return [deed["title"] for deed in printed.contents["deeds"]]
     return None
@@ -105,19 +105,22 @@ def printed_deeds(home: Home, year: int) -> list[str] | None:
 def stale_boards(
     town: Township, on: date, site: str, homes: Sequence[Home] | None = None
 ) -> list[Stale]:
-    """Return the boards that are out of date, of `homes` or of all.
-
-    One that hangs stays so until another is hung in its place; a printing alone changes no wall.
-    """
-    boards, stale = _editions_in_use(town, homes), []
+    """Return the boards that are out of date, of `homes` or of all."""
+    boards = editions_in_use(town, homes)
     if not boards:
         return []
     walls = Walls(list({editions[0].board.home: None for editions in boards}), on, site)
-    for editions in boards:
-        changes = {row: find_changes(row, walls) for row in editions}
-        if row := next((row for row in editions if changes[row]), None):
-            stale.append(Stale(row.board.home, row, changes[row], not changes[editions[-1]]))
-    return stale
+    return [stale for editions in boards if (stale := find_stale(editions, walls))]
+
+
+def find_stale(editions: Sequence[BoardPrint], walls: Walls) -> Stale | None:
+    """Return the first of one board's `editions_in_use` that is out of date.
+
+    One that hangs stays so until another is hung in its place; a printing alone changes no wall.
+    """
+    changes = {row: find_changes(row, walls) for row in editions}
+    row = next((row for row in editions if changes[row]), None)
+    return Stale(row.board.home, row, changes[row], not changes[editions[-1]]) if row else None
 
 
 def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:
@@ -213,7 +216,7 @@ def _work_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
         yield f"印的不是{year}年全年的"
     else:
         titles = [deed["title"] for deed in before["deeds"]]
-        now = _serialize(build_work(home, year, printed.printed_on, titles, walls.gate))
+        now = _serialize(YearOfWork(home, year, printed.printed_on, walls.gate).build(titles))
         if before["counts"] != now.get("counts", []):
             yield "数字有变"
         if before["deeds"] != now.get("deeds", []):

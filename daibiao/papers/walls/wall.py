@@ -17,9 +17,9 @@ from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.walls.deputies import MAX_VILLAGES, PublicDeputies, dates_of
 from daibiao.papers.walls.queries import is_private
-from daibiao.papers.walls.year_of_work import build_work, count_known, of_members
+from daibiao.papers.walls.year_of_work import YearOfWork, count_known, of_members
 from daibiao.records.homes.membership import Member, serves_whole_office
-from daibiao.records.homes.models import HouseRule
+from daibiao.records.homes.models import HouseRule, WallBoard
 from daibiao.records.homes.queries import rules_on
 from daibiao.records.homes.rota import describe_pattern
 from daibiao.records.homes.standard_items import without_number
@@ -56,6 +56,7 @@ class Walls(PublicDeputies):
         super().__init__(homes, on)
         self.site, self.gate = site, PublicGate(self.town)
         self._plans: dict[int, list[Planned]] = {}
+        self._years: dict[tuple[Home, int], YearOfWork] = {}
 
     def boards(
         self,
@@ -70,7 +71,7 @@ class Walls(PublicDeputies):
             BoardKind.PLAN: lambda: self.plan(home, self.plan_year(home)),
             BoardKind.RULES: lambda: self.rules(home),
             BoardKind.OPINIONS: lambda: self.opinions(home),
-            BoardKind.WORK: lambda: build_work(home, year, self.on, deeds, self.gate),
+            BoardKind.WORK: lambda: self.year_of_work(home, year).build(deeds),
             BoardKind.STRIP: lambda: Strip(home.name),
         }
         contents = {kind: build() for kind, build in builders.items() if kind in kinds}
@@ -86,6 +87,17 @@ class Walls(PublicDeputies):
             for kind, content in contents.items()
             if content
         ]
+
+    def year_of_work(self, home: Home, year: int) -> YearOfWork:
+        if (home, year) not in self._years:
+            self._years[home, year] = YearOfWork(home, year, self.on, self.gate)
+        return self._years[home, year]
+
+    @cached_property
+    def hanging(self) -> set[tuple[int, str]]:
+        """The key of the home and the name of each board that hangs."""
+        rows = WallBoard.objects.counted().filter(home__in=self.homes, taken_down_on=None)
+        return set(rows.values_list("home", "board"))
 
     def _clear_notice(self, text: str) -> str:
         """Return the office's own words, which may name an official but no mobile number."""

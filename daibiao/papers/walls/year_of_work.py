@@ -3,6 +3,8 @@
 import re
 from collections.abc import Collection, Sequence
 from datetime import date
+from functools import cached_property
+from itertools import chain
 
 from django.db.models import Q
 
@@ -13,7 +15,7 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.totals.counting import totals_of
-from daibiao.records.homes.membership import Member, former_members, members_of, serves_whole_office
+from daibiao.records.homes.membership import Member, members_during, serves_whole_office
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.satisfaction import Satisfaction
 from daibiao.text.documents.boards import Count, Deed, Work
@@ -23,6 +25,8 @@ MAX_DEEDS = 4
 SOLVED = "A"
 MAX_DEED_CHARS = 80
 TOURS = "inspections.tours"  # a group's are those that name it, whoever took part
+REPORTERS = "deputy_reports.deputies"
+REPORTS = "deputy_reports.reports"
 # In the order of preference: a figure, its words, and whether a village's home counts its deputies'
 # rows rather than those held in it.
 FIGURES = (
@@ -33,46 +37,81 @@ FIGURES = (
     ("suggestions.received", "提出建议", True),
     ("disputes.settled_with_deputies", "参与化解纠纷", True),
     ("opinions.received", "收集群众意见", False),
-    ("deputy_reports.deputies", "代表向选民述职", True),
+    (REPORTERS, "代表向选民述职", True),
     ("activities.own", "开展代表活动", False),
 )
 _SUGGESTION_TITLE = re.compile(r"关于(.{4,}?)的(?:建议|意见|议案)")
 
 
-def build_work(
-    home: Home, year: int, today: date, titles: Collection[str] | None, gate: PublicGate
-) -> Work | None:
-    """Return the board's content, or None if nothing is known of the year.
+class YearOfWork:
+    """A home's work in a year, up to `today`. The town's own home shows the whole town."""
 
-    The town's own home shows the whole town. `titles` chooses among `offer_deeds`; None takes the
-    first that are recorded as solved.
-    """
-    whole_year = period_of(home.township, year)
-    if whole_year.first > today:
-        return None
-    period, is_for_town = whole_year.until(today), serves_whole_office(home, today)
-    members, former = ([], []) if is_for_town else _members_in(home, period)
-    own = Subject(SubjectKind.HOME, home.pk - home.township_id)
-    labels = {
-        code
-        if is_for_town
-        else of_members(code, members, former)
-        if by_deputy
-        else of_subject(code, own): label
-        for code, label, by_deputy in FIGURES
-    }
-    counts = count_known(home, period, labels)[:MAX_COUNTS]
-    offered = offer_deeds(home, year, today, gate).items()
-    deeds = [d for d, is_solved in offered if (is_solved if titles is None else d.title in titles)]
-    when = f"{year}年" if period == whole_year else f"{year}年截至{period.last.month}月"
-    heading = f"{home.township.wording('全镇') if is_for_town else ''}{when}做了什么"
-    return Work(year, heading, counts, tuple(deeds[:MAX_DEEDS])) if counts or deeds else None
+    def __init__(self, home: Home, year: int, today: date, gate: PublicGate) -> None:
+        self._home, self._year, self._today, self._gate = home, year, today, gate
+        self._whole_year = period_of(home.township, year)
+        self._period = self._whole_year.until(today)
+        self._is_for_town = serves_whole_office(home, today)
 
+    @cached_property
+    def _deputies(self) -> tuple[list[Member], list[Member]]:
+        """Those of the last day, and those who left before it."""
+        present, former = members_during(self._home, self._period)
+        return present[self._home.pk], former[self._home.pk]
 
-def _members_in(home: Home, period: Period) -> tuple[list[Member], list[Member]]:
-    """Return the home's deputies on the last day, and those who left before it."""
-    former = former_members(home.township_id, period)
-    return members_of([home], period.last)[home.pk], former[home.pk]
+    def build(self, titles: Collection[str] | None) -> Work | None:
+        """Return the board's content, or None if nothing is known of the year.
+
+        `titles` chooses among the `deeds`; None takes the first that are recorded as solved.
+        """
+        if self._whole_year.first > self._today:
+            return None
+        home, year, period = self._home, self._year, self._period
+        labels = {self._narrow(code, by_deputy=by): label for code, label, by in FIGURES}
+        counts = count_known(home, period, labels)[:MAX_COUNTS]
+        deeds = [
+            deed
+            for deed, is_solved in self.deeds.items()
+            if (is_solved if titles is None else deed.title in titles)
+        ]
+        when = f"{year}年" if period == self._whole_year else f"{year}年截至{period.last.month}月"
+        heading = f"{home.township.wording('全镇') if self._is_for_town else ''}{when}做了什么"
+        return Work(year, heading, counts, tuple(deeds[:MAX_DEEDS])) if counts or deeds else None
+
+    def _narrow(self, code: str, *, by_deputy: bool) -> str:
+        if self._is_for_town:
+            return code
+        if not by_deputy:
+            return of_subject(
+                code, Subject(SubjectKind.HOME, self._home.pk - self._home.township_id)
+            )
+        narrowed = of_members(code, *self._deputies)
+        # Persons cannot be counted deputy by deputy, but their reports can.
+        return narrowed or (of_members(REPORTS, *self._deputies) if code == REPORTERS else "")
+
+    @cached_property
+    def deeds(self) -> dict[Deed, bool]:
+        """The concluded suggestions of the home's deputies, and whether each was solved.
+
+        Of one without a class only the clerk can tell. One that names a resident or tells of a
+        private matter is never offered.
+        """
+        rows = Suggestion.objects.counted().filter(
+            Q(result_class=SOLVED) | Q(result_class="", concluded_on__isnull=False),
+            township=self._home.township_id,
+            received_on__range=(self._period.first, self._period.last),
+        )
+        rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
+        if not self._is_for_town:
+            rows = rows.filter(lead__in=[member.person for member in chain(*self._deputies)])
+        deeds: dict[str, tuple[Deed, bool]] = {}
+        for row in sorted(rows.select_related("lead"), key=_best_first):
+            words = f"{row.title}。{row.outcome_line}"
+            if len(words) <= MAX_DEED_CHARS and self._gate.clear(words) == words:
+                title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
+                detail = (row.outcome_line.rstrip("。"), f"{row.lead}代表提出" if row.lead else "")
+                deed = Deed(title, "　·　".join(filter(None, detail)))
+                deeds.setdefault(title, (deed, row.result_class == SOLVED))
+        return dict(deeds.values())
 
 
 def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = ()) -> str:
@@ -103,33 +142,6 @@ def count_known(home: Home, period: Period, labels: dict[str, str]) -> tuple[Cou
         if isinstance((total := totals[figure.code]).value, int)
         if total.value and not total.basis.is_partial
     )
-
-
-def offer_deeds(home: Home, year: int, today: date, gate: PublicGate) -> dict[Deed, bool]:
-    """Return the year's concluded suggestions of the home's deputies, and whether each was solved.
-
-    Of one without a class only the clerk can tell. One that names a resident or tells of a private
-    matter is never offered.
-    """
-    period = period_of(home.township, year).until(today)
-    rows = Suggestion.objects.counted().filter(
-        Q(result_class=SOLVED) | Q(result_class="", concluded_on__isnull=False),
-        township=home.township_id,
-        received_on__range=(period.first, period.last),
-    )
-    rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
-    if not serves_whole_office(home, today):
-        members, former = _members_in(home, period)
-        rows = rows.filter(lead__in=[member.person for member in (*members, *former)])
-    deeds: dict[str, tuple[Deed, bool]] = {}
-    for row in sorted(rows.select_related("lead"), key=_best_first):
-        words = f"{row.title}。{row.outcome_line}"
-        if len(words) <= MAX_DEED_CHARS and gate.clear(words) == words:
-            title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
-            detail = (row.outcome_line.rstrip("。"), f"{row.lead}代表提出" if row.lead else "")
-            deed = Deed(title, "　·　".join(filter(None, detail)))
-            deeds.setdefault(title, (deed, row.result_class == SOLVED))
-    return dict(deeds.values())
 
 
 def _best_first(row: Suggestion) -> tuple[bool, bool, int]:

@@ -70,24 +70,27 @@ def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
     return {home: _deduplicate(members) for home, members in by_home.items()}
 
 
-def former_members(township: int, period: Period) -> dict[int, list[Member]]:
-    """By home, those who were its deputies in the period and belong to no home on its last day.
+def members_during(
+    home: Home, period: Period
+) -> tuple[dict[int, list[Member]], dict[int, list[Member]]]:
+    """Return, by each home of this one's town, its deputies on the last day and its former ones.
 
-    Their work of the period stays with the last home that they had.
+    A former one belongs to no home on that day, and their work stays with the last that they had.
     """
-    homes = list(Home.objects.counted().filter(township=township))
+    homes = [home, *Home.objects.counted().filter(township=home.township_id)]
     ended = Mandate.objects.counted().filter(
-        person__township=township, ended_on__gt=period.first, ended_on__lte=period.last
+        person__township=home.township_id, ended_on__gt=period.first, ended_on__lte=period.last
     )
     eves = {day - timedelta(days=1) for day in ended.values_list("ended_on", flat=True) if day}
+    present = members_of(homes, period.last)
     former: dict[int, list[Member]] = defaultdict(list)
-    placed = {one.person for own in members_of(homes, period.last).values() for one in own}
+    placed = {one.person for own in present.values() for one in own}
     for day in sorted({period.first, *eves}, reverse=True):
         members = members_of(homes, day)
-        for home, own in members.items():
-            former[home] += [one for one in own if one.person not in placed]
+        for key, own in members.items():
+            former[key] += [one for one in own if one.person not in placed]
         placed |= {one.person for own in members.values() for one in own}
-    return former
+    return present, former
 
 
 def _group_members(

@@ -21,7 +21,8 @@ from daibiao.papers.binder.output import WRITERS, write_volume
 from daibiao.papers.binder.tables import FREE_TEXT
 from daibiao.papers.walls.wall import Walls
 from daibiao.records.catalogue import BY_SLUG
-from daibiao.records.events.models import Event
+from daibiao.records.congress.models import DeputyReport
+from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.actions import check_home, save_standard
 from daibiao.records.homes.models import Equipment, HomeCheck, HomeStandard
 from daibiao.records.homes.queries import items_in_force
@@ -225,6 +226,8 @@ def test_the_work_of_a_deputy_who_leaves_stays_on_the_board_and_in_the_books(
         record(row=visit, by=OPERATOR)
     solved = {"received_on": day, "replied_on": day, "result_class": "A"}
     Suggestion.objects.create(township=town, title="硬化产业路", lead=leaver, **solved)
+    meeting = Event(township=town, kind=EventKind.DEPUTY_REPORT, title="述职", held_on=day)
+    record(row=DeputyReport(event=meeting, deputy=leaver), by=OPERATOR)
 
     def printed() -> tuple[object, ...]:
         work = Walls([home], TODAY, "").boards(home, 2025, [BoardKind.WORK])[0].content
@@ -235,7 +238,7 @@ def test_the_work_of_a_deputy_who_leaves_stays_on_the_board_and_in_the_books(
         return {count.label: count.number for count in work.counts}, len(work.deeds), rows
 
     before = printed()
-    assert before[:2] == ({"上门走访": 2, "提出建议": 1}, 1)
+    assert before[:2] == ({"上门走访": 2, "提出建议": 1, "代表向选民述职": 1}, 1)
     an_end(Mandate.objects.get(person=leaver), date(2025, 11, 1))
     assert printed() == before
 

@@ -12,12 +12,10 @@ from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.row_creation import record
-from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.walls.actions import Choice, hang_prints, print_wall
 from daibiao.papers.walls.editions import stale_boards
 from daibiao.papers.walls.queries import UnknownHome, home_named
 from daibiao.papers.walls.wall import Walls, full_name
-from daibiao.papers.walls.year_of_work import offer_deeds
 from daibiao.records.homes.actions import adopt_rule_templates
 from daibiao.records.homes.models import BoardPrint, HouseRule, WallBoard
 from daibiao.records.homes.reception_days import arrange_rota
@@ -196,7 +194,7 @@ def test_only_solved_or_confirmed_matters_without_residents_are_deeds(home: Home
     ):
         values = {"title": title, "result_class": result_class, "lead": Person.objects.get()}
         Suggestion.objects.create(township=home.township, **values, **days)
-    offered = offer_deeds(home, 2025, DAY, PublicGate(home.township))
+    offered = Walls([home], DAY, "").year_of_work(home, 2025).deeds
     assert [deed.title for deed in offered] == ["硬化产业路", "修建文化广场"]
     assert [deed.title for deed in shown(home, WORK).deeds] == ["硬化产业路"]
     chosen = printed(home, WORK, deeds=["修建文化广场", "开通公交车"])

@@ -23,7 +23,7 @@ from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.home_set import set_name, write_book, write_set, zip_files
 from daibiao.papers.binder.output import WRITERS
 from daibiao.papers.walls.actions import Choice, print_wall
-from daibiao.papers.walls.editions import printed_deeds
+from daibiao.papers.walls.editions import newest_prints, printed_deeds
 from daibiao.papers.walls.wall import Walls, with_photos
 from daibiao.papers.walls.wall_texts import build_wall_texts
 from daibiao.papers.walls.year_of_work import MAX_DEEDS
@@ -105,7 +105,8 @@ def _board(request: HttpRequest, home: int) -> Board:
     kinds = [kind for kind in BoardKind if kind == wanted]
     write_for_wall(home_row.township_id)
     walls = Walls([home_row], timezone.localdate(), site_url(request))
-    for board in walls.boards(home_row, year, kinds, printed_deeds(home_row, year)):
+    deeds = printed_deeds(newest_prints(desk.town, [home_row]), year)
+    for board in walls.boards(home_row, year, kinds, deeds):
         return replace(with_photos(board), edition=PROOF)
     raise Http404
 

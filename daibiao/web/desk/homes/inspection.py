@@ -1,6 +1,6 @@
 """The page for a home's inspection: its standard, its boards and its books."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
@@ -19,12 +19,11 @@ from daibiao.papers.binder.books import BOOKS
 from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.findings import Action, Fact, State
 from daibiao.papers.binder.inspection import LOOK, Inspection, inspect_home
-from daibiao.papers.walls.editions import Stale, kind_of, newest_prints, printed_deeds, stale_boards
+from daibiao.papers.walls.editions import Stale, editions_in_use, find_stale, kind_of, printed_deeds
 from daibiao.papers.walls.queries import is_private, open_homes
 from daibiao.papers.walls.wall import Walls
-from daibiao.papers.walls.year_of_work import offer_deeds
 from daibiao.records.homes.actions import check_home
-from daibiao.records.homes.models import BoardPrint, WallBoard
+from daibiao.records.homes.models import BoardPrint
 from daibiao.records.homes.rule_templates import unused_templates
 from daibiao.records.homes.standard_templates import SAMPLE
 from daibiao.text.documents.board_pdf import SIZES, is_legible
@@ -90,7 +89,8 @@ def show_inspection(request: HttpRequest, home: int) -> HttpResponse:
         must_write(desk)
     desk, today = desk.for_reporting(), timezone.localdate()
     walls = Walls([home_row], today, site_url(request))
-    inspection = inspect_home(Scope(desk.town, desk.year, today, home_row), walls)
+    scope = Scope(desk.town, desk.year, today, home_row)
+    inspection = inspect_home(scope, walls)
     form = CheckForm(
         posted_data(request),
         items=[one.item for one in inspection.items],
@@ -104,6 +104,7 @@ def show_inspection(request: HttpRequest, home: int) -> HttpResponse:
         "desk": desk,
         "home": home_row,
         "today": today,
+        "early_year_warning": scope.early_year_warning,
         "others": [other for other in open_homes(desk.town) if other != home_row],
         "inspection": inspection,
         "items": list(_item_lines(inspection)),
@@ -174,9 +175,21 @@ def _standard_url(inspection: Inspection) -> str:
 
 
 def _wall_context(home: Home, year: int, walls: Walls) -> dict[str, Any]:
-    boards = walls.boards(home, year, deeds=printed_deeds(home, year))
+    in_use = {kind_of(rows[0]): rows for rows in editions_in_use(home.township, [home])}
+    prints = {kind: editions[-1] for kind, editions in in_use.items()}
+    boards = walls.boards(home, year, deeds=printed_deeds(prints.values(), year))
     shown = [deed for b in boards if isinstance(b.content, Work) for deed in b.content.deeds]
-    *lines, strip = _board_lines(home, boards, walls)
+    by_kind = {board.kind: board for board in boards}
+    *lines, strip = (
+        BoardLine(
+            kind,
+            by_kind.get(kind),
+            prints.get(kind),
+            find_stale(in_use.get(kind, ()), walls),
+            (home.pk, kind.label) in walls.hanging,
+        )
+        for kind in BoardKind
+    )
     return {
         "boards": lines,
         "strip": strip,
@@ -185,25 +198,5 @@ def _wall_context(home: Home, year: int, walls: Walls) -> dict[str, Any]:
             line.printed and not line.printed.board.put_up_on for line in (*lines, strip)
         ),
         "sizes": [(name, size.label) for name, size in SIZES.items() if is_legible(boards, size)],
-        "deeds": [(deed, deed in shown) for deed in offer_deeds(home, year, walls.on, walls.gate)],
+        "deeds": [(deed, deed in shown) for deed in walls.year_of_work(home, year).deeds],
     }
-
-
-def _board_lines(home: Home, boards: Sequence[Board], walls: Walls) -> list[BoardLine]:
-    by_kind = {board.kind: board for board in boards}
-    prints = {kind_of(row): row for row in newest_prints(home.township, [home])}
-    stale = {
-        kind_of(one.print): one for one in stale_boards(home.township, walls.on, walls.site, [home])
-    }
-    hanging = WallBoard.objects.counted().filter(home=home, taken_down_on=None)
-    names = set(hanging.values_list("board", flat=True))
-    return [
-        BoardLine(
-            kind,
-            by_kind.get(kind),
-            prints.get(kind),
-            stale.get(kind),
-            kind.label in names,
-        )
-        for kind in BoardKind
-    ]

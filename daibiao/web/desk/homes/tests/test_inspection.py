@@ -1,6 +1,7 @@
 """The page for an inspection: checks, stale boards, and the set of one home and of all."""
 
 import re
+from datetime import date
 from html import unescape
 from io import BytesIO
 from typing import Any
@@ -46,6 +47,13 @@ def test_a_check_needs_a_result_and_shows_on_the_page(clerk: Client, home: Home)
     form |= {field: "missing", field.replace("result", "note"): "送去修了"}
     assert "2025年11月18日查看：没有（送去修了）" in clerk.post(path, form, follow=True).text
     assert HomeCheck.objects.get().item.text == "有牌子"
+
+
+def test_the_page_says_when_the_year_lies_before_the_opening(clerk: Client, home: Home) -> None:
+    for year, is_told in ((2025, False), (2026, True)):
+        Home.objects.update(opened_on=date(year, 3, 1))
+        page = clerk.get(f"/homes/{home.pk}/inspection/").text
+        assert ("年挂牌的，2025年的记录在这以前" in page) is is_told
 
 
 def test_every_link_of_the_standard_opens(clerk: Client, home: Home) -> None:

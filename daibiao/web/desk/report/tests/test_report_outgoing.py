@@ -155,7 +155,7 @@ def test_what_an_earlier_release_cut_off_does_not_leave_unread(report: Report) -
 def test_masked_words_do_not_leave_in_the_events_title_or_place(clerk: Client) -> None:
     row = Inspection.objects.get()
     event = row.event
-    event.title, event.place = "为贺长庚修路", "东岭村桥西"
+    event.title, event.place = "为贺长庚修路到桥西", "东岭村桥西"
     event.save()
     a_news_item(row, NEWS, is_cleared=True)
     form = open_form(clerk, reverse("row-cleared-news", args=["inspections", row.pk]), "more")
