@@ -18,7 +18,7 @@ from daibiao.core.model_service.actions import start_request
 from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.people import actions
 from daibiao.core.people.models import Role, User
-from daibiao.core.people.queries import author_of
+from daibiao.core.people.queries import author_of, writing_role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.ops import packing
@@ -26,7 +26,7 @@ from daibiao.records.plans.calendar_links import open_link
 from daibiao.web.desk.accounts.grants import GRANT_KINDS, GrantKind
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from tests.support.chat_server import ChatServer
-from tests.support.forms import log_in
+from tests.support.forms import log_in, open_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 Works = Callable[[], bool]
@@ -131,18 +131,20 @@ def test_a_grant_is_on_the_page_of_its_grantor_and_ends_with_her_rights(
 
 
 @pytest.mark.parametrize("kind", GRANT_KINDS[:4], ids=lambda kind: kind.code)
-def test_a_closed_account_lists_its_grants_and_reopening_names_those_it_revives(
-    grantor: Grantor, kind: GrantKind
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_a_grant_stays_ended_when_the_rights_return(
+    grantor: Grantor, kind: GrantKind, ending: str
 ) -> None:
     administrator, page = Client(), f"/settings/accounts/{grantor.clerk.pk}/"
     administrator.force_login(an_account(Role.SYSTEM))
     works = getattr(grantor, kind.code)()
-    actions.close_account(user=grantor.clerk, by=OPERATOR)
-    closed = administrator.get(page).text
-    assert (kind.label in closed, "恢复以后，上面凭这个账号开通的也重新生效" in closed) == (
-        True,
-        True,
-    )
-    reopen = reverse("account-act", args=[grantor.clerk.pk, "reopen"])
-    assert f"也重新生效了。{kind.label}：" in administrator.post(reopen, follow=True).text
-    assert works()
+    ENDINGS[ending](grantor.clerk)
+    if ending == "closed":
+        assert kind.label in administrator.get(page).text
+        administrator.post(reverse("account-act", args=[grantor.clerk.pk, "reopen"]))
+    else:
+        form = open_form(administrator, page, "role")
+        form.send(administrator, role=Role.CLERK, township=grantor.town.pk)
+    assert writing_role(grantor.clerk.pk, grantor.town.pk)
+    assert not works()
+    assert kind.label not in administrator.get(page).text

@@ -8,9 +8,13 @@ from django.utils import timezone
 from daibiao.core.audit.actions import Note
 from daibiao.core.audit.actions import note as note_in_audit
 from daibiao.core.people import factors, lockout
-from daibiao.core.people.account_permissions import AccountManager, get_account_manager
+from daibiao.core.people.account_permissions import (
+    AccountManager,
+    get_account_manager,
+    still_manages,
+)
 from daibiao.core.people.logins import end_devices, end_logins
-from daibiao.core.people.models.logins import OldPassword
+from daibiao.core.people.models.logins import EntryCode, OldPassword
 from daibiao.core.people.models.users import Identity, Role, User
 from daibiao.core.people.passwords import generate_password
 from daibiao.core.people.rules import GRANTABLE_ROLES
@@ -76,6 +80,7 @@ def reopen_account(*, user: User, by: Author) -> User:
     _require_account_access(user, by)
     if user.is_active:
         raise ValidationError("这个账号没有停用。")
+    _withdraw_lapsed_slips(user, by)
     _update_user(user, is_active=True)
     _log(user, "reopen", {"login": user.username}, by)
     return user
@@ -91,6 +96,7 @@ def grant(*, identity: Identity, by: Author) -> Identity:
     for linked in (identity.person, identity.unit):
         if linked is not None and linked.township_id != identity.township_id:
             raise ValidationError(f"{linked}属于另一个乡镇。")
+    _withdraw_lapsed_slips(identity.user, by)
     identity.save()
     if identity.role != Role.DEPUTY:
         end_devices(user=identity.user)
@@ -184,6 +190,18 @@ def new_recovery_codes(*, user: User) -> list[str]:
 def stop_second_factor(*, user: User) -> None:
     """Remove the holder's own second factor. The caller must have checked the password."""
     _drop_second_factor(user, Author(user=user.pk, name=str(user)))
+
+
+def _withdraw_lapsed_slips(issuer: User, by: Author) -> None:
+    """End for good the codes and first passwords that would work again with the issuer's rights."""
+    for code in EntryCode.objects.filter(issuer=issuer, used_at=None).select_related("user"):
+        if not still_manages(issuer.pk, code.user):
+            code.delete()
+    for holder in User.objects.filter(password_giver=issuer):
+        if not still_manages(issuer.pk, holder):
+            holder.set_unusable_password()
+            _update_user(holder, password=holder.password, password_giver_id=None)
+            _log(holder, "reset", {"login": holder.username}, by)
 
 
 def _drop_second_factor(user: User, by: Author) -> None:

@@ -22,26 +22,40 @@ from daibiao.core.people.lockout import locked_among
 from daibiao.core.people.logins import open_logins
 from daibiao.core.people.models import Identity, Role, User
 from daibiao.core.people.passwords import generate_password
-from daibiao.core.registers.author import NotAllowed
+from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.records.congress.account_handover import find_account_handover
 from daibiao.records.matters.notifications import relaying_for
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, NameForm, RevokeIdentityForm
-from daibiao.web.desk.accounts.grants import list_grants
+from daibiao.web.desk.accounts.grants import list_grants, revoke_lapsed_links
 from daibiao.web.form_input import describe_errors, posted_data, status_of
 from daibiao.web.paging import requested_page
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
 
 ROWS_A_PAGE = 50
+
+
+@transaction.atomic
+def _reopen(*, user: User, by: Author) -> None:
+    revoke_lapsed_links(user=user, by=by)
+    actions.reopen_account(user=user, by=by)
+
+
+@transaction.atomic
+def _grant(*, identity: Identity, by: Author) -> None:
+    revoke_lapsed_links(user=identity.user, by=by)
+    actions.grant(identity=identity, by=by)
+
+
 # URL verb: (action, success message)
 VERBS: dict[str, tuple[Callable[..., object], str]] = {
     "close": (
         actions.close_account,
         "账号 {login} 已停用，正在用的登录已退出，发出的令牌和小条随之失效。",
     ),
-    "reopen": (actions.reopen_account, "账号 {login} 已恢复，{way_in}。"),
+    "reopen": (_reopen, "账号 {login} 已恢复，{way_in}。"),
     "unlock": (actions.unlock_account, "账号 {login} 已解锁，可以马上再试。"),
     "factor": (actions.reset_second_factor, "账号 {login} 的动态口令已停用，登录只要密码。"),
 }
@@ -166,7 +180,7 @@ def add_identity(request: HttpRequest, account: int) -> HttpResponse:
     if not form.is_valid():
         return _render_account(request, desk, user, form)
     identity = form.identity(user)
-    if _try_action(request, actions.grant, identity=identity, by=desk.author):
+    if _try_action(request, _grant, identity=identity, by=desk.author):
         messages.info(request, f"{user}多了一个身份：{identity}。")
     return redirect("one-account", account)
 
@@ -211,9 +225,6 @@ def run_account_action(request: HttpRequest, account: int, verb: str) -> HttpRes
     with relaying_for(user):
         if _try_action(request, action, user=user, by=desk.author):
             messages.info(request, message.format(login=user.username, way_in=_way_in(user)))
-            if verb == "reopen" and (grants := list_grants(user)):
-                revived = "；".join(f"{label}：{'、'.join(phrases)}" for label, phrases in grants)
-                messages.warning(request, f"凭这个账号开通的也重新生效了。{revived}。")
     return redirect("one-account", account)
 
 
