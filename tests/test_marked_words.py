@@ -14,6 +14,7 @@ from secrets import token_hex
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from django.urls import reverse
 from pytest_django import Settings
 
 from daibiao.core.files import store
@@ -205,6 +206,39 @@ def test_a_notices_file_has_no_identity_number_in_any_part(offices: Offices, end
     repair_after_migrating()
     mended = text_of(bytes(Enclosure.objects.get().content))
     assert (ID_NUMBER in mended, f"***{ID_NUMBER[-4:]}" in mended) == (False, True)
+
+
+def a_notice_to_both_towns(offices: Offices, name: str, content: bytes) -> str:
+    """Return the address at which a town downloads its file."""
+    offices.an_opinion(speaker=NAME, content="路灯不亮")
+    notice = Circular(county=offices.town.county, title="通知", words="请查收")
+    files = [UploadedTable(name, content)]
+    send_circular(circular=notice, towns=Township.objects.all(), files=files, by=OPERATOR)
+    return reverse("above-notice-file", args=[notice.pk, Enclosure.objects.get().pk])
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_a_notices_file_names_a_resident_only_to_the_own_office(
+    offices: Offices, ending: str
+) -> None:
+    build = a_marked_workbook if ending == "xlsx" else a_marked_document
+    path = a_notice_to_both_towns(offices, f"附件.{ending}", build(RESIDENT))
+    texts = {role: text_of(client.get(path).getvalue()) for role, client in offices.clients.items()}
+    assert {role for role, _ in found(PERSONAL, texts)} == {"clerk", "presidium"}
+    assert "窦**" in texts["neighbour"]
+    form = open_form(offices["clerk"], reverse("distributing"), "enclosure")
+    form.send(offices["clerk"], enclosure=Enclosure.objects.get().pk, **{"hand-out": "1"})
+    assert stored_files()
+    assert not found(PERSONAL, stored_files())
+
+
+@pytest.mark.parametrize("tab", [f"{NAME}家", f"证号{ID_NUMBER}"])
+def test_a_stored_notices_file_that_cannot_be_masked_is_withheld(
+    offices: Offices, tab: str
+) -> None:
+    path = a_notice_to_both_towns(offices, "附件.xlsx", a_marked_workbook())
+    Enclosure.objects.update(content=a_marked_workbook(tab=tab))
+    assert "请县人大删去以后重发" in offices["neighbour"].get(path, follow=True).text
 
 
 def test_a_notice_whose_file_cannot_be_masked_is_not_sent(offices: Offices) -> None:

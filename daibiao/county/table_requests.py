@@ -1,12 +1,14 @@
 """Send a table to the towns, and receive it filled in."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 
 from django.db import transaction
 from django.utils import timezone
 
 from daibiao.core.audit.actions import Note, note
+from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.county.lists.answers import read_answer
 from daibiao.county.lists.form import ListForm
@@ -15,9 +17,11 @@ from daibiao.county.request_periods import describe_period, period_of_answer
 from daibiao.lib.cache import LruCache
 from daibiao.lib.id_numbers import has_id_number, mask_id_numbers
 from daibiao.lib.periods import Period
+from daibiao.lib.personal_numbers import NumberKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable
 from daibiao.text.documents.file_cleaning import clean_any_file, clean_file
@@ -129,6 +133,36 @@ def _clear_enclosure(file: UploadedTable) -> bytes:
             "请删去以后再发。"
         )
     return masked
+
+
+def enclosure_for(enclosure: Enclosure, reader: Reader) -> UploadedTable:
+    """Return a notice's file without the recorded residents whom a town's reader may not see.
+
+    Those of the county's other towns are always masked. Raises EnclosureRejected if a name or an
+    identity number stands where no mask can reach.
+    """
+    content = bytes(enclosure.content)
+    if not content.startswith(b"PK"):
+        return UploadedTable(enclosure.name, content)
+    towns = Township.objects.filter(county=enclosure.circular.county_id)
+    elsewhere = Reader(OTHER_OFFICE, {*towns.values_list("pk", flat=True)} - reader.towns)
+
+    def hide_people(text: str) -> str:
+        return elsewhere.hide_people(reader.hide_people(text))
+
+    words = words_of_package(content)
+    if words is None or hide_people(words) != words:
+        # Where nobody is named, a telephone is the county's own.
+        phones = {NumberKind.MOBILE} if words else set()
+        with suppress(NotFillable):
+            content = mask_package(content, lambda text: elsewhere.star(hide_people(text), phones))
+        words = words_of_package(content) or ""
+    if hide_people(words) != words or has_id_number(words):
+        raise EnclosureRejected(
+            f"“{enclosure.name}”的工作表名、公式、链接或嵌入的对象里有群众的姓名或证件号码，"
+            "遮不掉，不能下载或转发。请县人大删去以后重发。"
+        )
+    return UploadedTable(enclosure.name, content)
 
 
 @transaction.atomic

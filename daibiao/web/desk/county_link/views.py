@@ -21,7 +21,13 @@ from daibiao.county.models import Circular, HandedUp, Receipt, Returned, TownKey
 from daibiao.county.queries import circulars_to, sent_by
 from daibiao.county.request_periods import describe_period, period_in_title
 from daibiao.county.submission_file import EXTENSION
-from daibiao.county.table_requests import EnclosureRejected, UploadedTable, list_form_of, send_back
+from daibiao.county.table_requests import (
+    EnclosureRejected,
+    UploadedTable,
+    enclosure_for,
+    list_form_of,
+    send_back,
+)
 from daibiao.lib.date_text import format_day
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.periods import Period
@@ -38,6 +44,7 @@ from daibiao.web.downloads import download_response
 from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.hidden_cells import confirm_hidden_cells
 from daibiao.web.paging import requested_page
+from daibiao.web.readers import current_reader
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
 NO_ANSWER_FILE = "请选县人大交回的答复单（.xlsx，不超过10 MB）。"
@@ -266,10 +273,14 @@ def _item_form(data: QueryDict | None, receipt: Receipt, period: Period) -> Item
 
 @require_safe
 def download_enclosure(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
-    """Download an enclosure."""
     receipt = get_object_or_404(circulars_to(get_desk(request).town), circular=pk)
     enclosure = get_object_or_404(receipt.circular.enclosures, pk=file)
-    return download_response(enclosure.name, enclosure.content)
+    try:
+        cleared = enclosure_for(enclosure, current_reader())
+    except EnclosureRejected as error:
+        messages.error(request, str(error))
+        return redirect("above-notice", pk=pk)
+    return download_response(cleared.name, cleared.content)
 
 
 @require_POST

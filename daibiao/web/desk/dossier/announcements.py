@@ -24,6 +24,7 @@ from daibiao.core.people.queries import mandates_in_office
 from daibiao.core.people.visibility import may_see_all
 from daibiao.core.registers.public_numbers import is_public
 from daibiao.county.models import Enclosure
+from daibiao.county.table_requests import enclosure_for
 from daibiao.lib.id_numbers import find_id_numbers, mask_of
 from daibiao.lib.personal_numbers import FoundNumber
 from daibiao.lib.refusal import Refused
@@ -31,6 +32,7 @@ from daibiao.office.dossier.distribution import distribute_file, send_announceme
 from daibiao.office.dossier.models import Announcement, Handout
 from daibiao.office.dossier.notified import Group, Reach, group_recipients, notice_key
 from daibiao.office.entries.public_numbers import declare_public
+from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.events.queries import CALLED
 from daibiao.web.desk.access import Desk, get_desk, must_write
@@ -190,11 +192,11 @@ class HandoutForm(forms.Form):
         upload, enclosure = self.cleaned_data["file"], self.cleaned_data["enclosure"]
         if bool(upload) == bool(enclosure):
             raise Refused("请上传一份文件，或者选一份县里的文件，一次一份。")
-        file = (
-            IncomingFile(upload.name, upload.read())
-            if upload
-            else IncomingFile(enclosure.name, bytes(enclosure.content))
-        )
+        if upload:
+            file = IncomingFile(upload.name, upload.read())
+        else:
+            cleared = enclosure_for(enclosure, Reader(OTHER_OFFICE, [desk.town.pk]))
+            file = IncomingFile(cleared.name, cleared.content)
         row = distribute_file(
             town=desk.town, file=file, event=self.cleaned_data["event"], by=desk.author
         )
