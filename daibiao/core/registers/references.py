@@ -21,10 +21,9 @@ def fill_foreign_keys(rows: Sequence[models.Model]) -> None:
     for link, keys in zip(links, _keys_of(rows, links), strict=True):
         if None not in keys:
             continue
-        name, column, key = link.name, link.attname, link.target_field.attname
+        column, key = link.attname, link.target_field.attname
         for row in compress(rows, map(is_, keys, repeat(None))):
-            cached = vars(row._state).get("fields_cache")
-            if cached and (linked := cached.get(name)) is not None:
+            if (linked := link.get_cached_value(row, None)) is not None:
                 vars(row)[column] = getattr(linked, key)
 
 

@@ -76,7 +76,7 @@ def digest_typed(request: HttpRequest) -> Digests:
 
 def queued_messages(request: HttpRequest) -> list[tuple[int, str]]:
     """Return the flash messages that this request added and has not shown."""
-    queued = getattr(messages.get_messages(request), "_queued_messages", ())
+    queued = messages.get_messages(request)._queued_messages  # type: ignore[union-attr]  # noqa: SLF001
     return [(message.level, str(message.message)) for message in queued]
 
 
