@@ -112,7 +112,7 @@ def _offer_input_back(request: HttpRequest, unsaved: SavedInput) -> HttpResponse
     return render(
         request,
         "web/stale_form.html",
-        {"kept": unsaved.signed, **_layout_context(request)},
+        {"kept": unsaved.signed, "lost_files": unsaved.files, **_layout_context(request)},
         status=HTTPStatus.FORBIDDEN,
     )
 

@@ -112,6 +112,11 @@ class LoginAttempt:
         fits = len(signed) <= saved_input.MAX_SIGNED_LENGTH
         return cls(target=typed.page, signed_input=signed if fits else "", input_too_long=not fits)
 
+    @property
+    def has_lost_files(self) -> bool:
+        typed = saved_input.decode_input(self.signed_input)
+        return bool(typed and typed.files)
+
     def with_error(self, *, wrong: str = "", locked: str = "") -> LoginAttempt:
         return replace(self, wrong=wrong, locked=locked)
 

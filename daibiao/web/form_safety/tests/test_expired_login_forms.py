@@ -162,6 +162,7 @@ def test_passwords_are_not_carried_and_files_are_to_be_chosen_again() -> None:
     client = logged_in_client()
     paper = SimpleUploadedFile("通知.docx", b"x")
     answer = expired(client, {"name": "王", "new_password": "geheim", "paper": paper})
+    assert ("文件要重新选" in answer.text, "内容都在" in answer.text) == (True, False)
     log_in_again(client, answer)
     notices = [str(message) for message in get_messages(client.get("/form/").wsgi_request)]
     assert any("通知.docx" in words for words in notices)
