@@ -38,6 +38,11 @@ def test_the_law_was_numbered_otherwise_before_march_2025() -> None:
         article("代表法", "51(2)", BEFORE)
 
 
+def test_the_county_leads_an_election_committee_and_appoints_it() -> None:
+    assert "领导" in article("选举法", "9(2)", NOW).words
+    assert ["任命" in article("选举法", n, NOW).words for n in ("9", "10")] == [False, True]
+
+
 def test_no_article_stands_twice_on_one_day() -> None:
     for law_article in ARTICLES:
         same = [a for a in ARTICLES if (a.law, a.number) == (law_article.law, law_article.number)]

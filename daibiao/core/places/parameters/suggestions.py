@@ -3,7 +3,7 @@
 from daibiao.core.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 SUBJECT = "代表建议"
-ZHEJIANG = "浙江省关于办理代表建议的规定（2016年）"
+ZHEJIANG = "浙江省关于办理代表建议的规定（2016年，已被取代）"
 HENAN = "河南省关于办理代表建议的规定（2017年）"
 CHONGQING = "重庆市关于办理代表建议的规定（2017年）"
 CHONGQING_TOWNS = "重庆市乡镇人民代表大会工作条例（2016年）第十六条"

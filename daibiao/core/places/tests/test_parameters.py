@@ -155,3 +155,12 @@ def test_all_settings_are_one_query(django_assert_num_queries: DjangoAssertNumQu
     set_parameter(place=town, wanted=wanted(7), by=OPERATOR)
     with django_assert_num_queries(1):
         assert set(parameters(town, MAY)) == set(BY_CODE)
+
+
+def test_an_edition_that_was_replaced_is_cited_as_such() -> None:
+    replaced = ("浙江省关于办理代表建议的规定（2016年", "北京市乡、民族乡、镇人民代表大会组织条例")
+    sources = {rule.source for one in PARAMETERS for rule in (one, *one.elsewhere)}
+    marks = ["已被取代" in source for source in sources if source.startswith(replaced)]
+    assert marks == [True, True]
+    returning = BY_CODE["suggestion.return_workdays"].elsewhere
+    assert [rule.words for rule in returning if "浙江" in rule.source] == ["5个工作日"]

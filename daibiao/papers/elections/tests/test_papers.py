@@ -75,6 +75,13 @@ def test_every_paper_is_written_with_names_as_on_the_identity_card() -> None:
     assert write(made, PDF).startswith(b"%PDF")
 
 
+def test_the_notice_on_the_committee_cites_the_article_of_its_appointment() -> None:
+    context = PaperContext(records=ElectionRecords(an_election(a_township())), on=ON, number=1)
+    paper = NOTICES[0].make(context)
+    assert isinstance(paper, Paper)
+    assert "第九条、第十条的规定，经" in paper.blocks[0].text
+
+
 def test_stored_notice_reports_differences_from_current_data() -> None:
     election = an_election(a_township())
     template = NOTICES[2]

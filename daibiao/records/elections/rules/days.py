@@ -47,7 +47,7 @@ STEPS: tuple[ElectionStep, ...] = (
         code="committee",
         name="任命选举委员会",
         who=COUNTY,
-        law=(ELECTION_LAW, "9"),
+        law=(ELECTION_LAW, "10"),
         notice=1,
     ),
     ElectionStep(

@@ -66,7 +66,7 @@ def test_the_next_step_without_a_day_is_due_until_the_vote(election: Election) -
         project=election.pk,
         title="任命选举委员会",
         detail="第19届人大代表换届选举",
-        authority="选举法第九条",
+        authority="选举法第十条",
         verb="办理",
         address_of=ActionPage.ELECTION,
         words="待办",

@@ -117,6 +117,21 @@ def paper(client: Client, address: str) -> str:
     return text_of(client.get(address).getvalue())
 
 
+@pytest.mark.parametrize(
+    "is_optional", [True, pytest.param(False, marks=pytest.mark.today("2026-01-09"))]
+)
+def test_the_day_of_a_hand_over_is_marked_optional_only_while_it_is(
+    roles: Roles, *, is_optional: bool
+) -> None:
+    row = an_inspection(roles)
+    address = f"/registers/inspections/{row.pk}/follow/"
+    label = re.search(r'for="on">(.*?)</label>', read(roles.clerk, address), re.DOTALL)
+    assert label
+    assert ("可不填" in label[1]) is is_optional
+    answer = roles.clerk.post(address, {"texts": DITCH, "unit": "财政所", "on": ""})
+    assert ("请填交办日期" not in answer.text) is is_optional
+
+
 def test_an_inspections_problems_are_handed_over_checked_and_told(roles: Roles) -> None:
     row = an_inspection(roles)
     RecordNote.objects.create(
