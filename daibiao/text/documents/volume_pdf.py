@@ -4,7 +4,7 @@ The engine holds all that it lays out, about 2 MiB a page. So the leaves are set
 contents with their page numbers, and the parts are joined.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from io import BytesIO
 from itertools import count
@@ -43,9 +43,14 @@ def write(volume: Volume) -> bytes:
             (folder / f"{number}.svg").write_bytes(wrap_in_svg(picture, f"{number}.jpg").encode())
             return f"{number}.svg"
 
+        parts = list(split_into_parts(volume, store))
+        if len(parts) == 1 and not volume.contents:  # no page number is needed beforehand
+            unmarked = [leaf | {"is_first": False} for leaf in parts[0]]
+            data = _front_data(volume, ()) | {"leaves": unmarked}
+            return pdf.typeset_in(folder, TEMPLATE, {"volume": data})
         readers: list[PdfReader] = []
         starts: list[int] = []
-        for part in _one_by_one(split_into_parts(volume, store)):
+        for part in _one_by_one(parts):
             before = sum(len(reader.pages) for reader in readers)
             readers.append(_typeset(folder, _volume_data(volume, part, before)))
             starts += [before + page for page in _bookmarked_pages(readers[-1])]
@@ -64,7 +69,7 @@ def first_pages(volume: Volume) -> list[int]:
     return starts
 
 
-def _one_by_one(parts: Iterator[Part]) -> Iterator[Part]:
+def _one_by_one(parts: Iterable[Part]) -> Iterator[Part]:
     """An engine keeps its layouts, so each further part gets a new one."""
     for number, part in enumerate(parts):
         if number:

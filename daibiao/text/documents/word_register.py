@@ -1,6 +1,7 @@
 """Write a register as a Word file: landscape A4, with the headings on every page."""
 
 from collections.abc import Iterator
+from copy import deepcopy
 from io import BytesIO
 from typing import Any
 
@@ -82,13 +83,15 @@ def _cell_paragraph(size: float, align: str) -> Element:
 
 
 def _run(words: str, font: Font, size: float) -> Element:
+    return el("r", _run_properties(font, size), *_lines(words))
+
+
+def _lines(words: str) -> Iterator[Element]:
     """Lines within a cell stay lines."""
-    elements: list[Element] = []
     for number, part in enumerate(words.splitlines() or [""]):
         if number:
-            elements.append(el("br"))
-        elements.append(text(clean(part)))
-    return el("r", _run_properties(font, size), *elements)
+            yield el("br")
+        yield text(clean(part))
 
 
 def _run_properties(font: Font, size: float) -> Element:
@@ -108,31 +111,35 @@ def _table(values: dict[str, Any]) -> Element:
         el("tblLayout", type="fixed"),
         margins,
     )
-    heading = _row([column["heading"] for column in columns], widths, values, is_head=True)
-    rows = (_row(row["cells"], widths, values, breaks=row["breaks"]) for row in values["rows"])
+    size, aligns = values["size"], ["center" if one["centred"] else "left" for one in columns]
+    head = [_empty_cell(width, page_standard.HEI_FONT, size, "center") for width in widths]
+    body = [
+        _empty_cell(width, page_standard.SONG_FONT, size, align)
+        for width, align in zip(widths, aligns, strict=True)
+    ]
+    heading = _row([column["heading"] for column in columns], head, is_head=True)
+    rows = (_row(row["cells"], body, breaks=row["breaks"]) for row in values["rows"])
     return el(
         "tbl", properties, el("tblGrid", *(el("gridCol", w=w) for w in widths)), heading, *rows
     )
 
 
 def _row(
-    cells: list[str],
-    widths: list[int],
-    values: dict[str, Any],
-    *,
-    is_head: bool = False,
-    breaks: bool = False,
+    texts: list[str], empty: list[Element], *, is_head: bool = False, breaks: bool = False
 ) -> Element:
+    """Fill copies of the `empty` cells, which is much quicker than building each."""
     no_split = [] if breaks else [el("cantSplit")]
     repeated = [el("tblHeader")] if is_head else []
-    font = page_standard.HEI_FONT if is_head else page_standard.SONG_FONT
-    elements = []
-    for words, width, column in zip(cells, widths, values["columns"], strict=True):
-        align = "center" if is_head or column["centred"] else "left"
-        place = el("tcPr", el("tcW", w=width, type="dxa"), val("vAlign", "center"))
-        look = _cell_paragraph(values["size"], align)
-        elements.append(el("tc", place, el("p", look, _run(words, font, values["size"]))))
-    return el("tr", el("trPr", *no_split, *repeated), *elements)
+    cells = [deepcopy(cell) for cell in empty]
+    for words, cell in zip(texts, cells, strict=True):
+        cell[-1][-1].extend(_lines(words))
+    return el("tr", el("trPr", *no_split, *repeated), *cells)
+
+
+def _empty_cell(width: int, font: Font, size: float, align: str) -> Element:
+    place = el("tcPr", el("tcW", w=width, type="dxa"), val("vAlign", "center"))
+    run = el("r", _run_properties(font, size))
+    return el("tc", place, el("p", _cell_paragraph(size, align), run))
 
 
 def _folio() -> Element:
