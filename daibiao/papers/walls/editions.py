@@ -82,13 +82,6 @@ def editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[B
     return list(in_use.values())
 
 
-def superseded_boards(home: Home) -> list[int]:
-    """Return the keys of the boards that were printed, never hung, and then printed anew."""
-    newest = [row.pk for row in newest_prints(home.township, [home])]
-    unhung = BoardPrint.objects.filter(board__home=home, board__put_up_on=None)
-    return list(unhung.exclude(pk__in=newest).values_list("board", flat=True))
-
-
 def kind_of(printed: BoardPrint) -> BoardKind:
     """One without a kind is the single board of earlier releases; 代表公示栏 replaces it."""
     return BoardKind(printed.contents.get("kind", BoardKind.ROSTER))

@@ -28,7 +28,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.changed_plans import describe_who_was_told
 from daibiao.ops.network import site_address
-from daibiao.papers.walls.editions import stale_boards, superseded_boards
+from daibiao.papers.walls.editions import stale_boards
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.activities.models.trainings import TrainingCategory
 from daibiao.records.catalogue import REGISTERS
@@ -36,8 +36,8 @@ from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.actions import retire_home
 from daibiao.records.homes.closing import planned_at
 from daibiao.records.homes.membership import members_of, serves_whole_office
-from daibiao.records.homes.models import Equipment, WallBoard
-from daibiao.records.homes.queries import coming_days, rules_of_home
+from daibiao.records.homes.models import Equipment
+from daibiao.records.homes.queries import coming_days
 from daibiao.records.matters.models import Opinion
 from daibiao.records.money.models import BudgetLine, FundEntry
 from daibiao.web.date_fields import DayField, likely_today
@@ -61,8 +61,6 @@ STUDY = (
 )
 A_COURSE = Q(kind=EventKind.TRAINING)
 DELIBERATION = Q(kind=EventKind.INSPECTION) | Q(activity__kind=ActivityKind.FORUM)
-
-WALL = (Standing.CONFIRMED, Standing.PLANNED)  # hanging, and printed to hang
 
 
 # A home's records of the year from every register, and its last activity.
@@ -261,7 +259,6 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
     period = desk.period_of(year)
     last = last_activity_dates(desk.town, today).get(home_row.pk)
     threshold = idle_threshold(desk.town, today)
-    hanging = WallBoard.objects.filter(home=home_row, taken_down_on=None, standing__in=WALL)
     context = row_context(request, desk, entry) | {
         "home": home_row,
         "year": year,
@@ -278,9 +275,7 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "quiet": threshold,
         "days": coming_days(home_row, today),
         "equipment": Equipment.objects.counted().filter(home=home_row),
-        "boards": hanging.exclude(pk__in=superseded_boards(home_row)),
         "stale": stale_boards(desk.town, today, site_address(), [home_row]),
-        "rules": rules_of_home(home_row, today),
         "merged": Home.objects.filter(merged_into=home_row),
     }
     return render(request, "desk/homes/detail.html", context)
