@@ -1,5 +1,7 @@
 """Bind a town's volume for an inspection in the background, as `packing.py` builds its archive."""
 
+from collections.abc import Callable
+from dataclasses import dataclass
 from pathlib import Path
 
 from django.tasks import task
@@ -12,60 +14,81 @@ from daibiao.lib.file_names import safe_file_name
 from daibiao.office.importing.write.job_files import ProgressReporter
 from daibiao.ops import packing
 from daibiao.ops.packing import ArchiveStatus
-from daibiao.papers.binder.assembly import volume_title
+from daibiao.papers.binder.assembly import Progress, volume_title
 from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.output import write_volume
 from daibiao.papers.binder.queries import checklists_for, items_in_force
 
-FILE = "volume"
+
+@dataclass(frozen=True)
+class BindingJob:
+    """A file of which a town has one at a time, and the task that writes it.
+
+    It lies among the town's archives, so that it is erased and expires with them.
+    """
+
+    folder_suffix: str
+    result: str
+
+    def file(self, town: Township) -> Path:
+        return packing.archives_folder() / f"{town.pk}-{self.folder_suffix}" / self.result
+
+    def status(self, town: Township) -> ArchiveStatus | None:
+        """Return its state, whose `name` is that of the download."""
+        return packing.read_status(self.file(town).parent, self.result)
+
+    def begin(self, *, town: Township, name: str, by: Author) -> bool:
+        """Clear the last one away; False if it is still in progress. Raises NotAllowed."""
+        by.must_write(town.pk)
+        current = self.status(town)
+        if current and current.is_running:
+            return False
+        packing.begin_job(self.file(town).parent, name)
+        return True
+
+    def cancel(self, *, town: Township, by: Author) -> None:
+        """Stop the one in progress, or delete the finished one. Raises NotAllowed."""
+        by.must_write(town.pk)
+        packing.end_job(self.file(town).parent, self.status(town))
+
+    def run(self, town: Township, user: int | None, write: Callable[[Progress], bytes]) -> None:
+        """Store what `write` returns, or a message for the page on failure."""
+        workdir = self.file(town).parent
+        if not workdir.is_dir():
+            return  # taken back before it began
+        with packing.recording_failure(workdir):
+            packing.require_requester(user, town.pk)
+            reporter = ProgressReporter(str(workdir))
+
+            def report_progress(done: int, total: int, message: str) -> None:
+                reporter.done, reporter.total = done, total
+                reporter.report_status(message)
+
+            content = write(report_progress)
+            reporter.report_status("存盘")  # a stop that was asked for during the last step
+            write_atomically(self.file(town), content)
 
 
-def folder(township: Township) -> Path:
-    """It lies among the town's archives, so that it is erased and expires with them."""
-    return packing.archives_folder() / f"{township.pk}-binder"
-
-
-def binding_status(township: Township) -> ArchiveStatus | None:
-    """Return the state of the town's volume, whose `name` is that of its file."""
-    return packing.read_status(folder(township), FILE)
+VOLUME = BindingJob("binder", "volume")
 
 
 def start_binding(*, scope: Scope, ending: str, by: Author) -> bool:
     """Queue a volume in place of the last one; False if one is in progress. Raises NotAllowed."""
-    town = scope.township
-    by.must_write(town.pk)
-    current = binding_status(town)
-    if current and current.is_running:
+    town, home = scope.township, scope.home.pk if scope.home else None
+    if not VOLUME.begin(town=town, name=f"{safe_file_name(volume_title(scope))}.{ending}", by=by):
         return False
-    packing.begin_job(folder(town), f"{safe_file_name(volume_title(scope))}.{ending}")
-    bind.enqueue(town.pk, scope.year, scope.home.pk if scope.home else None, ending, user=by.user)
+    bind.enqueue(town.pk, scope.year, home, ending, user=by.user)
     return True
-
-
-def cancel_binding(*, township: Township, by: Author) -> None:
-    """Stop the volume in progress, or delete the finished one. Raises NotAllowed."""
-    by.must_write(township.pk)
-    packing.end_job(folder(township), binding_status(township))
 
 
 @task()
 def bind(town: int, year: int, home: int | None, ending: str, user: int | None = None) -> None:
-    """Write the volume, or a message for the page on failure."""
     township = Township.objects.get(pk=town)
-    workdir = folder(township)
-    if not workdir.is_dir():
-        return  # taken back before it began
-    with packing.recording_failure(workdir):
-        packing.require_requester(user, town)
-        reporter = ProgressReporter(str(workdir))
 
-        def report_progress(done: int, total: int, message: str) -> None:
-            reporter.done, reporter.total = done, total
-            reporter.report_status(message)
-
+    def write(progress: Progress) -> bytes:
         chosen = Home.objects.get(pk=home, township=township) if home else None
         scope = Scope(township, year, timezone.localdate(), chosen)
         evidence = gather_evidence(scope, items_in_force(checklists_for(township), township))
-        content = write_volume(scope, evidence, ending, report_progress)
-        reporter.report_status("存盘")  # a stop that was asked for during the layout
-        write_atomically(workdir / FILE, content)
+        return write_volume(scope, evidence, ending, progress)
+
+    VOLUME.run(township, user, write)

@@ -357,8 +357,8 @@ urlpatterns = [
     path("binder/", binder.show_binder, name="binder"),
     path("binder/start/", binder.start_volume, name="binder-start"),
     path("binder/progress/", binder.show_progress, name="binder-progress"),
-    path("binder/end/", binder.cancel_volume, name="binder-end"),
-    path("binder/file/", binder.download_volume, name="binder-file"),
+    path("binder/end/", binder.cancel_binding, name="binder-end"),
+    path("binder/file/", binder.download_binding, name="binder-file"),
     path("binder/checklist/", binder.edit_checklist, name="binder-checklist"),
     path(
         "registers/<slug:slug>/<int:pk>/sheet/<str:ending>/",

@@ -14,7 +14,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.news.news_items import waiting_items
-from daibiao.ops.binding import FILE, binding_status, cancel_binding, folder, start_binding
+from daibiao.ops.binding import VOLUME, BindingJob, start_binding
 from daibiao.papers.binder.evidence import (
     Scope,
     count_struck_news,
@@ -73,7 +73,7 @@ def show_binder(request: HttpRequest) -> HttpResponse:
         "gaps": [found for found in evidence if found.gap],
         "thin_events": find_thin_events(scope, evidence),
         "naming_stories": find_naming_stories(scope, evidence) if desk.may_write else [],
-        "binding": binding_status(desk.town) if desk.may_write else None,
+        "binding": VOLUME.status(desk.town) if desk.may_write else None,
     }
     if desk.may_write and desk.may_see(PersonalData.WORKBOOK):
         context["waiting"] = waiting_items(desk.town).filter(year=desk.year).count()
@@ -117,32 +117,33 @@ def _store_answers(form: AnswersForm, scope: Scope, desk: Desk) -> None:
 
 @never_cache
 @require_safe
-def show_progress(request: HttpRequest) -> HttpResponse:
+def show_progress(request: HttpRequest, job: BindingJob = VOLUME) -> HttpResponse:
     """Render the fragment that the page polls, or reload the page once the work has ended."""
-    binding = binding_status(_writing_desk(request).town)
+    binding = job.status(_writing_desk(request).town)
     if binding and not binding.made_at and not binding.failed:
         return render(request, "desk/binder/progress.html", {"binding": binding})
     return HttpResponse(headers={"HX-Refresh": "true"})
 
 
 @require_POST
-def cancel_volume(request: HttpRequest) -> HttpResponse:
+def cancel_binding(
+    request: HttpRequest, job: BindingJob = VOLUME, back: str = "binder"
+) -> HttpResponse:
     desk = _writing_desk(request)
-    cancel_binding(township=desk.town, by=desk.author)
+    job.cancel(town=desk.town, by=desk.author)
     messages.info(request, "这一册不要了，台账没有变。")
-    return redirect("binder")
+    return redirect(back)
 
 
 @never_cache
 @require_safe
-def download_volume(request: HttpRequest) -> FileResponse:
+def download_binding(request: HttpRequest, job: BindingJob = VOLUME) -> FileResponse:
     """Raises Http404 where none is ready."""
-    desk = _writing_desk(request)
-    binding = binding_status(desk.town)
+    town = _writing_desk(request).town
+    binding = job.status(town)
     if binding is None or binding.made_at is None:
         raise Http404
-    ready = (folder(desk.town) / FILE).open("rb")
-    return FileResponse(ready, as_attachment=True, filename=binding.name)
+    return FileResponse(job.file(town).open("rb"), as_attachment=True, filename=binding.name)
 
 
 @never_cache

@@ -2,15 +2,20 @@
 
 from django.urls import path
 
+from daibiao.ops.home_sets import SETS
+from daibiao.web.desk.binder import views as binder
 from daibiao.web.desk.homes import all_inspections, boards, downloads, inspection, rota, views
+
+JOB = {"job": SETS}
+BACK = {"back": "homes-inspection"}
 
 urlpatterns = [
     path("", views.list_homes, name="homes"),
     path("codes/", boards.print_door_codes, name="homes-codes"),
     path("inspection/", all_inspections.list_inspections, name="homes-inspection"),
-    path("inspection/progress/", all_inspections.show_progress, name="homes-sets-progress"),
-    path("inspection/end/", all_inspections.end_sets, name="homes-sets-end"),
-    path("inspection/file/", all_inspections.download_sets, name="homes-sets-file"),
+    path("inspection/progress/", binder.show_progress, JOB, name="homes-sets-progress"),
+    path("inspection/end/", binder.cancel_binding, JOB | BACK, name="homes-sets-end"),
+    path("inspection/file/", binder.download_binding, JOB, name="homes-sets-file"),
     path("<int:home>/", views.show_home, name="one-home"),
     path("<int:home>/inspection/", inspection.show_inspection, name="home-inspection"),
     path("<int:home>/inspection/set/", downloads.download_set, name="home-set"),

@@ -15,7 +15,7 @@ from daibiao.core.files.tests.samples import a_photo
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.standing import Standing
-from daibiao.ops.binding import bind, binding_status
+from daibiao.ops.binding import VOLUME, bind
 from daibiao.ops.packing import delete_archives_of
 from daibiao.papers.binder.models import Checklist, PlatformMark
 from daibiao.papers.reports.models import RecordNote
@@ -69,7 +69,7 @@ def test_a_waiting_volume_shows_progress_and_can_be_stopped(clerk: Client, town:
     assert "正在排队" in page(clerk, "/binder/progress/")
     clerk.post("/binder/end/")
     bind.call(town.pk, 2025, None, "docx")
-    assert binding_status(town) is None
+    assert VOLUME.status(town) is None
 
 
 @pytest.mark.slow

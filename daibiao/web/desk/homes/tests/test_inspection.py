@@ -10,9 +10,12 @@ from zipfile import ZipFile
 import pytest
 from django.test import Client
 from django.utils import timezone
+from pytest_django import Settings
 
-from daibiao.core.people.models import Role
+from daibiao.core.people.models import Role, User
 from daibiao.core.places.models import Door, Home
+from daibiao.ops.home_sets import SETS
+from daibiao.ops.packing import REQUESTER_HAS_LEFT, waiting_jobs
 from daibiao.papers.walls.actions import Choice, print_wall
 from daibiao.records.homes.models import BoardPrint, HomeCheck, WallBoard
 from daibiao.text.documents.boards import BoardKind
@@ -92,6 +95,19 @@ def test_all_homes_are_packed_into_a_folder_each(clerk: Client, home: Home) -> N
     assert clerk.get("/homes/inspection/file/").status_code == 404
 
 
+def test_the_queued_sets_end_with_the_rights_of_who_asked(
+    clerk: Client, home: Home, settings: Settings
+) -> None:
+    settings.TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend"}}
+    clerk.post("/homes/inspection/", {"year": 2025})
+    (job,) = waiting_jobs(User.objects.get().pk)
+    User.objects.update(is_active=False)
+    job.task.call(*job.args_kwargs["args"], **job.args_kwargs["kwargs"])
+    status = SETS.status(home.township)
+    assert status
+    assert (status.failed, BoardPrint.objects.count()) == (REQUESTER_HAS_LEFT, 0)
+
+
 def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
     clerk: Client, home: Home
 ) -> None:
@@ -101,17 +117,17 @@ def test_a_hanging_board_is_out_of_date_until_its_successor_hangs(
         today, choice = timezone.localdate(), Choice(2025, [BoardKind.ROSTER])
         print_wall(home=home, choice=choice, on=today, site="", by=OPERATOR)
 
-    def warnings() -> tuple[str, bool, int]:
+    def warnings() -> tuple[str, bool, bool]:
         line = clerk.get(f"{path}inspection/").context["boards"][0]
         overview = clerk.get("/homes/inspection/").text
-        return line.state, "代表公示栏过时了" in overview, clerk.get(path).text.count("还没有上墙")
+        return line.state, "代表公示栏过时了" in overview, "过时了" in clerk.get(path).text
 
     print_roster()
     clerk.post(f"{path}board/hang/", form)
     for name in ("李玉梅", "何长顺"):
         a_deputy(home.township, name)
         print_roster()
-    assert warnings() == ("过时", True, 1)
+    assert warnings() == ("过时", True, True)
     assert "新版已下载" in clerk.get(f"{path}inspection/").text
     clerk.post(f"{path}board/hang/", form)
-    assert warnings() == ("已上墙", False, 0)
+    assert warnings() == ("已上墙", False, False)
