@@ -60,29 +60,30 @@ _NOISE = lazy_re(
     r"\d{1,2}[时点](\d{1,2}分|整|半)?|左右|前后|以前|之前|开始|当天|(?<=[日号月\d])[前起止]$"
 )
 _SEP = r"\s*[年./\-—–·、,，。]\s*"
-_FULL = lazy_re(
-    rf"(\d{{4}}){_SEP}(\d{{1,2}})(?:\s*[月./\-—–·、,，。]\s*|\s+(?=\d+\s*[日号]))(\d{{1,2}})"
-    r"(?!\d|\s*月)(?:\s*[日号])?"
-)
-# 23.5.6 is a day, 12.1-12.3 are two
-_SHORT_YEAR = lazy_re(
-    r"(\d{2})\s*(?:年\s*|([./\-、])(?=\d{1,2}\2))(\d{1,2})\s*[月./\-、]\s*(\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
-)
+_PART = r"\s*(?P<part>上旬|中旬|下旬|底|末|初|上半月|下半月)?"
+_COMPACT = r"(?P<year>(?:19|20)\d{2})(?P<month>0[1-9]|1[0-2])"
 # as spreadsheets in English write it
 _YEAR_LAST = lazy_re(r"(\d{1,2})([./\-])(\d{1,2})\2((?:19|20)\d{2})(?!\d)")
-_COMPACT_DATE = lazy_re(r"((?:19|20)\d{2})(0[1-9]|1[0-2])([0-3]\d)(?!\d)")
-_YEAR_MONTH = re.compile(
-    r"(\d{4})\s*[年./\-—·]\s*(\d{1,2})(?!\d)\s*月?份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
+# The forms of a date in a cell. The first that matches wins.
+_CELL_FORMS = (
+    lazy_re(
+        rf"(?P<year>\d{{4}}){_SEP}(?P<month>\d{{1,2}})"
+        r"(?:\s*[月./\-—–·、,，。]\s*|\s+(?=\d+\s*[日号]))(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
+    ),
+    lazy_re(rf"{_COMPACT}(?P<day>[0-3]\d)(?!\d)"),
+    lazy_re(  # 23.5.6 is a day, 12.1-12.3 are two
+        r"(?P<year>\d{2})\s*(?:年\s*|([./\-、])(?=\d{1,2}\2))(?P<month>\d{1,2})\s*[月./\-、]\s*"
+        r"(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
+    ),
+    # 24年3月份; 2年3个月 is how long something takes
+    lazy_re(rf"(?<!\d)(?P<year>[0-3]\d)\s*年\s*(?P<month>\d{{1,2}})\s*月份?{_PART}"),
+    lazy_re(rf"(?P<year>\d{{4}})\s*[年./\-—·]\s*(?P<month>\d{{1,2}})(?!\d)\s*月?份?{_PART}"),
+    lazy_re(rf"{_COMPACT}(?!\d)"),
+    lazy_re(r"(?P<month>\d{1,2})\s*[月./\-·]\s*(?P<day>\d{1,2})(?!\d)(?:\s*[日号])?(?!月)"),
+    lazy_re(rf"(?P<month>\d{{1,2}})\s*月份?{_PART}"),
 )
-# 24年3月份; 2年3个月 is how long something takes
-_SHORT_YEAR_MONTH = lazy_re(
-    r"(?<!\d)([0-3]\d)\s*年\s*(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
-)
-_COMPACT_MONTH = lazy_re(r"((?:19|20)\d{2})(0[1-9]|1[0-2])(?!\d)")
-_MONTH_DAY = lazy_re(r"(\d{1,2})\s*[月./\-·]\s*(\d{1,2})(?!\d)(?:\s*[日号])?(?!月)")
-_MONTH = lazy_re(r"(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?")
-_DAY = lazy_re(r"(\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
-_YEAR = lazy_re(r"((?:19|20)\d{2})\s*年?度?$")
+_DAY = lazy_re(r"(?P<day>\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
+_YEAR = lazy_re(r"(?P<year>(?:19|20)\d{2})\s*年?度?$")
 _BETWEEN = lazy_re(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
 _RANGE = lazy_re(r"[-—–―~～－至到]")
 _THIS_YEAR = lazy_re(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
@@ -188,11 +189,9 @@ def _normalize(text: str) -> str:
     if _LUNAR.search(_BRACKET.sub("", plain)):
         return plain.replace("月", "")  # leave lunar dates unparsed, for the user to convert
     if _ALL_NUMERALS.fullmatch(plain):
-        plain = _NUMERALS.sub(
-            lambda match: str(to_chinese(_expand_twenty(match[0])) or match[0]), plain
-        )
+        plain = _NUMERALS.sub(_in_digits, plain)
     plain = _SPACED.sub(r".\1.", plain.replace("..", "."))
-    plain = _CHINESE.sub(lambda match: str(to_chinese(_expand_twenty(match[0])) or match[0]), plain)
+    plain = _CHINESE.sub(_in_digits, plain)
     if not plain.isdigit():
         plain = _NOISE.sub(" ", _BRACKET.sub("", plain))
     return plain.strip(" \n\t。；;，,")
@@ -206,8 +205,8 @@ def _from_english(match: re.Match[str]) -> str:
     return ".".join(str(part) for part in (year, month, match["a"] or match["b"]) if part)
 
 
-def _expand_twenty(numeral: str) -> str:
-    return numeral.replace("廿", "二十")
+def _in_digits(numeral: re.Match[str]) -> str:
+    return str(to_chinese(numeral[0].replace("廿", "二十")) or numeral[0])
 
 
 @lru_cache(maxsize=4096)
@@ -238,7 +237,7 @@ def _parse_fraction(number: float) -> ParsedDates:
 
 def _scan(text: str) -> tuple[list[PartialDate], bool, int]:
     days: list[PartialDate] = []
-    at, span = _skip_preposition(text)
+    at, span = len(text) - len(text.lstrip("于自从在约截至定")), False
     while at < len(text):
         next_day = _next_day(text, at, days)
         if next_day is None:
@@ -255,40 +254,25 @@ def _scan(text: str) -> tuple[list[PartialDate], bool, int]:
     return days, span and len(days) == 2, at
 
 
-def _skip_preposition(text: str) -> tuple[int, bool]:
-    match = re.match(r"[于自从在约截至定]+", text)
-    return (match.end() if match else 0), False
-
-
 def _next_day(text: str, at: int, before: list[PartialDate]) -> tuple[PartialDate, int] | None:
     if match := _YEAR_LAST.match(text, at):
         month, day = int(match[1]), int(match[3])
         if month > MONTHS:
             month, day = day, month
         return PartialDate(int(match[4]), month, day), match.end()
-    if match := _FULL.match(text, at) or _COMPACT_DATE.match(text, at):
-        return PartialDate(int(match[1]), int(match[2]), int(match[3])), match.end()
-    if match := _SHORT_YEAR.match(text, at):
-        return PartialDate(2000 + int(match[1]), int(match[3]), int(match[4])), match.end()
-    if match := _SHORT_YEAR_MONTH.match(text, at):
-        return PartialDate(2000 + int(match[1]), int(match[2]), None, match[3] or ""), match.end()
-    if match := _YEAR_MONTH.match(text, at) or _COMPACT_MONTH.match(text, at):
-        part = match[3] if match.re is _YEAR_MONTH else ""
-        return PartialDate(int(match[1]), int(match[2]), None, part or ""), match.end()
-    return _without_year(text, at, before[-1] if before else None)
-
-
-def _without_year(text: str, at: int, last: PartialDate | None) -> tuple[PartialDate, int] | None:
-    year = last.year if last else None
-    if match := _MONTH_DAY.match(text, at):
-        return PartialDate(year, int(match[1]), int(match[2])), match.end()
-    if match := _MONTH.match(text, at):
-        return PartialDate(year, int(match[1]), None, match[2] or ""), match.end()
-    if last and last.day and (match := _DAY.match(text, at)):
-        return PartialDate(year, last.month, int(match[1])), match.end()
-    if not last and (match := _YEAR.match(text, at)):
-        return PartialDate(int(match[1])), match.end()
-    return None
+    last = before[-1] if before else None
+    alone = (_YEAR,) if last is None else (_DAY,) if last.day else ()
+    match = next(filter(None, (form.match(text, at) for form in (*_CELL_FORMS, *alone))), None)
+    if match is None:
+        return None
+    written = match.groupdict()
+    numbers = {name: int(written[name]) for name in ("year", "month", "day") if name in written}
+    if len(written.get("year", "")) == 2:
+        numbers["year"] += 2000
+    # 3月4日、5日: a later date takes what it leaves out from the one before.
+    year = numbers.get("year", last.year if last else None)
+    month = numbers.get("month", last.month if last else None)
+    return PartialDate(year, month, numbers.get("day"), written.get("part") or ""), match.end()
 
 
 def _exists(day: PartialDate) -> bool:

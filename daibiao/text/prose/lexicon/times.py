@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
+from daibiao.text.prose.dates import parse_year
 
 _DIGIT = "[0-9〇一二三四五六七八九十两]"
 _YEAR = r"(?:20\d\d|二[〇○零][〇一二三四五六七八九]{2})年"
@@ -76,7 +77,6 @@ def format_months(months: str) -> str:
 
 
 _QUARTERS = {n: f"{3 * n - 2}-{3 * n}" for n in range(1, 5)}
-_DIGITS = str.maketrans("〇○零一二三四五六七八九", "000123456789")
 _DAY = rf"{_DIGIT}{{1,3}}[日号]"
 _DAYS = rf"(?:{_DIGIT}{{1,3}}[至到—~～-]+)?{_DAY}"  # 15日, or 5—15日
 _SEVERAL = "[两三四五六七八九十几2-9]年"
@@ -90,7 +90,7 @@ def _constant(code: str) -> Meaning:
 
 def year_of(text: str) -> int:
     """Return the year that a text begins with: 2024 for 2024年 and for 二〇二四年."""
-    return int(text[:4].translate(_DIGITS))
+    return parse_year(text[:4])
 
 
 # The first pattern that matches at an offset wins.
