@@ -29,7 +29,8 @@ from daibiao.lib.sheets.sheet_xml import (
 _RULES = (("conditionalFormatting", "sqref"), ("dataValidation", "sqref"), ("dimension", "ref"))
 _RANGES = (("autoFilter", "ref"), ("table", "ref"), ("protectedRange", "sqref"))
 _PLACES = (("hyperlink", "ref"), ("comment", "ref"), ("threadedComment", "ref"))
-_RULE_FORMULAS = ("{*}formula", "{*}formula1", "{*}formula2")
+_EXTENSION = "{http://schemas.microsoft.com/office/excel/2006/main}"  # of the rules in extLst
+_RULE_FORMULAS = ("{*}formula", "{*}formula1", "{*}formula2", f"{_EXTENSION}f")
 _CHART = re.compile(r"xl/charts/chart\d*\.xml")
 _MIN_BANDS_WITH_A_MIDDLE = 3
 _PLAIN_SUM = re.compile(r"(?:SUM\()?[$A-Z0-9:+, ]+\)?")
@@ -99,6 +100,7 @@ def insert_rows(workbook: EditedWorkbook, insertion: RowInsertion) -> None:
     _copy_rows(sheet_data(sheet), insertion)
     _move_merged_cells(sheet, insertion)
     _move_ranges(sheet, insertion)
+    _move_pictures(sheet, insertion)
     for page_break in sheet.iterfind("{*}rowBreaks/{*}brk"):
         page_break.set("id", str(insertion.moved_row(int(page_break.get("id") or 0) + 1) - 1))
     for part in workbook.package.relations(workbook.sheet_parts[insertion.sheet]).values():
@@ -127,7 +129,7 @@ def _move_formulas(sheet: Element, name: str, insertion: RowInsertion) -> None:
         formula.text = insertion.in_formula(formula.text or "", name, grows=not is_in_list)
         if area := formula.get("ref"):
             formula.set("ref", insertion.in_formula(area, name, grows=False))
-    for formula in sheet.iter(*_RULE_FORMULAS):
+    for formula in (one for one in sheet.iter(*_RULE_FORMULAS) if one.text):
         formula.text = insertion.in_formula(formula.text or "", name)
 
 
@@ -207,11 +209,13 @@ def _move_ranges(root: Element, insertion: RowInsertion) -> None:
         for name, attribute in kinds:
             for element in (one for one in root.iter(f"{{*}}{name}") if one.get(attribute)):
                 element.set(attribute, with_references(str(element.get(attribute)), move))
+    for cells in root.iter(f"{_EXTENSION}sqref"):
+        cells.text = with_references(cells.text or "", rule)
 
 
 def _move_pictures(drawing: Element, insertion: RowInsertion) -> None:
-    """A picture below the list moves whole; one beside it keeps its size."""
-    for anchor in drawing.iter("{*}twoCellAnchor", "{*}oneCellAnchor"):
+    """A picture or a button below the list moves whole; one beside it keeps its size."""
+    for anchor in drawing.iter("{*}twoCellAnchor", "{*}oneCellAnchor", "{*}anchor"):
         ends = [*anchor.iterfind("{*}from/{*}row"), *anchor.iterfind("{*}to/{*}row")]
         if ends and int(ends[0].text or 0) >= insertion.last:
             for end in ends:

@@ -13,6 +13,7 @@ _REMARKS = re.compile(r"备\s*注|说\s*明")
 _VALUE = re.compile(r"[\d.]+|[xX×]+")
 _EXAMPLE = re.compile(r"[（(]?(?:填[写表]|[示样举范])*例如?(?:[\d：:）)]|$)")
 _SERIAL = re.compile(r"[0-9]{1,4}[.．、]?")
+_TOTAL = re.compile(r"(?:本页)?[合总小]\s*计[：:]?")
 _UNFILLED = re.compile(r"[_＿…⋯.\s]*|[xX×]{2,}")
 Cells = Sequence[str | None]  # None stands for a place that a merged cell covers
 
@@ -69,6 +70,11 @@ def is_example_row(cells: Cells) -> bool:
     return bool(_EXAMPLE.match(next((cell.strip() for cell in cells if cell), "")))
 
 
+def is_total_row(cells: Cells) -> bool:
+    """Whether a row begins with 合计, 总计 or 小计."""
+    return bool(_TOTAL.fullmatch(next((cell.strip() for cell in cells if cell), "")))
+
+
 def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:
     """Yield the row and column of each empty cell that has a heading above it or a label before it.
 
@@ -82,7 +88,8 @@ def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:
         is_spare = not any(cell and cell.strip() for cell in row)
         if (is_spare and has_entry) or is_example_row(row):
             continue
-        has_entry = not _is_heading(rows, number)
+        is_total_above = is_total_row(row) and not has_entry
+        has_entry = not (is_total_above or _is_heading(rows, number))
         for column, cell in enumerate(row):
             if cell is None or cell.strip() or not (column or is_spare):
                 continue
@@ -91,7 +98,7 @@ def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:
             label = _words_at(row, column - 1) if column else ""
             if (head or label) and not _REMARKS.fullmatch(head or label):
                 yield number, column
-        later_heads = later_heads if has_entry else row
+        later_heads = later_heads if has_entry or is_total_above else row
 
 
 def _is_heading(rows: Sequence[Cells], number: int) -> bool:

@@ -79,6 +79,19 @@ def workbook_lines(data: bytes) -> list[SheetLine]:
     return lines
 
 
+def formula_results(data: bytes, lines: Sequence[SheetLine]) -> Iterator[tuple[int, int, str]]:
+    """Yield the index of its line, that of its cell, and the result of each formula that has one.
+
+    `lines` are the workbook's own, in which such a cell is empty.
+    """
+    texts = {sheet.name: dict(_texts(sheet)) for sheet in read_bytes(data)}
+    for number, line in enumerate(lines):
+        for index, (column, words) in enumerate(zip(line.columns, line.cells, strict=True)):
+            result = texts[line.sheet].get((line.row, column), "").strip()
+            if result and not words and index not in line.joins:
+                yield number, index, result
+
+
 def _refuse_large_file(workbook: EditedWorkbook) -> None:
     if sum(part.file_size for part in workbook.package.archive.infolist()) > MAX_UNPACKED_BYTES:
         raise UnreadableFile("表格解开后太大。请删去空白的行列和用不着的工作表后再试。")

@@ -13,6 +13,7 @@ from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.lib.sheets.cell_writer import Percentage, Value, set_cells
 from daibiao.lib.sheets.formats import displayed_text, shows_day
 from daibiao.lib.sheets.references import references_in
+from daibiao.lib.sheets.row_heights import grow_rows
 from daibiao.lib.sheets.sheet_xml import STYLES, EditedWorkbook, sheet_data
 from daibiao.text.documents.file_changes import ReadsOtherwise
 from daibiao.text.documents.read_back import bare_words
@@ -29,7 +30,10 @@ Address = tuple[str, str]  # a sheet, and a place such as B4
 
 @dataclass(frozen=True)
 class SheetCell:
-    """The `words` that a cell is to show. One that is not `is_changed` has them already."""
+    """The `words` that a cell is to show. One that is not `is_changed` has them already.
+
+    Only a table's cell `may_wrap`; a title or a note runs on over its empty neighbours.
+    """
 
     sheet: str
     row: int  # from 1
@@ -37,6 +41,7 @@ class SheetCell:
     words: str
     is_changed: bool = True
     is_highlighted: bool = False
+    may_wrap: bool = False
 
     @property
     def address(self) -> Address:
@@ -64,6 +69,8 @@ def write_cells(workbook: EditedWorkbook, cells: Sequence[SheetCell]) -> set[Add
             if place not in formulas
         }
         set_cells(workbook, sheet, values, {at for at, one in own.items() if one.is_highlighted})
+        texts = {at: one for at, one in values.items() if isinstance(one, str) and own[at].may_wrap}
+        grow_rows(workbook, sheet, texts)
         _rename_table_columns(workbook, sheet, values)
         kept |= {(sheet, place) for place in formulas}
     for name in (one for one in _PROPERTIES if one in workbook.package.names):

@@ -173,4 +173,6 @@ def _cells_of(
     for at, (column, text) in enumerate(zip(line.columns, padded, strict=False)):
         is_same = old is not None and text == _without_blank(old[at])
         is_changed = not (is_same or at in line.joins)
-        yield SheetCell(line.sheet, row, column, text, is_changed, at in yellow)
+        yield SheetCell(
+            line.sheet, row, column, text, is_changed, at in yellow, bool(line.columns[1:])
+        )

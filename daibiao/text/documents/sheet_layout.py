@@ -161,7 +161,8 @@ def _table_lines(sheet: ShownSheet, span: range, title_end: int) -> Iterator[She
         joins = {at: sheet.joins[spot] for at, spot in spots if spot in sheet.joins}
         texts = tuple(cell or "" for cell in cells)
         height = next(size for size in count(1) if row + size not in covered)
-        yield SheetLine(sheet.name, row, columns, texts, joins if any(texts) else {}, height)
+        shows_joins = any(texts) or joins.get(0) is Join.UP
+        yield SheetLine(sheet.name, row, columns, texts, joins if shows_joins else {}, height)
 
 
 def _is_covered(sheet: ShownSheet, row: int, columns: Sequence[int]) -> bool:

@@ -3,12 +3,11 @@
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from daibiao.lib.sheets.sheet_xml import Element, edit_workbook
+from daibiao.lib.sheets.row_heights import column_width
+from daibiao.lib.sheets.sheet_xml import edit_workbook
 from daibiao.text.documents.ooxml import attribute
 from daibiao.text.documents.reader_docx import parts_named
 from daibiao.text.documents.reader_xlsx import is_workbook, workbook_lines
-
-USUAL_SHEET_WIDTH = 9.0  # characters, of a column that nobody has resized
 
 
 def table_widths(package: bytes) -> list[list[float]]:
@@ -27,13 +26,7 @@ def _sheet_tables(package: bytes) -> Iterator[list[float]]:
     tables = groupby(workbook_lines(package), key=lambda line: (line.sheet, line.columns))
     with edit_workbook(package) as workbook:
         for (sheet, columns), _ in tables:
-            ranges = workbook.sheet(sheet).findall("{*}cols/{*}col")
-            yield [_sheet_width(column + 1, ranges) for column in columns]
-
-
-def _sheet_width(number: int, ranges: Sequence[Element]) -> float:
-    own = (one for one in ranges if _number(one.get("min")) <= number <= _number(one.get("max")))
-    return next((_number(one.get("width")) for one in own), 0) or USUAL_SHEET_WIDTH
+            yield [column_width(workbook.sheet(sheet), column) for column in columns]
 
 
 def _number(words: str | None) -> float:

@@ -42,6 +42,7 @@ def write_list(first: Node, listed: ListRows) -> int:
     spare = [*_spare_bands(first)]
     for band in spare:
         _stop_serial_numbers(band[0])
+        _let_grow(band[0])
     bands = _with_more_bands(spare, len(listed.rows))[: len(listed.rows)]
     rows = cells_by_column(table_of(first), [band[0] for band in bands])
     for number, (cells, texts) in enumerate(zip(rows, listed.rows, strict=True)):
@@ -111,6 +112,13 @@ def _stop_serial_numbers(row: Node) -> None:
     for paragraph in row.iter("{*}p"):
         if value(paragraph, "pPr", "numPr", "numId") not in {None, "0"}:
             stop_numbering(paragraph)
+
+
+def _let_grow(row: Node) -> None:
+    """A row of an exact height would cut a long text off."""
+    for height in row.iterfind("{*}trPr/{*}trHeight"):
+        for name in (key for key in height.attrib if str(key).endswith("}hRule")):
+            height.set(name, "atLeast")
 
 
 def _words_in(cell: Node) -> str:

@@ -24,7 +24,8 @@
       },
     });
   const marked = decorationsNamed("marks"),
-    focused = decorationsNamed("focus");
+    focused = decorationsNamed("focus"),
+    calculated = decorationsNamed("results");
 
   function layoutOf({ node, pos, tokens, kind }, index, blocks) {
     const isPictured = (block) =>
@@ -125,6 +126,7 @@
         PM.tableEditing(),
         marked,
         focused,
+        calculated,
         layout,
       ];
       element.textContent = "";
@@ -269,6 +271,20 @@
         return [Decoration.node(block.pos, end, { class: "is-undecided" }, { key, isBlock: true })];
       });
       this.view.dispatch(tr.setMeta("marks", DecorationSet.create(doc, decorations)));
+    }
+
+    /* Show in each empty cell, given as [paragraph, column, result], what its formula comes to. */
+    showResults(cells) {
+      const { doc, tr } = this.state,
+        blocks = blocksOf(doc);
+      const decorations = cells.flatMap(([paragraph, column, result]) => {
+        const { cell, offset } = blocks[paragraph]?.places[column] || {};
+        if (!cell) return [];
+        const from = blocks[paragraph].pos + 1 + offset,
+          attributes = { "data-result": result, title: "表里的公式算出的数" };
+        return [Decoration.node(from, from + cell.nodeSize, attributes)];
+      });
+      this.view.dispatch(tr.setMeta("results", DecorationSet.create(doc, decorations)));
     }
 
     decorationsOf(key) {

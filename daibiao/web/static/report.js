@@ -92,6 +92,15 @@
     count.hidden = !places.waiting.length;
     if (byId("sign")) byId("sign").hidden = "signed" in todos.dataset;
     if (todos.querySelector("[data-unread]")) reloadSideLater();
+    if (paper.dataset.formulas) showFormulaResults();
+  }
+
+  /* Nothing waits for these, and the export has them whether or not they come. */
+  async function showFormulaResults() {
+    const answer = await fetch(paper.dataset.formulas)
+      .then((response) => response.json())
+      .catch(() => null);
+    if (String(answer?.version) === version && !saver.isDirty) editor.showResults(answer.cells);
   }
 
   function reloadSideLater() {

@@ -21,6 +21,7 @@ from daibiao.papers.reports.drafts.draft import (
     piece_text,
     read_line,
 )
+from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import TextPiece
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
@@ -172,7 +173,11 @@ def _pieces_of_edit(stretch: TextPiece, stretch_text: str) -> Iterator[Piece]:
     edit = stretch.edit
     if edit is None or edit.figure is None or edit.is_open:
         yield stretch_text
-    elif edit.figure in NAME_FIGURES or AS in edit.figure or edit.figure.startswith(RECORD_PREFIX):
+    elif (
+        edit.figure in {*NAME_FIGURES, COLUMN_SUM}
+        or AS in edit.figure
+        or edit.figure.startswith(RECORD_PREFIX)
+    ):
         yield chip(edit.figure, stretch_text)
     elif edit.per:
         yield chip(edit.figure, stretch_text, edit.per)

@@ -12,10 +12,12 @@ from daibiao.papers.reports.drafts.draft import (
     Paragraph,
     Piece,
     merge_text,
+    piece_text,
 )
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
-from daibiao.text.documents.blanks import is_example_row
+from daibiao.text.documents.blanks import is_example_row, is_total_row
+from daibiao.text.prose.cells import is_blank_cell
 
 # A chip of a list holds a cell of one record, or a column's sum.
 # `filling/lists/following.py` renews them.
@@ -25,6 +27,7 @@ _TO_CHECK = lazy_re(r"[\d_＿xX×。【]")
 MIN_SAME_HEADER_RATIO = 80
 CellPieces = tuple[Piece, ...]
 MERGED_CELL: CellPieces = (DraftInset(joins="left"),)
+COVERED_CELL: CellPieces = (DraftInset(joins="up"),)
 
 
 def is_list_code(code: str) -> bool:
@@ -66,6 +69,16 @@ def split_cells(row: Paragraph) -> list[CellPieces]:
     return [merge_text(cell) for cell in cells]
 
 
+def cell_text(cell: CellPieces) -> str:
+    return "".join(map(piece_text, cell)).strip()
+
+
+def is_written(cell: CellPieces) -> bool:
+    """Whether a person or the form put words there; a count's chip may have a % behind it."""
+    words = "".join(piece for piece in cell if isinstance(piece, str)).strip().removesuffix("%")
+    return bool(words) and not is_blank_cell(words)
+
+
 def join_cells(cells: Iterable[Sequence[Piece]]) -> Paragraph:
     return Paragraph("row", merge_text([piece for cell in cells for piece in ("\t", *cell)][1:]))
 
@@ -83,10 +96,13 @@ def find_header(draft: Draft, header: str, start: int = 0) -> int | None:
     return next(same, next(alike, None))
 
 
-def rows_below(draft: Draft, header: int) -> range:
+def rows_below(draft: Draft, header: int, *, has_total_above: bool = False) -> range:
     """Return the paragraphs of the list under a header, without its examples and its total."""
     paragraphs, first = draft.paragraphs, header + 1
-    while first < len(paragraphs) and is_example_row(paragraphs[first].text.split("\t")):
+    for row in paragraphs[first:]:
+        cells = row.text.split("\t")
+        if not (is_example_row(cells) or (has_total_above and is_total_row(cells))):
+            break
         first += 1
     end = first
     while end < len(paragraphs) and "\t" in paragraphs[end].text:
@@ -101,4 +117,5 @@ def _is_added_row(row: Paragraph, header: Paragraph) -> bool:
     """Return whether a row without a record is one of the list; a card's divides it otherwise."""
     pairs = zip(split_cells(row), header.text.split("\t"), strict=False)
     merges_columns = any(cell == MERGED_CELL and heading.strip() for cell, heading in pairs)
-    return not merges_columns and is_row_of_list(row.text.split("\t"))
+    is_next_header = row.text == header.text
+    return not (merges_columns or is_next_header) and is_row_of_list(row.text.split("\t"))

@@ -18,13 +18,14 @@ from daibiao.papers.reports.drafts.chip_values import current_text
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding, remark_of
 from daibiao.papers.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
-from daibiao.papers.reports.drafts.list_rows import is_list_code
+from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, identity_of
 from daibiao.papers.reports.drafts.note_findings import comment_remarks, sentence_remark
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of, written_spans
 from daibiao.papers.reports.drafts.table_totals import wrong_totals
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.phrases import ChoiceSource, RememberedFigures, phrases_of
+from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.cleanup import is_cut_out
 from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
@@ -344,8 +345,10 @@ def _is_backed(draft: Draft, finding: Finding) -> bool:
     start, end = finding.start, finding.end
     if finding.kind == _PLACEHOLDER and _is_in_listed_cell(draft, start, end):
         return True
-    quoted = [p for p in draft.chips if p.chip.cites_record and p.start < end and start < p.end]
-    if quoted and finding.kind in _SOURCE_FINDING_KINDS:
+    touched = [p for p in draft.chips if p.start < end and start < p.end]
+    quoted = [p for p in touched if p.chip.cites_record]
+    is_worked_out = any(p.chip.code in {COLUMN_SUM, LIST_TOTAL} for p in touched)
+    if (quoted or is_worked_out) and finding.kind in _SOURCE_FINDING_KINDS:
         return True
     inside = [p.chip for p in quoted if p.start <= start and end <= p.end]
     if finding.kind == "same_as_last_year":  # two years may well have the same figures

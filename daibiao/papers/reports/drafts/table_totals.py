@@ -1,14 +1,14 @@
-"""Keep the 合计 row of a draft's tables equal to the sums of their columns."""
+"""Keep the totals and rates of a draft's tables equal to what their other cells give."""
 
 from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.papers.reports.drafts.draft import Draft, chip
-from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
+from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, adds_up, column_sums
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.proofreading.rule import Finding
 
-WRONG_TOTAL = "column_sum"
+WRONG_TOTAL, WRONG_RATE = "column_sum", "row_rate"
 
 
 def with_column_sums(draft: Draft) -> Draft:
@@ -24,11 +24,23 @@ def with_column_sums(draft: Draft) -> Draft:
 
 
 def wrong_totals(draft: Draft) -> Iterator[Finding]:
-    """Yield an error for each written total that is not the sum of its column."""
+    """Yield a finding for each written total or rate that the table's other cells contradict."""
     for cell, total in column_sums(draft.text):
-        is_written = not (cell.is_blank or draft.chip_at(cell.start, cell.end))
-        is_number = cell.text.replace(".", "", 1).isdecimal()
-        if is_written and is_number and total and Decimal(cell.text) != Decimal(total):
-            message = f"合计不符：这一列加起来是{total}"
-            place = (cell.start, cell.end)
+        written = cell.text.rstrip("%％")
+        is_number = written.replace(".", "", 1).isdecimal()
+        if not (is_number and total) or draft.chips_in(cell.start, cell.end):
+            continue
+        place = (cell.start, cell.end)
+        if adds_up(cell.above) and Decimal(written) != Decimal(total):
+            message = f"合计不符：{'这一列' if cell.is_total else '同一行的各项'}加起来是{total}"
             yield Finding(*place, WRONG_TOTAL, "R019", "error", cell.text, message, total, total)
+        elif not adds_up(cell.above) and _differs_as_rate(written, total):
+            # Its whole may be another number than the one that the table shows.
+            message = f"照这一行的两个数算是{total}，请核对"
+            yield Finding(*place, WRONG_RATE, "R019", "warning", cell.text, message, total, total)
+
+
+def _differs_as_rate(written: str, rate: str) -> bool:
+    """Whether no rounding explains the difference; `rate` has one decimal."""
+    allowed = Decimal("0.1") if "." in written else Decimal("0.5")
+    return abs(Decimal(written) - Decimal(rate.removesuffix("%"))) > allowed

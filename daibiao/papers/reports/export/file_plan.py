@@ -16,7 +16,7 @@ from daibiao.papers.reports.drafts.list_rows import (
     rows_below,
     split_cells,
 )
-from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row
+from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row, is_total_row
 from daibiao.text.documents.file_changes import AddedLine, ListRows, Replacement, Spans
 from daibiao.text.documents.read_back import bare_words
 from daibiao.text.prose.normalization.tidy import tidy_text
@@ -49,6 +49,22 @@ class _FileLine:
     text: str
 
 
+def _runs_of_spare_rows(lines: Sequence[str]) -> Iterator[range]:
+    """Yield the lines of each run. A row with only a label begins the empty ones below it."""
+    rows = [line.split("\t") for line in lines]
+    is_spare = [bool(row[1:]) and is_spare_row(row) for row in rows]
+    for spare, group in groupby(range(len(lines)), key=is_spare.__getitem__):
+        numbers = [*group]
+        first = numbers[0]
+        if spare:
+            has_label = first and not rows[first][0].strip() and _has_only_label(rows[first - 1])
+            yield range(first - bool(has_label), numbers[-1] + 1)
+
+
+def _has_only_label(cells: Sequence[str]) -> bool:
+    return BLANK in cells and is_spare_row(["", *cells[1:]]) and not is_total_row(cells)
+
+
 class FilePlan:
     """The changes for a file with this `text`. Making them raises CannotCarry.
 
@@ -76,19 +92,21 @@ class FilePlan:
     def _find_lists(self) -> Iterator[_List]:
         """Yield each run of spare rows, unless the draft has only typed into them."""
         lines, draft, done = self._lines, self._draft, 0
-        is_spare = ["\t" in line and is_spare_row(line.split("\t")) for line in lines]
-        for spare, group in groupby(range(len(lines)), key=is_spare.__getitem__):
-            run = [*group]
-            above = (lines[at] for at in reversed(range(run[0])))
-            header = next((line for line in above if not is_example_row(line.split("\t"))), "")
-            has_header = spare and BLANK in lines[run[0]] and "\t" in header and BLANK not in header
+        for run in _runs_of_spare_rows(lines):
+            above = [line.split("\t") for line in reversed(lines[: run.start])]
+            others = [*takewhile(lambda row: is_example_row(row) or is_total_row(row), above)]
+            header = "\t".join(next(iter(above[len(others) :]), ()))
+            has_header = BLANK in lines[run.start] and "\t" in header and BLANK not in header
             if has_header and (found := find_header(draft, header, done)) is not None:
-                rows = self._without_printed_rows(rows_below(draft, found), run[-1] + 1)
+                rows = rows_below(draft, found, has_total_above=any(map(is_total_row, others)))
+                rows = self._without_printed_rows(rows, run.stop)
                 done = rows.stop
                 has_records = any(code_of_row(draft.paragraphs[at]) for at in rows)
                 printed = sum(bool(lines[at].strip()) for at in run)
-                if has_records or len(rows) != printed or not self._has_words(rows):
-                    yield _List(range(run[0], run[-1] + 1), rows)
+                is_labelled = not is_spare_row(lines[run.start].split("\t"))
+                is_resized = len(rows) != printed or not self._has_words(rows)
+                if has_records or (is_resized and not is_labelled):
+                    yield _List(run, rows)
 
     def _without_printed_rows(self, rows: range, below: int) -> range:
         """Return a list's paragraphs without those that the form has below its spare rows."""

@@ -12,6 +12,8 @@ from daibiao.core.files.rules import FileKind, FileRejected
 from daibiao.lib.cache import LruCache
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets import UnreadableFile
+from daibiao.lib.sheets.sheet_xml import edit_workbook
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, with_hidden_words
@@ -111,6 +113,17 @@ def column_widths_of(report: Report) -> list[list[float]]:
     with suppress(FileNotFoundError, UnreadableDocument):
         return _widths.get(file.digest, lambda: table_widths(content_of(file))) if file else []
     return []
+
+
+def has_formulas(report: Report) -> bool:
+    """Return whether the report's own file is a workbook with a formula."""
+    file = word_file_of(report)
+    with suppress(FileNotFoundError, UnreadableFile):
+        if file and file.kind == FileKind.SHEET:
+            with edit_workbook(content_of(file)) as workbook:
+                sheets = map(workbook.part, workbook.sheet_parts.values())
+                return any(sheet.find(".//{*}c/{*}f") is not None for sheet in sheets)
+    return False
 
 
 def filled_file(report: Report, draft: Draft, highlighted: Spans = ()) -> bytes | None:

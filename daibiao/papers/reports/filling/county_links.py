@@ -76,9 +76,10 @@ class CountyTemplate:
             reader, known = self._reader(settings), stored.get(settings.headings)
             choices = link_choices(reader)
             for at, link in enumerate(settings.links):
-                if settings.headings[at] and at != settings.name_column:
+                if settings.is_linkable(at):
                     own = known.links[at] if known and at in known.chosen else OPEN
-                    name, heading = link_name(link, reader.columns), settings.heading(at)
+                    name = link_name(link, reader.columns, reader.listed.subject_kind)
+                    heading = settings.heading(at)
                     columns.append(LinkedColumn(f"{number}-{at}", heading, own, name, choices))
         return columns
 

@@ -9,7 +9,6 @@ from daibiao.figures.codes import figure_of, of_subject, subject_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.subjects import Subject
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
 from daibiao.papers.reports.filling.lists.columns import columns_for
 from daibiao.papers.reports.filling.lists.form_key import form_key, only_letters
 from daibiao.papers.reports.filling.lists.reading import FoundList, read_lists
@@ -173,9 +172,8 @@ def _without_time(code: str) -> str:
 
 def _without_lists(draft: Draft, lists: Sequence[ListSettings]) -> Draft:
     for settings in lists:
-        if (header := find_header(draft, settings.header)) is not None:
-            rows = rows_below(draft, header)
-            draft = draft.spliced(rows.start, rows.stop, ())
+        for page in reversed(settings.pages_in(draft)):
+            draft = draft.spliced(page.rows.start, page.rows.stop, ())
     return draft
 
 

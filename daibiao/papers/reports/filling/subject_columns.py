@@ -143,9 +143,9 @@ class SubjectColumns:
             is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
             if town and cell.asks_for_town and not is_employer:
                 yield TextEdit(start=cell.start, end=cell.end, text=town.name, figure=TOWN_FIGURE)
-        for end in unfilled_offices(text):
+        for start, end in unfilled_offices(text):
             if town:
-                yield TextEdit(start=end, end=end, text=town.name, figure=TOWN_FIGURE)
+                yield TextEdit(start=start, end=end, text=town.name, figure=TOWN_FIGURE)
         for blank in find_name_blanks(text) if town else ():
             label = _label_before(text, blank.start)
             if town and blank.kind == "name" and label != "单位" and names_town(label):

@@ -12,15 +12,18 @@ from daibiao.core.registers.columns import Kind
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.list_rows import (
     code_of_row,
-    find_header,
     join_cells,
     row_code,
-    rows_below,
     split_cells,
 )
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.filling.lists.cells import ListCells
-from daibiao.papers.reports.filling.lists.settings import ListSettings, column_of_link, load_lists
+from daibiao.papers.reports.filling.lists.settings import (
+    ListSettings,
+    column_of_link,
+    load_lists,
+    rows_of_pages,
+)
 from daibiao.papers.reports.models import Edition, RecordNote, Report
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -67,11 +70,8 @@ def _confidential_keys(scope: ReportScope) -> KeysByRegister:
 def _withhold_rows(
     draft: Draft, settings: ListSettings, scope: ReportScope, keys: Set[int]
 ) -> Draft:
-    header, codes = (
-        find_header(draft, settings.header),
-        {row_code(k - scope.key_origin) for k in keys},
-    )
-    rows = range(0) if header is None else rows_below(draft, header)
+    codes = {row_code(key - scope.key_origin) for key in keys}
+    rows = rows_of_pages(settings.pages_in(draft))
     affected = [index for index in rows if code_of_row(draft.paragraphs[index]) in codes]
     if not affected or scope.town is None:
         return draft
@@ -87,7 +87,7 @@ def _withhold_cells(row: Paragraph, cells: ListCells) -> Paragraph:
     for index, link in enumerate(cells.settings.links[: len(signed)]):
         column = cells.columns.get(column_of_link(link))
         if column and column.kind not in _HARMLESS_KINDS and signed[index]:
-            today = cells.column(link, records, cells.settings.heading(index))
+            today = cells.column(link, records, cells.settings.unit_words(index))
             if signed[index] not in today:
                 signed[index] = (Chip(code, WITHHELD),)
     return join_cells(signed)

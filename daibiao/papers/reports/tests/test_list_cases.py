@@ -220,7 +220,7 @@ def test_the_rows_of_a_form(scope: ReportScope, sketch: str, rows: str) -> None:
 def test_two_lists_with_the_same_headings_each_get_their_rows(scope: ReportScope) -> None:
     form = Form(scope, "甲表/姓名|性别/周林|_/乙表/姓名|性别/吴梅|_/郑兰|_")
     assert rows_of(form.draft) == "周林|男/乙表/姓名|性别/吴梅|女/郑兰|女"
-    assert [one.rows for one in form.written] == [range(2, 3), range(5, 7)]
+    assert [one.rows for one in form.written] == [[2], [5, 6]]
 
 
 def test_a_list_whose_headings_are_deleted_is_not_written(scope: ReportScope) -> None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from daibiao.figures.subjects import SubjectKind
 from daibiao.papers.reports.filling.lists.columns import columns_of
 from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_name
 from daibiao.papers.reports.filling.lists.registers import listed_registers
@@ -30,6 +31,14 @@ def reader_of(slug: str, title: str = "") -> HeadingReader:
         ("suggestions", "案由（限二十字，不含标点）", OPEN),
         ("homes", "接待群众（人次）", "figure:reception.visitors"),
         ("homes", "接待群众（户）", OPEN),
+        ("suggestions", "办理结果（打√） B", "tick:result_class=B类（正在解决）"),
+        ("deputies", "人代会 出席", "figure:sessions.held"),
+        ("deputies", "人代会 请假", OPEN),
+        ("deputies", "是否向选民述职", "whether:figure:deputy_reports.reports"),
+        ("deputies", "是否县级以上代表", "column:is_of_higher_congress"),
+        ("receptions", "站（家）名称", "column:event__home"),
+        ("receptions", "进站代表 姓名", "column:received_by"),
+        ("receptions", "进站代表 人数", "column:received_by__count"),
     ],
 )
 def test_a_heading_is_linked_only_if_every_word_is_understood(
@@ -55,13 +64,26 @@ def test_the_likeliest_link_is_offered_first(slug: str, heading: str, first: str
 
 
 @pytest.mark.parametrize(
+    ("slug", "headings", "offers"),
+    [("deputies", "人代会 请假", ["figure:attendance.leave"]), ("villages", "投保户数", [])],
+)
+def test_an_offer_has_a_word_of_its_own_heading(
+    slug: str, headings: str, offers: list[str]
+) -> None:
+    assert reader_of(slug).offers(headings.split()) == offers
+
+
+@pytest.mark.parametrize(
     ("link", "name"),
     [
         ("column:age", "年龄"),
         ("tick:person__sex=女", "性别为女的打√"),
+        ("whether:tick:person__sex=女", "性别为女的写“是”"),
+        ("figure:sessions.held", "参加人代会（次）"),
+        ("whether:figure:training.sessions", "有参加培训的写“是”"),
         (SERIAL, "序号"),
         (OPEN, ""),
     ],
 )
 def test_what_a_link_is_called(link: str, name: str) -> None:
-    assert link_name(link, reader_of("deputies").columns) == name
+    assert link_name(link, reader_of("deputies").columns, SubjectKind.DEPUTY) == name

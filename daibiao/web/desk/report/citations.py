@@ -27,7 +27,11 @@ MAX_RECORDS_SHOWN = 30
 def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
     """A table's total rests on the cells above it, and a list's cell on its row's record."""
     title = table_chip_name(code)
-    now = "同一列各行相加" if title == COLUMN_SUM_NAME else "这一行的记录里所对应的一栏"
+    now = (
+        "同一列各行相加，比率是同一行的两个数相除"
+        if title == COLUMN_SUM_NAME
+        else "这一行的记录里所对应的一栏"
+    )
     records = [*_listed_records(desk, report, code)] if is_list_code(code) else []
     return {"desk": desk, "report": report, "title": title, "now": now, "records": records}
 

@@ -15,7 +15,12 @@ from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
 from daibiao.papers.reports.editing.editing_lock import holder_of
 from daibiao.papers.reports.editing.from_records.case_choice import takes_cases
 from daibiao.papers.reports.editing.from_records.news_piece import account_of, has_unanswered_masks
-from daibiao.papers.reports.export.word_files import column_widths_of, own_ending, word_file_of
+from daibiao.papers.reports.export.word_files import (
+    column_widths_of,
+    has_formulas,
+    own_ending,
+    word_file_of,
+)
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import draft_of_report
@@ -53,6 +58,7 @@ def render_page(
         "document": build_editor_payload(report),
         "sheet": render_draft(report, draft, evidence_url_builder(report)),
         "column_widths": column_widths_of(report) if has_table else [],
+        "has_formulas": has_table and has_formulas(report),
         "pressed": report.pressed if report.pressed.get("version") == report.version else None,
         "edition": report.editions.only("number", "version").first(),
         "holder": holder_of(report, desk.author),

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
@@ -17,6 +17,7 @@ from daibiao.papers.reports.checking.borrowing.source import PaperSource, kind_o
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.findings import NOT_RECORDED
 from daibiao.papers.reports.drafts.language_model import queue_model_check
+from daibiao.papers.reports.export.formula_cells import formula_cells
 from daibiao.papers.reports.filling.papers_for_each import changed_copies
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
@@ -97,6 +98,15 @@ def show_caveats(request: HttpRequest, report: int) -> HttpResponse:
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
     }
     return render(request, "desk/report/caveats.html", context)
+
+
+@require_safe
+def show_formula_results(request: HttpRequest, report: int) -> JsonResponse:
+    """Give the editor what the formulas of its Excel form come to, which takes a whole export."""
+    _, row = get_writable_report(request, report)
+    # A formula may repeat a cell that is masked for this reader.
+    cells = formula_cells(row, draft_of_report(row)) if current_reader().sees_everything else []
+    return JsonResponse({"version": row.version, "cells": cells})
 
 
 def visible_todos(desk: Desk, report: Report) -> list[TodoItem]:

@@ -47,6 +47,7 @@ urlpatterns = [
     path("<int:report>/side/", pane.show_pane, name="report-side"),
     path("<int:report>/count/", pane.show_count, name="report-count"),
     path("<int:report>/caveats/", pane.show_caveats, name="report-caveats"),
+    path("<int:report>/formulas/", pane.show_formula_results, name="report-formulas"),
     path("<int:report>/lists/", form_lists.show_lists, name="report-lists"),
     path("<int:report>/place/", place_cards.show_place, name="report-place"),
     path("<int:report>/paragraph/", paragraphs.show_paragraph_choices, name="report-paragraph"),

@@ -1,6 +1,6 @@
 """Work out the cells of a list: one chip for each record and link."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from functools import cached_property
 from itertools import batched
@@ -16,7 +16,7 @@ from daibiao.lib.strokes import stroke_sort_key
 from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.rows import namesakes
 from daibiao.papers.reports.drafts.draft import chip, piece_text
-from daibiao.papers.reports.drafts.list_rows import CellPieces, row_code
+from daibiao.papers.reports.drafts.list_rows import CellPieces, cell_text, row_code
 from daibiao.papers.reports.filling.lists.columns import (
     CellWording,
     columns_of,
@@ -30,7 +30,15 @@ from daibiao.papers.reports.filling.lists.records import (
     load_records,
 )
 from daibiao.papers.reports.filling.lists.registers import listed_registers
-from daibiao.papers.reports.filling.lists.settings import COLUMN, FIGURE, TICK, TOWN, ListSettings
+from daibiao.papers.reports.filling.lists.settings import (
+    COLUMN,
+    FIGURE,
+    TICK,
+    TOWN,
+    WHETHER,
+    ListSettings,
+    column_of_link,
+)
 from daibiao.papers.reports.values import MULTIPLES, format_number
 from daibiao.papers.reports.writing.facts.owner_codes import code_for
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -62,7 +70,7 @@ class ListCells:
 
     @cached_property
     def _showing(self) -> CellWording:
-        return CellWording(CellFormatter(self.scope.year, namesakes(self.town)), self.scope.cut_off)
+        return CellWording(CellFormatter(self.scope.year, namesakes(self.town)), self.scope)
 
     @cached_property
     def selected(self) -> list[ListedRecord]:
@@ -98,14 +106,24 @@ class ListCells:
         self, link: str, records: Sequence[ListedRecord], heading: str = ""
     ) -> list[CellPieces]:
         """Return each record's cell in the heading's unit; an empty one where it is unknown."""
+        if link.startswith(WHETHER):
+            answers = zip(records, self._answers(link.removeprefix(WHETHER), records), strict=True)
+            return [(chip(row_code(one.key), words),) if words else () for one, words in answers]
         if link.startswith(FIGURE):
             return self._counts(link.removeprefix(FIGURE), records, heading)
         texts = ((record, self._words(link, record, heading)) for record in records)
         return [(chip(row_code(one.key), words),) if words else () for one, words in texts]
 
+    def _answers(self, link: str, records: Sequence[ListedRecord]) -> Iterator[str]:
+        """Yield 是 for a tick or a count above 0, 否 for none, and "" where it is not known."""
+        cells = self.column(link, records)
+        known = self.column(COLUMN + column_of_link(link), records) if TICK in link else cells
+        for cell, value in zip(cells, known, strict=True):
+            yield "" if not value else "否" if cell_text(cell) in {"", "0"} else "是"
+
     def why_unknown(self, link: str, records: Sequence[ListedRecord]) -> str:
         """Return why a count is not known for some record, after `column` was asked for it."""
-        codes = (code_for(one.owner, link.removeprefix(FIGURE)) for one in records)
+        codes = (code_for(one.owner, link.partition(FIGURE)[2]) for one in records)
         totals = (self._totals[code] for code in codes if code in self._totals)
         return next((total.note for total in totals if total.basis.is_partial), "")
 

@@ -36,6 +36,7 @@ from daibiao.papers.reports.filling.lists.settings import (
     SERIAL,
     TICK,
     TOWN,
+    WHETHER,
     ListSettings,
     load_lists,
 )
@@ -130,9 +131,8 @@ class ShownList:
     @cached_property
     def columns(self) -> list[ShownColumn]:
         """The columns that can be linked, from the left."""
-        settings = self.settings
-        own = (at for at, one in enumerate(settings.headings) if one and at != settings.name_column)
-        return [self._column(at) for at in own]
+        columns = range(len(self.settings.links))
+        return [self._column(at) for at in columns if self.settings.is_linkable(at)]
 
     @cached_property
     def link_choices(self) -> list[tuple[str, list[Choice]]]:
@@ -150,11 +150,11 @@ class ShownList:
 
     def offers_for(self, at: int) -> ShownColumn:
         """Return a column as it is shown while it has no link."""
-        offers = map(self._offer, self._reader.offers(self.settings.headings[at]))
+        offers = (self._offer(link, at) for link in self._reader.offers(self.settings.headings[at]))
         return ShownColumn(at, self.settings.heading(at), OPEN, "", [*offers])
 
     def _name(self, link: str) -> str:
-        return link_name(link, self.written.cells.columns)
+        return link_name(link, self.written.cells.columns, self.listed.subject_kind)
 
     def _column(self, at: int) -> ShownColumn:
         link, heading = self.settings.links[at], self.settings.heading(at)
@@ -162,13 +162,14 @@ class ShownList:
             return self.offers_for(at)
         return ShownColumn(at, heading, link, self._name(link), notice=self._notice(link))
 
-    def _offer(self, link: str) -> ColumnOffer:
-        cells = self.written.cells.column(link, self.records[:SAMPLED_RECORDS])
+    def _offer(self, link: str, at: int) -> ColumnOffer:
+        records = self.records[:SAMPLED_RECORDS]
+        cells = self.written.cells.column(link, records, self.settings.unit_words(at))
         words = dict.fromkeys("".join(map(piece_text, cell)) for cell in cells if cell)
         return ColumnOffer(link, self._name(link), tuple(words)[:MAX_SAMPLES])
 
     def _notice(self, link: str) -> str:
-        if not link.startswith((COLUMN, FIGURE)):
+        if not link.startswith((COLUMN, FIGURE, WHETHER)):
             return ""
         empty = sum(not cell for cell in self.written.cells.column(link, self.records))
         why = self.written.cells.why_unknown(link, self.records) or "台账里没有登记"
@@ -203,16 +204,19 @@ def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
     """Return every link that a column of this reader's register can get, in groups."""
     listed, columns = reader.listed, reader.columns
     owner = sample_owner(listed.subject_kind)
+    counts = (
+        [FIGURE + one.code for one in figures_countable_for(owner)] if listed.has_counts else []
+    )
+    ticks = [f"{TICK}{name}={one}" for name in columns for one in columns[name].choices]
     groups = {
         "其他": [NOTHING, BY_HAND, SERIAL, TOWN],
         listed.name: [COLUMN + name for name in columns],
-        "每一行各自的数": [
-            FIGURE + one.code for one in (figures_countable_for(owner) if listed.has_counts else ())
-        ],
-        "符合的打√": [f"{TICK}{name}={one}" for name in columns for one in columns[name].choices],
+        "每一行各自的数": counts,
+        "符合的打√": ticks,
+        "写“是”或“否”": [WHETHER + link for link in (*ticks, *counts)],
     }
     return [
-        (title, [(link, link_name(link, columns)) for link in links])
+        (title, [(link, link_name(link, columns, listed.subject_kind)) for link in links])
         for title, links in groups.items()
         if links
     ]
@@ -270,8 +274,7 @@ def change_list(*, report: Report, version: int, index: int, change: Change, by:
 
 def link_column(column: int, link: str) -> Change:
     def change(settings: ListSettings, reader: HeadingReader, _: ReportScope) -> ListSettings:
-        is_column = column in range(len(settings.links)) and column != settings.name_column
-        if not (is_column and is_possible_link(link, reader)):
+        if not (settings.is_linkable(column) and is_possible_link(link, reader)):
             raise ChoiceGone
         chosen = tuple(sorted({*settings.chosen, column}))
         return settings.with_link(column, link).changed(chosen=chosen)
@@ -322,6 +325,7 @@ def choose_register(slug: str, by: Author) -> Change:
         if listed is None or settings.name_column is not None:
             raise ChoiceGone
         links = propose_links(heading_reader(listed, scope, by, ""), settings.headings)
+        links = (NOTHING, *links[1:]) if settings.side_label else links
         is_settled = follows_subject(listed, scope)
         return settings.changed(
             register_slug=slug,

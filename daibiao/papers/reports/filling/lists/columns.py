@@ -1,13 +1,14 @@
 """The columns that a list can show of a record, and their words."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from typing import Any
 
-from daibiao.core.people.models.mandates import Party
+from daibiao.core.people.models.mandates import Level, Party
 from daibiao.core.people.visibility import may_see
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.columns import Column, Kind
@@ -17,10 +18,17 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell
 from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter
 from daibiao.office.exports.cells import follow_path, make_text_reader, shown_columns
-from daibiao.papers.reports.filling.lists.records import ListedRecord
-from daibiao.papers.reports.filling.lists.registers import DEPUTIES, ListedRegister, wordings_of
+from daibiao.papers.reports.filling.lists.records import ListedRecord, selected_rows
+from daibiao.papers.reports.filling.lists.registers import (
+    DEPUTIES,
+    EVENTS,
+    ListedRegister,
+    listed_registers,
+    wordings_of,
+)
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.own_columns import DISTRICT_LABEL
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 NAME = "name"
 # A reader who may not see these gets them masked in any text. Other restricted columns have no
@@ -28,15 +36,25 @@ NAME = "name"
 _MASKED_KINDS = frozenset({Kind.PHONE, Kind.NAMES})
 _DAY_LABELS = ("时间", "日期")
 _VILLAGE_LABELS = ("所在村", "所属村", "村", "村别", "村名", "所在村社区")
+_OF_EVENTS = ("activities", "receptions")
+_NAME_ENDINGS = {Kind.PERSONS: "姓名", Kind.HOME: "名称"}
+_COUNT = "__count"  # behind the name of a column of persons, for how many they are
 _OF_A_SPEAKER = frozenset({"village", "home"})  # they would tell who asked for secrecy
 
 
 @dataclass(frozen=True)
 class CellWording:
-    """How cells are worded: as in an export, and as of the `cut_off` day."""
+    """How cells are worded: as in an export, and as of the cut-off day of the paper's `scope`."""
 
     formatter: CellFormatter
-    cut_off: date
+    scope: ReportScope
+
+    @cached_property
+    def cosponsored(self) -> Counter[int]:
+        """How many of the period's suggestions each person has signed as 附议代表."""
+        town = replace(self.scope, register_slug="", row=None)
+        suggestions = selected_rows(listed_registers()["suggestions"], {}, town)
+        return Counter(filter(None, suggestions.values_list("cosponsors", flat=True)))
 
 
 Read = Callable[[ListedRecord, CellWording], Cell]
@@ -72,10 +90,35 @@ class ListColumn:
 @cache
 def columns_of(listed: ListedRegister) -> Mapping[str, ListColumn]:
     """Return the columns by name. No identity number and no remark is among them."""
+    if listed.slug == EVENTS:
+        return _event_columns()
     if listed.register is None:
         return {NAME: ListColumn(("村（社区）", *wordings_of(listed.slug, NAME)), _own_name)}
     own = dict(_register_columns(listed, listed.register))
-    return own | _FURTHER_COLUMNS.get(listed.slug, {})
+    counts = {
+        f"{name}{_COUNT}": _count_of(column)
+        for name, column in own.items()
+        if column.kind is Kind.PERSONS
+    }
+    return own | _FURTHER_COLUMNS.get(listed.slug, {}) | counts
+
+
+def _event_columns() -> dict[str, ListColumn]:
+    activities, receptions = (columns_of(listed_registers()[slug]) for slug in _OF_EVENTS)
+    title = activities["event__title"]
+
+    def title_or_kind(record: ListedRecord, showing: CellWording) -> Cell:
+        return title.read(record, showing) or _kind_of_event(record, showing)
+
+    return {name: activities[name] for name in ("event__held_on", "event__place")} | {
+        "event__title": replace(title, read=title_or_kind),
+        "event__home": receptions["event__home"],
+        "kind": ListColumn(activities["kind"].labels, _kind_of_event),
+    }
+
+
+def _kind_of_event(record: ListedRecord, _: CellWording) -> Cell:
+    return str(record.row.event.get_kind_display())
 
 
 def columns_for(listed: ListedRegister, viewer: Author, town: int) -> dict[str, ListColumn]:
@@ -121,6 +164,8 @@ def _register_columns(
         others = (*column.aliases, *wordings_of(listed.slug, column.field))
         others += _DAY_LABELS if column.field == register.day else ()
         others += _VILLAGE_LABELS if [column] == villages and listed.slug != "homes" else ()
+        if ending := _NAME_ENDINGS.get(column.kind):
+            others += tuple(label + ending for label in (column.heading, *others))
         yield (
             column.field,
             ListColumn(
@@ -147,6 +192,17 @@ def _read_column(
     return make_text_reader(register, column, showing.formatter)(row)
 
 
+def _count_of(persons: ListColumn) -> ListColumn:
+    """Return the column that says how many persons another names; none named is not known."""
+
+    def count(record: ListedRecord, showing: CellWording) -> Cell:
+        names = persons.words(record, showing)
+        return len(names.split("、")) if names else None
+
+    labels = (label for label in persons.labels if not label.endswith("姓名"))
+    return ListColumn(tuple(f"{label}人数" for label in labels), count, Kind.NUMBER, "名")
+
+
 def _own_name(record: ListedRecord, _: CellWording) -> Cell:
     return str(record.row.name)
 
@@ -158,13 +214,22 @@ def _district(record: ListedRecord, _: CellWording) -> Cell:
 
 def _age(record: ListedRecord, showing: CellWording) -> Cell:
     born = [int(part) for part in record.row.person.birth.split("-") if part]
-    day = showing.cut_off
+    day = showing.scope.cut_off
     return day.year - born[0] - ([day.month, day.day] < born[1:]) if born else None
 
 
 def _is_party_member(record: ListedRecord, _: CellWording) -> Cell:
     party = record.row.person.party
     return None if not party else "是" if party == Party.CPC else "否"
+
+
+def _is_of_higher_congress(record: ListedRecord, _: CellWording) -> Cell:
+    return "是" if any(seat.level != Level.TOWNSHIP for seat in record.seats) else "否"
+
+
+def _cosponsored(record: ListedRecord, showing: CellWording) -> Cell:
+    """An office that records no 附议代表 at all does not know the number."""
+    return showing.cosponsored[record.row.person_id] if showing.cosponsored else None
 
 
 def _has_day(field: str, record: ListedRecord, _: CellWording) -> Cell:
@@ -186,6 +251,15 @@ _FURTHER_COLUMNS = {
         ),
         "age": ListColumn(("年龄",), _age, Kind.NUMBER, "岁"),
         "is_party_member": ListColumn(("是否党员", "是否中共党员"), _is_party_member),
+        "is_of_higher_congress": ListColumn(
+            ("是否县级以上代表", "是否县级以上人大代表", "是否上级人大代表"), _is_of_higher_congress
+        ),
+        "cosponsored": ListColumn(
+            ("附议建议", "建议附议", "附议", "联名建议", "建议联名"),
+            _cosponsored,
+            Kind.NUMBER,
+            "件",
+        ),
     },
     "suggestions": {
         "is_handed_over": ListColumn(("是否交办",), partial(_has_day, "handed_over_on")),

@@ -9,7 +9,7 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.list_rows import code_of_row, find_header, rows_below
+from daibiao.papers.reports.drafts.list_rows import code_of_row
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
 from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
 from daibiao.papers.reports.filling.lists.settings import (
@@ -17,6 +17,7 @@ from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
     dump_lists,
     load_lists,
+    rows_of_pages,
 )
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
@@ -54,23 +55,25 @@ def find_list_drifts(report: Report) -> list[ListDrift]:
     today, written = write_lists(stored, load_lists(report.lists), ReportScope.of_report(report))
     drifts, start = [], 0
     for one in written:
-        header = find_header(stored, one.settings.header, start) or 0
-        rows = rows_below(stored, header)
-        old = _cells_by_record(stored, rows, one.settings)
-        new, start = _cells_by_record(today, one.rows, one.settings), rows.stop
+        pages = one.settings.pages_in(stored, start)
+        old = _cells_by_record(stored, rows_of_pages(pages), one.settings)
+        new = _cells_by_record(today, one.rows, one.settings)
+        header, start = pages[0].header, pages[-1].rows.stop
         if old != new:
             changed = sum(old[key] != new[key] for key in old.keys() & new.keys())
             drifts.append(ListDrift(header, len(new.keys() - old), len(old.keys() - new), changed))
     return drifts
 
 
-def _cells_by_record(draft: Draft, rows: range, settings: ListSettings) -> dict[str, list[str]]:
+def _cells_by_record(
+    draft: Draft, rows: Sequence[int], settings: ListSettings
+) -> dict[str, list[str]]:
     """Return the texts of each row but its serial number, which a row before it may move.
 
     A row that the form has named is known by its position.
     """
     cells = {}
-    for position, row in enumerate(draft.paragraphs[rows.start : rows.stop]):
+    for position, row in enumerate(draft.paragraphs[index] for index in rows):
         key = code_of_row(row) if settings.name_column is None else str(position)
         if key:
             pairs = zip(row.text.split("\t"), settings.links, strict=False)

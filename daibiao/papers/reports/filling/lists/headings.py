@@ -18,15 +18,26 @@ from daibiao.papers.reports.filling.lists.settings import (
     SERIAL,
     TICK,
     TOWN,
+    WHETHER,
 )
 from daibiao.papers.reports.filling.lists.titles import measure_in_title
-from daibiao.papers.reports.reader.label_counts import BlankContext, likely_labels, links_of_label
+from daibiao.papers.reports.reader.label_counts import (
+    LIKELY_PROBABILITY,
+    BlankContext,
+    likely_labels,
+    links_of_label,
+)
 from daibiao.papers.reports.reader.selection import OF_A_DEPUTY
 from daibiao.papers.reports.reader.setting import CountedYears
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
-from daibiao.papers.reports.reader.tables.headings import figure_for_headings, without_item_mark
+from daibiao.papers.reports.reader.tables.headings import (
+    figure_for_headings,
+    is_informative,
+    without_item_mark,
+)
 from daibiao.papers.reports.reader.tables.time_headings import split_time
 from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, sample_owner
+from daibiao.text.prose.clauses import character_pairs
 
 MAX_OFFERS = 3
 MIN_SHARED_CHARS = 0.5  # of the shorter of a heading and a column's name
@@ -38,8 +49,10 @@ _BRACKETS = lazy_re("[（(]([^（()）]*)[）)]")
 # What brackets may hold without narrowing their column: a unit, or how to fill it in.
 _HARMLESS = lazy_re(
     "万?元|[人户场]次|[人名个次件条起户期份项票岁天%％㎡]|平方米|m2|m²|周岁|社区|村|居|街道|手机"
-    "|年月日?|.*[/／、填].*|[A-D]{3,4}类?"
+    '|年月日?|.*[/／、填].*|[A-D]{3,4}类?|[家站室点]|请?[打划画]?[“"]?[√✓✔勾][”"]?'
 )
+_WHETHER = "是否"
+_HOLDS = lazy_re("^(?:召开|举办|开展|组织)")
 _GROUP_OF_COLUMNS = lazy_re(".*(?:情况|信息)")
 _WITH_UNIT = lazy_re(
     r"(?P<words>.+?)(?:(?P<trailing>[人户场]次|[次件条户])?数?)(?:[（(](?P<bracketed>\w{1,2})[）)])?"
@@ -82,7 +95,7 @@ class HeadingReader:
             return TOWN
         if last == "编号":
             return SERIAL
-        counts = self._counts(headings)
+        counts = self._answers(last) if last.startswith(_WHETHER) else self._counts(headings)
         return counts[0] if len(counts) == 1 else OPEN
 
     def offers(self, headings: Sequence[str]) -> list[str]:
@@ -96,6 +109,7 @@ class HeadingReader:
         own = [
             *filter(None, [self.own_link(headings)]),
             *(self._counts(headings) if is_count else ()),
+            *self._answers(bare_label("".join(headings[-1:]))),
         ]
         return [*dict.fromkeys([*own, *counts[:2], *columns, *counts])][:MAX_OFFERS]
 
@@ -123,6 +137,22 @@ class HeadingReader:
         ]
         return fitting[0] if len(fitting) == 1 else OPEN
 
+    def _answers(self, question: str) -> list[str]:
+        """Return the links that answer 是否……: by one of a column's choices, or by a count."""
+        if not question.startswith(_WHETHER):
+            return []
+        words = question.removeprefix(_WHETHER).lstrip("为是")
+        tick = self._tick("", words, is_grouped=True)
+        return [WHETHER + link for link in ([tick] if tick else self._counts([words]))]
+
+    def _has_word_of(self, link: str, headings: Sequence[str]) -> bool:
+        """Whether a count shares a word with the column's own heading, and not only its group's."""
+        labels, _ = split_time(headings, self.frame)
+        if not (labels and is_informative(bare_label(labels[-1]))):
+            return True
+        name = link_name(link, self.columns, self.listed.subject_kind)
+        return not character_pairs(bare_label(labels[-1])).isdisjoint(character_pairs(name))
+
     def _counts(self, headings: Sequence[str]) -> list[str]:
         """Return the links of the counts that the headings name; several, if they may mean any."""
         if self._owner is None or kind_of(headings[-1]) is not CellKind.NUMBER:
@@ -132,7 +162,9 @@ class HeadingReader:
         labels = [label.replace("万元", "元") for label in labels or [self._measure_in_title]]
         readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(labels[0]) else [labels]
         for reading in readings:
-            codes = self._worded("".join(reading)) or [self._own(figure_for_headings(reading)[0])]
+            # 出席 under 人代会 is 出席人代会.
+            codes = self._worded("".join(reading)) or self._worded("".join(reversed(reading)))
+            codes = codes or [self._own(figure_for_headings(reading)[0])]
             timed = (time.narrow(code) for code in codes if code)
             if links := [FIGURE + code for code in timed if code and code_for(self._owner, code)]:
                 return links
@@ -162,10 +194,13 @@ class HeadingReader:
         if self._owner is None or not words:
             return
         unit = "".join(_BRACKETS.findall("".join(labels))[-1:])
-        for label, _ in likely_labels(words, unit, "", self.title, FIRST_IN_PARAGRAPH):
+        for label, probability in likely_labels(words, unit, "", self.title, FIRST_IN_PARAGRAPH):
+            # Under a group's heading the classifier may be sure only of that heading.
+            is_sure = probability >= LIKELY_PROBABILITY and len(labels) == 1
             for link in links_of_label(label, BlankContext(words, unit)):
                 code = "" if link.formula else time.narrow(self._own(link.operands[0].key))
-                if code and code_for(self._owner, code):
+                is_countable = code and code_for(self._owner, code)
+                if is_countable and (is_sure or self._has_word_of(FIGURE + code, headings)):
                     yield FIGURE + code
 
 
@@ -175,12 +210,20 @@ def _likeness(heading: str, labels: Sequence[str]) -> float:
     return max((size / length + size / 100 for size, length in shared if size > 1), default=0)
 
 
-def link_name(link: str, columns: Mapping[str, ListColumn]) -> str:
-    """Return what a person calls a link; "" for OPEN."""
+def link_name(link: str, columns: Mapping[str, ListColumn], rows: SubjectKind | None = None) -> str:
+    """Return what a person calls a link in a list of such `rows`; "" for OPEN."""
+    if link.startswith(WHETHER):
+        name = link_name(link.removeprefix(WHETHER), columns, rows)
+        if link.startswith(WHETHER + FIGURE):
+            return f"有{name.rpartition('（')[0]}的写“是”"
+        return name.replace("打√", "写“是”")
     name, _, choice = link.partition(":")[2].partition("=")
     if link.startswith(FIGURE):
         figure = require_figure(link.removeprefix(FIGURE))
-        return f"{figure.name}（{figure.unit}）"
+        name = figure.name
+        if rows is SubjectKind.DEPUTY:  # a deputy takes part in what the town holds
+            name = _HOLDS.sub("参加", name).replace("收到代表", "领衔提出")
+        return f"{name}（{figure.unit}）"
     if link.startswith((COLUMN, TICK)) and name in columns:
         return columns[name].labels[0] + (f"为{choice}的打√" if choice else "")
     return {SERIAL: "序号", TOWN: "乡镇名称", NOTHING: "不填", BY_HAND: "各行自己填"}.get(link, "")

@@ -8,7 +8,14 @@ from collections.abc import Sequence
 from itertools import dropwhile, takewhile
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.filling.lists.settings import COLUMN, FIGURE, OPEN, ListSettings
+from daibiao.papers.reports.filling.lists.settings import (
+    COLUMN,
+    FIGURE,
+    OPEN,
+    TICK,
+    WHETHER,
+    ListSettings,
+)
 from daibiao.papers.reports.reader.tables.form_cells import bare_label
 
 MAX_NOTE_CHARS = 300
@@ -32,7 +39,9 @@ def with_note(settings: ListSettings, note: str) -> ListSettings:
     """Return the settings with the columns and rows that the note speaks of only offered."""
     clauses = _CLAUSE_END.split(note)
     links = tuple(
-        OPEN if link.startswith((COLUMN, FIGURE)) and _is_defined(headings, clauses) else link
+        OPEN
+        if link.startswith((COLUMN, FIGURE, TICK, WHETHER)) and _is_defined(headings, clauses)
+        else link
         for link, headings in zip(settings.links, settings.headings, strict=True)
     )
     chosen = next(filter(_CHOOSES_ROWS.search, clauses), "").strip()
@@ -43,7 +52,7 @@ def with_note(settings: ListSettings, note: str) -> ListSettings:
 
 def _is_defined(headings: Sequence[str], clauses: Sequence[str]) -> bool:
     """Return whether a clause says how the column is filled; 时间 there is any column of days."""
-    label = bare_label(headings[-1])
+    label = bare_label("".join(headings[-1:]))
     day = _ANY_DAY.search(label)
     named = (one for one in clauses if label in one or (day and day[0] in one))
     return any(_DEFINES.search(_NOTE.sub("", clause).replace(label, "")) for clause in named)

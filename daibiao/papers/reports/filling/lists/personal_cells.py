@@ -46,7 +46,7 @@ def _written(draft: Draft, settings: ListSettings, column: int) -> Iterator[str]
     """Yield the column of every table that has the list's header, since two may share one."""
     header = find_header(draft, settings.header)
     while header is not None:
-        for row in rows_below(draft, header):
+        for row in rows_below(draft, header, has_total_above=settings.has_total_above):
             yield from draft.paragraphs[row].text.split("\t")[column : column + 1]
         header = find_header(draft, settings.header, header + 1)
 

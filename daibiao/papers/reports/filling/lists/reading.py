@@ -5,15 +5,23 @@ from dataclasses import dataclass, replace
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
+from daibiao.figures.subjects import SubjectKind
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import DraftInset, Paragraph
 from daibiao.papers.reports.drafts.list_rows import join_cells
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_for, naming_columns
 from daibiao.papers.reports.filling.lists.headings import HeadingReader
+from daibiao.papers.reports.filling.lists.layout import (
+    continues,
+    money_unit_above,
+    without_side_label,
+)
 from daibiao.papers.reports.filling.lists.notes import note_below, with_note
 from daibiao.papers.reports.filling.lists.records import bare_name, follows_subject
 from daibiao.papers.reports.filling.lists.registers import (
     DEPUTIES,
+    EVENTS,
     ListedRegister,
     listed_registers,
 )
@@ -33,9 +41,12 @@ from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.facts.own_columns import only_offered_columns
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.town_setting import frame_of
+from daibiao.text.documents.blanks import BLANK
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text
 
+_ZERO = lazy_re(r"0(?:\.0+)?")
+ACTIVITIES = "activities"
 MIN_OWN_COLUMNS = 2
 MAX_REGISTERS_TRIED = 3  # for typed names, besides those that have counts
 _OF_ANY_PERSON = frozenset(
@@ -47,11 +58,24 @@ _OF_ANY_PERSON = frozenset(
 
 @dataclass(frozen=True)
 class FoundList:
-    """`own_rows` are those that the form has named, and its total, as a paper words them."""
+    """`shape` is that of its first page.
+
+    `own_rows` has for each page the rows that the form has named, and its total, as a paper words
+    them.
+    """
 
     shape: ListShape
     settings: ListSettings
-    own_rows: Sequence[Paragraph] = ()
+    own_rows: Sequence[Sequence[Paragraph]] = ()
+
+    def with_page(self, page: ListShape, own_rows: Sequence[Paragraph]) -> FoundList:
+        """Return the list with a further page."""
+        settings = self.settings
+        longer = settings.changed(
+            page_rows=(*settings.page_rows, settings.spare_rows - sum(settings.page_rows)),
+            spare_rows=settings.spare_rows + len(page.rows),
+        )
+        return FoundList(self.shape, longer, (*self.own_rows, own_rows))
 
 
 @dataclass(frozen=True)
@@ -68,15 +92,25 @@ class FormLists:
 
 def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> FormLists:
     """Return the lists of a text that was read with its blanks. A county's paper has none."""
-    town, found = scope.town, list[FoundList]()
+    town, found, pages = scope.town, list[FoundList](), list[ListShape]()
+    if town is None or scope.is_of_event:
+        return FormLists(text, structure)
     joins = {one.at: one.joins for one in structure.held if one.joins}
-    for shape in find_list_shapes(text) if town and not scope.is_of_event else ():
-        if town and (settings := _ShapeReader(shape, text, scope, town, by).settings()):
-            settings = with_note(settings, note_below(text, shape.end))
+    for given in find_list_shapes(text):
+        shape, label = without_side_label(given, joins)
+        own_rows = [*_own_rows(shape, text, joins)]
+        if pages and label == found[-1].settings.side_label and continues(shape, pages[-1], text):
+            found[-1] = found[-1].with_page(shape, own_rows)
+        elif settings := _ShapeReader(shape, text, scope, town, by).settings(label):
             sides = _joins_in(shape.rows[0], joins).items()
             settings = settings.changed(merged=tuple(at for at, side in sides if side == "left"))
-            found.append(FoundList(shape, settings, [*_own_rows(shape, text, joins)]))
-    for shape in (one.shape for one in found):
+            found.append(FoundList(shape, settings, [own_rows]))
+        else:
+            continue
+        noted = with_note(found[-1].settings, note_below(text, shape.end))
+        found[-1] = replace(found[-1], settings=noted)
+        pages.append(shape)
+    for shape in pages:
         lines = text[shape.start : shape.end].split("\n")
         emptied = "\n".join(" " * len(line) for line in lines)
         text = text[: shape.start] + emptied + text[shape.end :]
@@ -109,16 +143,16 @@ class _ShapeReader:
         self.shape, self.text, self.scope, self.town, self.by = shape, text, scope, town, by
         self.title = title_among(shape.above)
 
-    def settings(self) -> ListSettings | None:
+    def settings(self, side_label: str = "") -> ListSettings | None:
         """Return None for a table that lists no records."""
         if self.shape.is_typed:
             return next(self._of_typed_names(), None)
-        return next(self._of_spare_rows(), None)
+        return next(self._of_spare_rows(side_label), None)
 
     def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:
         """Return each register, how many headings are its own, and if the title names it."""
         ranked = []
-        for listed in listed_registers().values():
+        for listed in (one for one in listed_registers().values() if one.slug != EVENTS):
             reader = heading_reader(listed, self.scope, self.by, self.title)
             own = {*map(reader.own_link, self.shape.headings)} - {OPEN}
             named = max((len(noun) for noun in listed.nouns if noun in self.title), default=0)
@@ -128,9 +162,10 @@ class _ShapeReader:
             )
         return [one for _, one in sorted(ranked, key=lambda pair: pair[0], reverse=True)]
 
-    def _of_spare_rows(self) -> Iterator[ListSettings]:
+    def _of_spare_rows(self, side_label: str) -> Iterator[ListSettings]:
+        """A side label may choose rows, as the words of the title do."""
         reader, own, is_named = self._ranked()[0]
-        listed, settings = reader.listed, self._settings(reader)
+        listed, settings = reader.listed, self._settings(reader, side_label)
         has_name = any(COLUMN + name in settings.links for name in naming_columns(listed))
         is_list = own >= MIN_OWN_COLUMNS or (has_name and (is_named or listed.has_counts))
         # The only row of a paper on one deputy is that deputy's.
@@ -140,14 +175,27 @@ class _ShapeReader:
         if is_list and not (is_subject or is_one_row or self._lists_relatives(listed)):
             county = self.town.county.name if self.town.county else ""
             names = (self.town.name, county, self.scope.subject_name)
-            title = read_title(self.title, listed, names)
+            title = read_title(self.title + side_label, listed, names)
             unread = title.unread if follows_subject(listed, self.scope) else names[-1]
+            if listed.slug == ACTIVITIES and not title.conditions and self._is_of_a_home:
+                yield self._of_all_events(side_label)
+                return
             yield settings.changed(
                 conditions=title.conditions,
                 is_settled=not unread and (is_named or self._headings_name(listed, settings)),
                 unread=unread,
                 spare_rows=len(self.shape.rows),
             )
+
+    @property
+    def _is_of_a_home(self) -> bool:
+        return self.scope.register_slug == SubjectKind.HOME.register_slug
+
+    def _of_all_events(self, side_label: str) -> ListSettings:
+        """A home's 活动 include its reception days in most forms, so these rows are offered."""
+        reader = heading_reader(listed_registers()[EVENTS], self.scope, self.by, self.title)
+        settings = self._settings(reader, side_label)
+        return settings.changed(is_settled=False, spare_rows=len(self.shape.rows))
 
     def _lists_relatives(self, listed: ListedRegister) -> bool:
         """Return whether these are people on one person's card, and so no list of deputies."""
@@ -207,14 +255,18 @@ class _ShapeReader:
         known = ListCells(settings, self.scope, self.town).by_name
         return 2 * sum(name in known for name in names) >= len(self.shape.rows)
 
-    def _settings(self, reader: HeadingReader) -> ListSettings:
+    def _settings(self, reader: HeadingReader, side_label: str = "") -> ListSettings:
         """A column without any blank holds a formula or the form's own words."""
         links, rows = propose_links(reader, self.shape.headings), self.shape.rows
+        links = (NOTHING, *links[1:]) if side_label else links
         asked = {at for row in rows for at, cell in enumerate(row) if is_blank_cell(cell.text)}
         return ListSettings(
             header=self.shape.header,
             headings=self.shape.headings,
             register_slug=reader.listed.slug,
+            side_label=side_label,
+            has_total_above=self.shape.is_total_above,
+            money_unit=money_unit_above(self.shape.above),
             links=tuple(
                 link or (OPEN if at in asked else NOTHING) for at, link in enumerate(links)
             ),
@@ -232,7 +284,10 @@ def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator
     for row in filter(None, (*(shape.rows if shape.is_typed else ()), *numbered, shape.total)):
         merged = _joins_in(row, joins)
         spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
+        words = [tidy.text[start:end] for start, end in spans]
+        if row is shape.total:  # Word shows 0 for the =SUM(ABOVE) of an empty list
+            words = [BLANK if _ZERO.fullmatch(cell) else cell for cell in words]
         yield join_cells(
-            (DraftInset(joins=merged[at]) if at in merged else tidy.text[start:end],)
-            for at, (start, end) in enumerate(spans)
+            (DraftInset(joins=merged[at]) if at in merged else cell,)
+            for at, cell in enumerate(words)
         )

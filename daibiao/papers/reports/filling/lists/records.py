@@ -12,11 +12,12 @@ from django.db.models import QuerySet
 from daibiao.core.people.models.mandates import Level
 from daibiao.core.places.models import Township
 from daibiao.core.registers.past_view import rewind
-from daibiao.figures.subjects import Subject, rows_of_subject
+from daibiao.figures.subjects import Subject, SubjectKind, rows_of_subject
 from daibiao.office.exports.rows import rows_of
-from daibiao.papers.reports.filling.lists.registers import DEPUTIES, ListedRegister
+from daibiao.papers.reports.filling.lists.registers import DEPUTIES, EVENTS, ListedRegister
 from daibiao.papers.reports.writing.facts.owner_codes import Owner
 from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.records.events.models import Event
 
 MAX_LISTED_ROWS = 2000
 Conditions = Mapping[str, Sequence[str]]
@@ -33,6 +34,13 @@ class ListedRecord:
     row: Any
     owner: Owner | None = None
     seats: tuple[Any, ...] = ()
+
+
+@dataclass(frozen=True)
+class EventRow:
+    """An event as the row of any of its registers, for the columns that these share."""
+
+    event: Event
 
 
 def selected_rows(
@@ -52,12 +60,20 @@ def selected_rows(
         rows = rows.filter(reduce(or_, (one.where for one in selections))(scope.period))
     if scope.subject and (own := rows_of_subject(listed.source, scope.subject)):
         rows = rows.filter(own(scope.period))
+    if _is_of_a_homes_events(listed, scope):
+        rows = rows.filter(home=scope.row)
     return rows
 
 
 def follows_subject(listed: ListedRegister, scope: ReportScope) -> bool:
     """Whether the rows can be narrowed to the paper's subject, if it has one."""
-    return scope.subject is None or rows_of_subject(listed.source, scope.subject) is not None
+    if scope.subject is None or _is_of_a_homes_events(listed, scope):
+        return True
+    return rows_of_subject(listed.source, scope.subject) is not None
+
+
+def _is_of_a_homes_events(listed: ListedRegister, scope: ReportScope) -> bool:
+    return listed.slug == EVENTS and scope.register_slug == SubjectKind.HOME.register_slug
 
 
 def load_records(
@@ -65,6 +81,9 @@ def load_records(
 ) -> list[ListedRecord]:
     """Return them in their register's order; one more than MAX_LISTED_ROWS at the most."""
     selected, register = selected_rows(listed, conditions, scope), listed.register
+    if listed.slug == EVENTS:
+        events = selected.select_related("home").order_by("held_on", "pk")[: MAX_LISTED_ROWS + 1]
+        return [ListedRecord(one.pk - town.pk, EventRow(one)) for one in events]
     if register is None:
         return [ListedRecord(one.pk - town.pk, one, one.name) for one in selected.order_by("pk")]
     rows = rows_of(register, town, None).filter(pk__in=selected.values("pk"))

@@ -1,4 +1,4 @@
-"""What a form can list: every register, and the town's villages."""
+"""What a form can list: every register, the town's villages, and events of several kinds."""
 
 import csv
 from collections.abc import Mapping
@@ -6,18 +6,25 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from importlib.resources import files
 
+from django.db.models import QuerySet
+
+from daibiao.core.places.models import Township
 from daibiao.core.registers.columns import Kind
 from daibiao.core.registers.register import Register
 from daibiao.figures.codes import require_figure
 from daibiao.figures.conditions import ALWAYS, PeriodCondition
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.register_queries.columns import ChoiceColumn, NameColumn, QueryColumn
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.source import Source, register_source
 from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.periods import Period
 from daibiao.records.catalogue import REGISTERS
+from daibiao.records.events.models import Event, EventKind
 
-DEPUTIES, VILLAGES = SubjectKind.DEPUTY.register_slug, "villages"
+DEPUTIES, VILLAGES, EVENTS = SubjectKind.DEPUTY.register_slug, "villages", "events"
+_MEETINGS = (EventKind.SESSION, EventKind.PRESIDIUM, EventKind.OTHER)
 _KIND_OF_BOOK = lazy_re("(?:登记簿|登记|台账|记录|安排|发放表|汇编|名册)$")
 _OTHER_WORDS = "|"  # in `wordings.tsv`, between a register's nouns and the rest of its titles
 _ROWS = {DEPUTIES: "一名代表", "groups": "一个代表小组", "suggestions": "一件代表建议"}
@@ -82,7 +89,24 @@ def listed_registers() -> dict[str, ListedRegister]:
     listed.append(
         ListedRegister(VILLAGES, "村（社区）", "一个村（社区）", villages.source, villages.where)
     )
+    events = Source(
+        name=EVENTS,
+        register=None,
+        rows=_events,
+        township="township",
+        title="title",
+        noted_as=(),
+        day="held_on",
+    )
+    listed.append(ListedRegister(EVENTS, "各类活动合在一起", "一次活动、培训或接待日", events))
     return {one.slug: one for one in listed}
+
+
+def _events(townships: QuerySet[Township], period: Period) -> QuerySet[Event]:
+    """Return what deputies did outside the meetings, whichever register holds it."""
+    days = (period.first, counted_until(period))
+    held = Event.objects.counted().filter(township__in=townships, held_on__range=days)
+    return held.exclude(kind__in=_MEETINGS)
 
 
 def _listed(register: Register, query: QueryRegister | None) -> ListedRegister:

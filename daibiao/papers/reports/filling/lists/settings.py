@@ -1,13 +1,28 @@
 """What a list of a form holds, as it is stored beside its paper."""
 
 from collections.abc import Iterable
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
 from pydantic import BaseModel, ConfigDict
+
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
 
 # A column's link is one of these, or one of the prefixes with a column's name or a figure's code.
 OPEN, SERIAL, TOWN, NOTHING, BY_HAND = "", "serial", "town", "nothing", "hand"
 COLUMN, TICK, FIGURE = "column:", "tick:", "figure:"
+WHETHER = "whether:"  # before a TICK or a FIGURE, for 是 where that gives a tick or a count above 0
+
+
+class ListPage(NamedTuple):
+    """The paragraphs of a list's `header` on one page, and of its `rows` there."""
+
+    header: int
+    rows: range
+
+
+def rows_of_pages(pages: Iterable[ListPage]) -> list[int]:
+    return [index for page in pages for index in page.rows]
 
 
 class ListSettings(BaseModel):
@@ -21,6 +36,9 @@ class ListSettings(BaseModel):
     many `spare_rows`. `merged` are the columns that their left neighbour covers. `listed` are the
     codes of the records when the rows were last written, `counted` the columns that held counts
     then, and `digest` is of all that they said.
+
+    A list that goes on under like headings has the `page_rows` of each page but the last. Its
+    first column may be one `side_label`, and `money_unit` is what stands above it as 单位：万元.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -38,6 +56,10 @@ class ListSettings(BaseModel):
     note: str = ""
     name_column: int | None = None
     spare_rows: int = 0
+    page_rows: tuple[int, ...] = ()
+    has_total_above: bool = False
+    side_label: str = ""
+    money_unit: str = ""
     merged: tuple[int, ...] = ()
     listed: tuple[str, ...] = ()
     counted: tuple[int, ...] = ()
@@ -52,6 +74,28 @@ class ListSettings(BaseModel):
     def heading(self, column: int) -> str:
         return " · ".join(self.headings[column])
 
+    def unit_words(self, column: int) -> str:
+        """Return the words that say in which unit a column is written."""
+        heading = self.heading(column)
+        return heading if "元" in heading else heading + self.money_unit
+
+    def is_linkable(self, column: int) -> bool:
+        """Whether a column can get a link; the form's own names and its side label cannot."""
+        is_own = column == self.name_column or (column == 0 and self.side_label)
+        return column in range(len(self.links)) and bool(self.headings[column]) and not is_own
+
+    def pages_in(self, draft: Draft, start: int = 0) -> list[ListPage]:
+        """Return the list's pages from the paragraph `start` on; none if it was deleted."""
+        pages: list[ListPage] = []
+        while len(pages) <= len(self.page_rows):
+            header = find_header(draft, self.header, start)
+            if header is None:
+                break
+            rows = rows_below(draft, header, has_total_above=self.has_total_above)
+            pages.append(ListPage(header, rows))
+            start = rows.stop
+        return pages
+
     @property
     def open_columns(self) -> list[int]:
         return [column for column, link in enumerate(self.links) if link == OPEN]
@@ -59,6 +103,7 @@ class ListSettings(BaseModel):
 
 def column_of_link(link: str) -> str:
     """Return the name of the record's column that a link reads; "" if it reads none."""
+    link = link.removeprefix(WHETHER)
     return link.partition(":")[2].partition("=")[0] if link.startswith((COLUMN, TICK)) else ""
 
 

@@ -88,8 +88,8 @@ def _fillings(
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]
     context = wanted_in(ReportScope.of_report(report), report.year, codes)
-    for end in unfilled_offices(draft.text):
-        yield (end, end), (chip(TOWN_FIGURE, report.place.name), "人大")
+    for start, end in unfilled_offices(draft.text):
+        yield (start, end), (chip(TOWN_FIGURE, report.place.name), "人大" if start == end else "")
     for address, span in spans.items():
         counted = context.values.get(linked.get(address, ""))
         if address in typed:

@@ -1,7 +1,8 @@
-"""Add up the column of each cell in a table's 合计 row."""
+"""Work out what a table gives by itself: the sums of its 合计 row, and its rates."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
+from itertools import groupby
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.tables.form_cells import (
@@ -11,27 +12,63 @@ from daibiao.papers.reports.reader.tables.form_cells import (
     is_footnote,
     names_total,
 )
+from daibiao.papers.reports.reader.tables.row_rates import rate_columns, rate_words
 from daibiao.papers.reports.values import format_number
 
-COLUMN_SUM = "table.sum"  # the code of a chip that holds such a sum
-COLUMN_SUM_NAME = "本列合计"
+COLUMN_SUM = "table.sum"  # the code of a chip that holds such a sum or rate
+COLUMN_SUM_NAME = "照本表算出的数"
 _NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
-_NOT_ADDED_UP = lazy_re("[率比均%％‰]|排名|名次|年龄(?!.*[0-9]周?岁)|年[度份]$|增[长幅]|标准|单价")
+_NOT_ADDED_UP = lazy_re(
+    "[率比均%％‰]|排名|名次|得票|年龄(?!.*[0-9]周?岁)|年[度份]$|增[长幅]|标准|单价"
+)
+_SUBTOTAL = "小计"
+_HAS_TOTAL_OR_RATE = lazy_re("[计率比]")
 _PART_OF_A_ROW = lazy_re("^其中|小计")
 
 
 def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each 合计 cell with its column's sum, which is "" while a named row has no number.
+    """Yield each 合计 with its column's sum, and each 小计 and rate with that of its neighbours.
 
-    `now` has other words for the cells at these offsets.
+    Each is "" while a cell that it needs has no number. `now` has other words for the cells at
+    these offsets. The cells of a table come in their order.
     """
-    for cells in form_cells(text) if "计" in text else ():
-        totals = [cell for cell in cells if cell.is_total]
-        if len({cell.line for cell in totals}) != 1:
-            continue
-        for total in totals:
-            if total.kind is CellKind.NUMBER and adds_up(total.above):
-                yield total, _sum_above(total, cells, now or {})
+    for cells in form_cells(text) if _HAS_TOTAL_OR_RATE.search(text) else ():
+        known, results = dict(now or {}), dict[FormSlot, str]()
+        for step in (_subtotals_in, _sums_in, _rates_in):
+            results |= step(cells, known)
+            known |= {cell.start: words for cell, words in results.items()}
+        yield from sorted(results.items(), key=lambda pair: pair[0].start)
+
+
+def _subtotals_in(
+    cells: Sequence[FormSlot], now: Mapping[int, str]
+) -> Iterator[tuple[FormSlot, str]]:
+    """Yield each 小计 with the sum of the other columns under its heading.
+
+    One that stands first is left out: the columns behind it are often only some of its parts.
+    """
+    for (_, upper), group in groupby(cells, key=lambda cell: (cell.line, cell.above[:-1])):
+        first, *others = group
+        subtotals = [cell for cell in others if cell.above[-1:] == (_SUBTOTAL,)]
+        addends = [cell for cell in (first, *others) if cell not in subtotals]
+        is_plain = all(is_addend(one.above) and adds_up(one.above) for one in addends)
+        if upper and len(subtotals) == 1 and addends[1:] and is_plain:
+            yield subtotals[0], _sum_of([now.get(cell.start, cell.text) for cell in addends])
+
+
+def _sums_in(cells: Sequence[FormSlot], now: Mapping[int, str]) -> Iterator[tuple[FormSlot, str]]:
+    totals = [cell for cell in cells if cell.is_total]
+    for total in totals if len({cell.line for cell in totals}) == 1 else ():
+        if total.kind is CellKind.NUMBER and adds_up(total.above):
+            yield total, _sum_above(total, cells, now)
+
+
+def _rates_in(cells: Sequence[FormSlot], now: Mapping[int, str]) -> Iterator[tuple[FormSlot, str]]:
+    for _, group in groupby(cells, key=lambda cell: cell.line):
+        row = [*group]
+        texts = [now.get(cell.start, cell.text) for cell in row]
+        for at, (part, whole) in rate_columns([cell.above for cell in row]).items():
+            yield row[at], rate_words(texts[part], texts[whole], "".join(row[at].above))
 
 
 def adds_up(headings: Sequence[str]) -> bool:
@@ -52,6 +89,10 @@ def _sum_above(total: FormSlot, cells: Sequence[FormSlot], now: Mapping[int, str
         if cell.column == total.column and cell.above and is_addend(cell.beside)
         if not (cell.is_nameless and cell.is_blank)
     ]
+    return _sum_of(addends)
+
+
+def _sum_of(addends: Sequence[str]) -> str:
     if not (addends and all(map(_NUMBER.fullmatch, addends))):
         return ""
     return format_number(sum(map(Decimal, addends)))

@@ -15,6 +15,7 @@ _PLACE_KINDS = {str(kind): kind for kind in (Holds.VILLAGE, Holds.HOME, Holds.UN
 _LAYOUT_WORDS = re.compile(
     r"^附[件表]\d*[：:]?|(?:基本)?情况|结构|构成|分布|分类|统计|汇总|一览|(?<!代)表$|^年度"
 )
+_ANSWERS = {"是": "", "否": "非"}
 _WHOLE_REGISTER = re.compile("各级|(?<=建议|意见)办理")
 
 
@@ -24,7 +25,7 @@ def read_cross_cell(labels: Sequence[str], caption: str, town: TownSetting) -> l
     A caption that is wholly understood narrows the rows as a heading does. Any other may narrow
     them in a way that is not known, so under it no reading is exact.
     """
-    headings = [_LAYOUT_WORDS.sub("", label) for label in labels]
+    headings = [_LAYOUT_WORDS.sub("", label) for label in _with_answers(labels)]
     title = _subject_of(caption, town.names)
     names = _place_names(town.names, "".join((title, *headings)))
     if readings := read_queries([title, *headings], names, must_name_rows=True):
@@ -34,6 +35,17 @@ def read_cross_cell(labels: Sequence[str], caption: str, town: TownSetting) -> l
         if readings := read_queries([subject, *headings], names, must_name_rows=True):
             return [QueryReading(one.code, is_exact=False) for one in readings]
     return []
+
+
+def _with_answers(labels: Sequence[str]) -> list[str]:
+    """Return the headings with 是 or 否 and the question over it as one: 非重点督办."""
+    joined: list[str] = []
+    for label in labels:
+        if label in _ANSWERS and joined:
+            joined[-1] = _ANSWERS[label] + joined[-1].removeprefix("是否")
+        else:
+            joined.append(label)
+    return joined
 
 
 def _subject_of(caption: str, names: Names) -> str:

@@ -27,9 +27,16 @@ _TOWN = lazy_re("(?:填报)?单位(?:名称)?|(?:乡镇|街道|乡镇街道)(?:�
 _NAMING = lazy_re("名称$|姓名$|村名?$|^(?:代表|代表之家|代表小组|小组|站点|项目)$")
 _NAMELIKE_HEADINGS = frozenset({"年龄", "年度", "党派", "文化", "代表团", "关系", "应发", "金额"})
 _TOTAL = lazy_re("[合总]计")
+_OFFICE_LABEL = (
+    r"(?m)(?<![\u4e00-\u9fff])"
+    r"(?:填[报表]单位|单位名称|乡镇(?:[（(]街道[）)])?)(?:[（(][盖公]?章[）)])?[：:]"
+)
+_KIND_OF_TOWN = lazy_re(
+    rf"{_OFFICE_LABEL}(?P<gap>\s*(?:镇[（(]乡[）)]|乡[（(]镇[）)]|[镇乡]))(?=人大)"
+)
 # Nothing follows it but spaces, and then the line's end, a seal's place, a year or the next label.
 _UNFILLED_OFFICE = lazy_re(
-    r"(?m)(?<![\u4e00-\u9fff])(?:填[报表]单位|单位名称|乡镇(?:[（(]街道[）)])?)(?:[（(][盖公]?章[）)])?[：:]"
+    f"{_OFFICE_LABEL}"
     r"(?=[ \u3000\xa0]*(?:$|[（(][盖公]?章|(?<=\s)\d{4}年"
     r"|(?:填[报表]|审核|负责|联系|单位|日期|时间|统计)\w{0,3}[：:]))"
 )
@@ -125,9 +132,13 @@ def names_town(label: str) -> bool:
     return bool(_TOWN.fullmatch(bare_label(label)))
 
 
-def unfilled_offices(text: str) -> list[int]:
-    """Return the offset behind each 填报单位： that has neither a name nor a blank."""
-    return [match.end() for match in _UNFILLED_OFFICE.finditer(text)]
+def unfilled_offices(text: str) -> list[tuple[int, int]]:
+    """Return where the town's name goes behind each 填报单位： that has neither it nor a blank.
+
+    In 填报单位：　镇（乡）人大主席团 it takes the place of the gap and of 镇（乡）.
+    """
+    empty = ((match.end(), match.end()) for match in _UNFILLED_OFFICE.finditer(text))
+    return [*empty, *(match.span("gap") for match in _KIND_OF_TOWN.finditer(text))]
 
 
 def names_total(label: str) -> bool:

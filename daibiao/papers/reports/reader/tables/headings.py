@@ -171,6 +171,11 @@ def without_item_mark(label: str) -> str:
     return _A_PART.sub("", _ITEM.sub("", label))
 
 
+def names_share(label: str) -> bool:
+    """Whether a heading asks for a rate, as 办结率（%） does."""
+    return bool(_SHARE.search(_BRACKETS.sub("", label)))
+
+
 def names_other_time(label: str) -> bool:
     return bool(_OTHER_TIME.search(label))
 

@@ -11,7 +11,7 @@ from daibiao.papers.reports.reader.tables.form_cells import (
     kind_of,
     names_total,
 )
-from daibiao.text.documents.blanks import is_example_row, is_spare_row
+from daibiao.text.documents.blanks import is_example_row, is_spare_row, is_total_row
 from daibiao.text.prose.cells import Cell, cells_of, is_blank_cell, is_number
 
 MAX_HEADING_ROWS = 3
@@ -27,8 +27,8 @@ class ListShape:
     `headings` are those over each column, from the top; a column that its neighbour covers has
     none. `header` is the text of the last row of headings, and `above` has the lines over the
     table, the nearest first. Typed rows may have further ones `spare_below`, and `total` is the
-    合计 row under all, if any. These rows, and any that is only an example, are
-    `start:end` of the text.
+    合计 row under all, or over them if it `is_total_above`. These rows, and any that is only an
+    example, are `start:end` of the text.
     """
 
     headings: tuple[tuple[str, ...], ...]
@@ -40,6 +40,7 @@ class ListShape:
     total: Row
     start: int
     end: int
+    is_total_above: bool = False
 
 
 def find_list_shapes(text: str) -> Iterator[ListShape]:
@@ -60,7 +61,8 @@ def find_list_shapes(text: str) -> Iterator[ListShape]:
         above = (line.strip() for line in reversed(lines[:first]) if line.strip())
         spare = [*takewhile(lambda row: row and is_spare_row(_texts(row)), rows[body.stop :])]
         below = next(iter(rows[body.stop + len(spare) :]), ())
-        total = below if any(map(names_total, _texts(below))) else []
+        total_above = next(filter(_is_total, rows[last + 1 : body.start]), [])
+        total = below if _is_total(below) and not total_above else []
         end = body[-1] + len(spare) + bool(total)
         yield ListShape(
             headings=_column_headings(rows[first : last + 1], width),
@@ -69,9 +71,10 @@ def find_list_shapes(text: str) -> Iterator[ListShape]:
             above=tuple(above)[:MAX_TITLE_LINES],
             is_typed=not is_spare_row(_texts(rows[body[0]])),
             spare_below=tuple(spare),
-            total=total,
+            total=total_above or total,
             start=starts[last + 1],
             end=starts[end] + len(lines[end]),
+            is_total_above=bool(total_above),
         )
         done = body.stop
 
@@ -86,11 +89,15 @@ def is_row_of_list(cells: Sequence[str]) -> bool:
     is_short = len(words[0]) <= MAX_LABEL_CHARS and words[0].isalpha()
     is_label = is_short and kind_of(words[0]) is not CellKind.NUMBER
     is_note = any(colon in words[0][: MAX_LABEL_CHARS * 2] for colon in "：:")
-    return not (is_label or is_note or names_total(words[0]) or words[0] == "小计")
+    return not (is_label or is_note or is_total_row(words))
 
 
 def _texts(row: Row) -> list[str]:
     return [cell.text for cell in row]
+
+
+def _is_total(row: Row) -> bool:
+    return is_total_row(_texts(row)) or any(map(names_total, _texts(row)))
 
 
 def _is_header(row: Row) -> bool:
@@ -101,6 +108,9 @@ def _is_header(row: Row) -> bool:
 def _body_below(rows: Sequence[Row], header: int) -> range:
     first = header + 1
     while first < len(rows) and is_example_row(_texts(rows[first])):
+        first += 1
+    has_spare_next = any(row and is_spare_row(_texts(row)) for row in rows[first + 1 : first + 2])
+    if has_spare_next and is_total_row(_texts(rows[first])):
         first += 1
     if first == len(rows) or not any(is_blank_cell(cell.text) for cell in rows[first]):
         return range(0)

@@ -36,6 +36,7 @@ from daibiao.papers.reports.reader.tables.headings import (
     figure_for_headings,
     is_informative,
     names_other_time,
+    names_share,
     names_whole_year,
     nouns_in,
 )
@@ -296,6 +297,8 @@ def _read_headings(
     code, why = _first_match(readings, title.subject, town.names)
     is_sum_of_rows = any(map(names_total, readings[0][:1]))
     queries = [] if is_sum_of_rows else read_cross_cell(readings[0], title.caption, town)
+    if any(map(names_share, readings[0][-1:])):
+        queries = [one for one in queries if require_figure(one.code).unit == "%"]
     if code and (not queries or any(_has_same_rows(code, one.code) for one in queries)):
         return _CellReading(*_in_its_time((code, why), time))
     # Under a title of suggestions, 道路交通 is not the category of opinions that has this name.
@@ -385,12 +388,16 @@ def _for_its_rows(
     headings = [one for one in labels if is_informative(one) and one not in town.names] or labels
     units = [found for one in headings for found in _UNIT_IN_BRACKETS.findall(one)]
     words, unit = _UNIT_IN_BRACKETS.sub("", "".join(headings)), "".join(units[-1:])
+    is_share = any(map(names_share, headings[-1:]))
+    unit = "%" if is_share else unit  # 办结率 under 建议（件） is no number of 件
     guesses = likely_labels(words, unit, "", title, FIRST_IN_PARAGRAPH) if words else []
+    guesses = [] if labels[-1:] == ["小计"] else guesses  # it is the sum of its neighbours
     links = [links_of_label(label, BlankContext(words, unit)) for label, _ in guesses]
-    codes = (one.operands[0].key for own in links for one in own if not one.formula)
-    narrowed = (selection.narrow(code, town) for code in codes)
+    _, time = split_time(labels, town.frame)
+    codes = [time.narrow(one.operands[0].key) for own in links for one in own if not one.formula]
+    narrowed = (selection.narrow(code, town) for code in codes if code)
     offers = tuple(link_to(code) for code, left in narrowed if not left)
-    is_sure = bool(offers and links[0]) and guesses[0][1] >= LIKELY_PROBABILITY
+    is_sure = bool(offers and links[0] and codes[0]) and guesses[0][1] >= LIKELY_PROBABILITY
     is_likely = is_sure and not selection.doubt and not any(map(names_other_time, labels))
     is_likely = is_likely and not any(map(_OF_AN_ELECTION.search, labels))
     return replace(binding, offers=offers, is_likely=is_likely, selection=selection)

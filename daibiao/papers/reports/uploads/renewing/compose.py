@@ -59,6 +59,7 @@ from daibiao.text.documents.paper import Paper
 from daibiao.text.documents.text_to_paper import MarkedText, paper_from_text
 from daibiao.text.proofreading.facts import BoundNumber
 from daibiao.text.proofreading.rule import Finding
+from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 from daibiao.text.proofreading.run import find_debris, proofread
 from daibiao.text.prose.dates import parse_year
 from daibiao.text.prose.document import parse
@@ -317,9 +318,11 @@ def _other_blanks(blanks: Iterable[NameBlank], edits: Sequence[TextEdit]) -> Ite
 def _proofread(edited: EditedText, context: ReportContext) -> Iterator[Finding]:
     """Proofread the new text, with offsets mapped back to the template."""
     facts = context.facts(_filled_numbers(edited, context))
+    worked_out = {one.start for one in edited.pieces if one.edit and one.edit.figure == COLUMN_SUM}
     for finding in proofread(edited.text, facts):
-        start, end = edited.back(finding.start, finding.end)
-        yield replace(finding, start=start, end=end)
+        if not (finding.kind == NO_FIGURE.kind and finding.start in worked_out):
+            start, end = edited.back(finding.start, finding.end)
+            yield replace(finding, start=start, end=end)
 
 
 def _filled_numbers(edited: EditedText, context: ReportContext) -> Iterator[BoundNumber]:

@@ -1,0 +1,49 @@
+"""Find the two columns of which a table's rate is the quotient, and work it out."""
+
+from collections.abc import Sequence
+from decimal import Decimal
+
+from daibiao.figures.count import rate
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.reader.tables.form_cells import bare_label
+from daibiao.papers.reports.values import format_number
+
+_NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
+_RATE = lazy_re("(?P<part>.*?)(?:率|所?占比例?|比[例重]|百分比)")
+_COUNT = lazy_re("(?:其中[：:]?)?已?(?P<words>.*?)(?:[人件条次户个]?数量?)?")
+_WHOLE = lazy_re(".*(?:总|[合总小]计|提出|收到|收集|受理|交办|应到|排查).{0,2}")
+Headings = Sequence[str]  # those over one column, from the top
+
+
+def rate_columns(columns: Sequence[Headings]) -> dict[int, tuple[int, int]]:
+    """Return the columns of the part and the whole for each rate whose headings leave no doubt.
+
+    办结率 is 办结 by the only column of its group that is a whole, and 占比 its left neighbour's.
+    """
+    labels = [_counted(headings) for headings in columns]
+    rates = {}
+    for at, label in enumerate(labels):
+        if named := _RATE.fullmatch(label):
+            before = [one for one in range(at) if not _RATE.fullmatch(labels[one])]
+            group = [one for one in before if columns[one][:-1] == columns[at][:-1]]
+            parts = [one for one in group if labels[one] == named["part"]]
+            if not named["part"]:
+                parts = [one for one in group if one == at - 1]
+            wholes = [one for one in group if one not in parts and _WHOLE.fullmatch(labels[one])]
+            if len(parts) == len(wholes) == 1:
+                rates[at] = parts[0], wholes[0]
+    return rates
+
+
+def _counted(headings: Headings) -> str:
+    """Return 办结 for 已办结数（件）."""
+    match = _COUNT.fullmatch(bare_label("".join(headings[-1:])))
+    return match["words"] if match else ""
+
+
+def rate_words(part: str, whole: str, heading: str) -> str:
+    """Return the rate of two cells, with a % unless its heading has one; "" without numbers."""
+    is_known = _NUMBER.fullmatch(part) and _NUMBER.fullmatch(whole)
+    value = rate(Decimal(part), Decimal(whole)) if is_known else None
+    sign = "" if {"%", "％"} & {*heading} else "%"
+    return "" if value is None else format_number(value) + sign
