@@ -4,7 +4,7 @@ This orders what is offered, and tells the values of one record or of several ma
 The value itself has no vote: 已完工4项 means the finished projects, although 4 were chosen.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field
 from heapq import nlargest
 from math import fsum, log1p
@@ -68,6 +68,13 @@ class SentenceClues:
     is_plan: bool = False
     is_by_person: bool = False
     event: NamedEvent | None = None
+
+    @property
+    def key(self) -> Hashable:
+        """Equal for equal clues on the same `text`."""
+        facts = (*self.cited,), (*self.nearby,), (*self.figures.items(),)
+        terms = frozenset(self.context.items())
+        return self.text, facts, terms, self.is_plan, self.is_by_person, self.event
 
     def event_of(self, mention: ValueMention, best_fit: Fact | None) -> tuple[Fact, ...] | None:
         """Return the records of the event that the amount is a number of; None if it is of none."""

@@ -1,7 +1,8 @@
 """Check every sentence of a draft that a person or a model wrote."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import groupby
 
 from daibiao.papers.reports.check_results import (
@@ -24,6 +25,7 @@ from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.named_events import NamedEvent, event_after
 from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
+from daibiao.papers.reports.checking.period_records import SentenceComparison
 from daibiao.papers.reports.checking.reconciling import reconcile
 from daibiao.papers.reports.checking.sources import all_words, find_sources
 from daibiao.papers.reports.checking.terms import Closeness, ReadText, terms_of
@@ -201,8 +203,37 @@ class _Checker:
     def _compare(self, sentence: DraftSentence, statement: SentenceClues) -> _Compared:
         if sentence.identity not in self._own:
             return _Compared(sentence, replace(statement, event=None), told=tuple(statement.cited))
-        values: list[CheckedValue] = []
         places = self._reader.places_in(sentence) if self._links or self._book.facts.typed else ()
+        values, told, event = self._period.comparisons.get(
+            self._key_of(sentence, statement, places),
+            partial(self._compare_anew, sentence, statement, places),
+        )
+        return _Compared(sentence, replace(statement, event=event), values, told)
+
+    def _key_of(
+        self, sentence: DraftSentence, statement: SentenceClues, places: Sequence[ValueSpan]
+    ) -> Hashable:
+        """Return all that a comparison rests on, beside the records."""
+        typed, answers = self._book.facts.typed, []
+        for place in places:
+            link = self._links.get(place.key)
+            keys = [TYPED + self._reader.phrase_of(place)] if typed else []
+            keys += (operand.key for operand in link.operands) if link else ()
+            numbers = (*filter(None, map(typed.get, keys)),)
+            if link or numbers:
+                answers.append((place.mention.start, repr(link), numbers, self._draft.title))
+        return (
+            sentence.pieces,
+            statement.key,
+            bool(self._own[sentence.identity].model),
+            self._layout.is_heading(sentence),
+            *answers,
+        )
+
+    def _compare_anew(
+        self, sentence: DraftSentence, statement: SentenceClues, places: Sequence[ValueSpan]
+    ) -> SentenceComparison:
+        values: list[CheckedValue] = []
         by_offset = {one.mention.start: one for one in places}
         for mention in statement.text.mentions:
             if self._layout.counts_own_parts(sentence, mention):
@@ -232,7 +263,7 @@ class _Checker:
         known = [*dict.fromkeys(fact for value in values for fact in value.facts)]
         if not (statement.is_plan or self._layout.is_heading(sentence)):
             known = find_sources(statement, known, self._index)
-        return _Compared(sentence, statement, tuple(values), tuple(known))
+        return SentenceComparison(tuple(values), tuple(known), statement.event)
 
     def _linked(self, by_program: CheckedValue, place: ValueSpan) -> CheckedValue:
         """Return the link's verdict; the program's stays only where a model's link has lapsed."""

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, partial
 
 from django.utils import timezone
 
@@ -100,17 +100,24 @@ class PaperReader:
 
     def read(self, sentence: DraftSentence) -> ReadText:
         if sentence not in self._read:
-            reader, text = self.period.records.index.reader, self._with_own_years(sentence.text)
-            mentions = [
-                replace(one, words=sentence.text[one.start : one.end]) if one.time else one
-                for one in reader.read(blanked(text, [*self._skipped(sentence)]))
-            ]
-            headings = {
-                one.start: self._heading(sentence, one.start) for one in mentions if one.amount
-            }
-            in_cells = [_in_its_cell(one, headings.get(one.start, "")) for one in mentions]
-            self._read[sentence] = ReadText(text, in_cells, headings)
+            text, skipped = self._with_own_years(sentence.text), (*self._skipped(sentence),)
+            key = sentence.text, text, skipped, self._headings_of(sentence)
+            read = partial(self._read_anew, sentence, text, skipped)
+            self._read[sentence] = self.period.readings.get(key, read)
         return self._read[sentence]
+
+    def _read_anew(
+        self, sentence: DraftSentence, text: str, skipped: Sequence[tuple[int, int]]
+    ) -> ReadText:
+        """`text` is the sentence's with its years rewritten. A resident's name is no value."""
+        unread = [*self.period.resident_spans(sentence.text), *skipped]
+        mentions = [
+            replace(one, words=sentence.text[one.start : one.end]) if one.time else one
+            for one in self.period.records.index.reader.read(blanked(text, unread))
+        ]
+        headings = {one.start: self._heading(sentence, one.start) for one in mentions if one.amount}
+        in_cells = [_in_its_cell(one, headings.get(one.start, "")) for one in mentions]
+        return ReadText(text, in_cells, headings)
 
     def figures_in(self, sentence: DraftSentence) -> dict[int, NamedFigure]:
         """Return what the reader of figures finds in a sentence, by offsets in its text."""
@@ -235,9 +242,8 @@ class PaperReader:
                 yield _with_unit(bare, self._heading(sentence, bare.start))
 
     def _skipped(self, sentence: DraftSentence) -> Iterator[tuple[int, int]]:
-        """Yield what states no value: a resident's name, numbering, and the paper's own date."""
+        """Yield what states no value: numbering, and the paper's own date."""
         text = sentence.text
-        yield from self.period.resident_spans(text)
         if len(text) > MAX_SENTENCE_CHARS or not self.layout.states_facts(sentence):
             yield 0, len(text)
         if sentence.start != self.draft.starts[sentence.paragraph]:
@@ -268,15 +274,18 @@ class PaperReader:
 
     def _heading(self, sentence: DraftSentence, offset: int) -> str:
         """Return the heading of the column at the offset; nothing outside a table."""
-        start, end = self.layout.block_of(sentence)
-        first_row, is_table, _ = self.draft.text[start:end].partition("\n")
-        row_start = self.draft.starts[sentence.paragraph]
-        if not is_table or row_start == start:
-            return ""
-        column = self.draft.text.count("\t", row_start, sentence.start)
-        column += sentence.text.count("\t", 0, offset)
-        heading = "".join(first_row.split("\t")[column : column + 1])
+        column = sentence.text.count("\t", 0, offset)
+        heading = "".join(self._headings_of(sentence)[column : column + 1])
         return "" if find_amounts(heading) else heading  # a table may have no row of headings
+
+    def _headings_of(self, sentence: DraftSentence) -> tuple[str, ...]:
+        """Return the first row of its table, from the column on in which the sentence begins."""
+        start, _ = self.layout.block_of(sentence)
+        row_start = self.draft.starts[sentence.paragraph]
+        if row_start == start:
+            return ()
+        first_row = self.draft.paragraphs[self.draft.paragraph_at(start)].text.split("\t")
+        return (*first_row[self.draft.text.count("\t", row_start, sentence.start) :],)
 
 
 def reader_of(draft: Draft, facts: ReportFacts) -> PaperReader:

@@ -1,13 +1,17 @@
 """Load what the check needs of a period's records, once for as long as they stay the same."""
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
+from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.check_results import CheckedValue, Fact
 from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.mentions import MentionReader
+from daibiao.papers.reports.checking.named_events import NamedEvent
 from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
+from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.store import ReportFacts
@@ -15,6 +19,7 @@ from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.period_facts import Lines, period_facts
 
+MAX_CACHED_SENTENCES = 4000
 _PRIVATE_REGISTERS = frozenset({"opinions", "disputes", "visits", "households"})
 
 
@@ -33,6 +38,14 @@ class _Worded:
     confidential_texts: frozenset[str]
 
 
+class SentenceComparison(NamedTuple):
+    """The verdicts on a sentence's `values`, the facts that it has `told`, and its last `event`."""
+
+    values: tuple[CheckedValue, ...]
+    told: tuple[Fact, ...]
+    event: NamedEvent | None
+
+
 def _still_worded(book: FactBook) -> _Worded | None:
     """Return what was worded before the newest records, unless they give it more to hide."""
     facts = book.facts
@@ -47,6 +60,9 @@ class PeriodRecords:
     def __init__(self, facts: ReportFacts) -> None:
         self.book = FactBook(facts)
         self.namer = FigureNamer(self.book)
+        # What was made of single sentences outlasts the edits of a paper, as these records do.
+        self.readings: LruCache[ReadText] = LruCache(MAX_CACHED_SENTENCES)
+        self.comparisons: LruCache[SentenceComparison] = LruCache(MAX_CACHED_SENTENCES)
         scope, people = facts.scope, facts.residents.people
         persons = {*people.officials, self.book.speaker}
         names = NameReader(persons, people.villages, people.units, people.places)

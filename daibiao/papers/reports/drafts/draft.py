@@ -7,10 +7,11 @@ Pictures, and the numbers of notes, stand between the words and take none: 【�
 【注#】. So does the sign of a merged cell: 【并左#】.
 """
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import accumulate
+from itertools import accumulate, chain
 from typing import ClassVar
 
 from daibiao.lib.lazy_regex import lazy_re
@@ -212,15 +213,25 @@ class Draft:
                 at += len(piece_text(piece))  # noqa: PLW2901
         return tuple(insets)
 
-    @property
+    @cached_property
     def title(self) -> str:
         return "".join(p.text for p in self.paragraphs if p.kind == "title")
 
     def paragraph_at(self, place: int) -> int:
-        return max(0, sum(start <= place for start in self.starts) - 1)
+        return max(0, bisect_right(self.starts, place) - 1)
 
     def chip_at(self, start: int, end: int) -> PlacedChip | None:
-        return next((p for p in self.chips if (p.start, p.end) == (start, end)), None)
+        return next(
+            (p for p in self._chips_near(start, end) if (p.start, p.end) == (start, end)), None
+        )
+
+    def chips_over(self, start: int, end: int) -> list[PlacedChip]:
+        """Return the chips that share a character with the range, or hold it."""
+        return [p for p in self._chips_near(start, end) if p.start < end and start < p.end]
+
+    def _chips_near(self, start: int, end: int) -> tuple[PlacedChip, ...]:
+        first = bisect_left(self.chips, start, key=lambda placed: placed.end)
+        return self.chips[first : bisect_right(self.chips, end, key=lambda placed: placed.start)]
 
     def changed(self, start: int, end: int, pieces: Sequence[Piece]) -> Draft:
         """Replace a range, keeping insets and dropping an emptied paragraph. Raises CutsAChip."""
@@ -231,6 +242,20 @@ class Draft:
         before, inside, after = _split_pieces(paragraph.pieces, start - at, end - at)
         insets = [piece for piece in inside if isinstance(piece, DraftInset)]
         return self._replace_pieces(number, [*before, *pieces, *insets, *after])
+
+    def changed_all(self, changes: Iterable[tuple[int, int, Sequence[Piece]]]) -> Draft:
+        """Make changes that do not overlap, each as `changed` does. Raises CutsAChip."""
+        changed: dict[int, Draft] = {}
+        for start, end, pieces in sorted(changes, key=lambda change: -change[0]):
+            number = self.paragraph_at(start)
+            own = changed.get(number, Draft(self.paragraphs[number : number + 1]))
+            at = self.starts[number]
+            changed[number] = own.changed(start - at, end - at, pieces) if own.paragraphs else own
+        kept = (
+            changed[number].paragraphs if number in changed else (paragraph,)
+            for number, paragraph in enumerate(self.paragraphs)
+        )
+        return Draft(tuple(chain.from_iterable(kept)))
 
     def without(self, start: int, end: int) -> Draft:
         """Delete a range together with its pictures and footnotes."""
@@ -264,7 +289,8 @@ class Draft:
         return Draft((*self.paragraphs[:start], *paragraphs, *self.paragraphs[end:]))
 
     def chips_in(self, start: int, end: int) -> tuple[Chip, ...]:
-        return tuple(p.chip for p in self.chips if start <= p.start and p.end <= end)
+        near = self._chips_near(start, end)
+        return tuple(p.chip for p in near if start <= p.start and p.end <= end)
 
 
 def _split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:

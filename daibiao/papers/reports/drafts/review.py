@@ -345,7 +345,7 @@ def _is_backed(draft: Draft, finding: Finding) -> bool:
     start, end = finding.start, finding.end
     if finding.kind == _PLACEHOLDER and _is_in_listed_cell(draft, start, end):
         return True
-    touched = [p for p in draft.chips if p.start < end and start < p.end]
+    touched = draft.chips_over(start, end)
     quoted = [p for p in touched if p.chip.cites_record]
     is_worked_out = any(p.chip.code in {COLUMN_SUM, LIST_TOTAL} for p in touched)
     if (quoted or is_worked_out) and finding.kind in _SOURCE_FINDING_KINDS:
@@ -424,7 +424,7 @@ def blank_at(draft: Draft, start: int, end: int) -> OpenPlace | None:
         return None
     index = draft.paragraph_at(start)
     paragraph, at = draft.paragraphs[index], draft.starts[index]
-    if paragraph.kind in ROWS or any(p.start < end and start < p.end for p in draft.chips):
+    if paragraph.kind in ROWS or draft.chips_over(start, end):
         return None
     for slot in parse(paragraph.text).slots:
         if slot.is_placeholder and (at + slot.start, at + slot.end) == (start, end):
@@ -444,7 +444,7 @@ def _unbound_slots(
     return [
         number
         for number, slot in enumerate(slots)
-        if not any(p.start < slot.end and slot.start < p.end for p in draft.chips)
+        if not draft.chips_over(slot.start, slot.end)
         and (slot.is_placeholder or not is_accounted_for(slot))
     ]
 
@@ -499,7 +499,7 @@ def _start(place: OpenPlace) -> int:
 
 def _name_blanks(draft: Draft) -> Iterator[OpenPlace]:
     for blank in with_whole_days(draft.text, find_name_blanks(draft.text)):
-        if not any(p.start < blank.end and blank.start < p.end for p in draft.chips):
+        if not draft.chips_over(blank.start, blank.end):
             paragraph = draft.paragraph_at(blank.start)
             why = _LEFT_TO_WRITE if blank.text.startswith(_RULED_LINE) else ""
             yield OpenPlace(blank.start, blank.end, blank.text, why, (), paragraph)

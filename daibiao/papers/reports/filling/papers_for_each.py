@@ -192,12 +192,8 @@ class SettledPaper:
         changes = [(start, end, (one.name,)) for start, end in self._names]
         fillings = ((blank, self._filling(blank, one, context)) for blank in self.template.blanks)
         written = [(*blank.in_template, pieces) for blank, pieces in fillings if pieces]
-        draft = self.template.draft
-        for start, end, pieces in sorted(
-            _without_overlaps([*changes, *written]), key=lambda c: -c[0]
-        ):
-            draft = draft.changed(start, end, pieces)
-        draft = with_column_sums(draft)
+        filled = self.template.draft.changed_all(_without_overlaps([*changes, *written]))
+        draft = with_column_sums(filled)
         left = [TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left]
         followed = follow_edit(left, self.template.draft.text, draft.text)
         still_open = open_places(draft, {(p.start, p.end) for p in followed})

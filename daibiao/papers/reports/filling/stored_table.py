@@ -129,11 +129,14 @@ def _build_table(report: Report, facts: ReportFacts) -> StoredTable:
     carried = unmarked_notes(one for one in reader.sentence_keys if one.identity not in own)
     checked = check_draft(draft, [*notes, *carried], reader.period.book, links=links)
     rows = []
+    wrong_totals = {one.finding.start for one in review.heeded if one.finding.kind == WRONG_TOTAL}
     scopes = load_scopes(report.paragraph_scopes, reader)
     for row in value_rows(reader, checked, links, (*review.open, *review.left), scopes):
         is_own = row.place is not None and row.place.sentence.identity in own
         with_chip = _with_its_chip(row, _chip_in(row, review.chips), reader, is_own=is_own)
-        rows.append(_with_template_place(_with_its_sum(with_chip, review), draft.text, places))
+        if row.start in wrong_totals:  # its finding has the correction
+            with_chip = replace(with_chip, state=ValueState.ERROR, offers=())
+        rows.append(_with_template_place(with_chip, draft.text, places))
     in_order = sorted(rows, key=lambda row: (not row.state.needs_clerk, row.start))
     return StoredTable(reader, review, in_order, places, CountRanker(reader, links, scopes))
 
@@ -163,13 +166,6 @@ def _with_its_chip(
     place = row.place if value.linker is not LinkAuthor.CLERK else None
     offers = other_readings(place, reader) if place else ()
     return replace(row, state=ValueState.FILLED, value=value, offers=offers)
-
-
-def _with_its_sum(row: ValueRow, review: DraftReview) -> ValueRow:
-    """A written total that is not its column's sum differs; its finding has the correction."""
-    findings = (remark.finding for remark in review.heeded)
-    is_wrong = any(one.kind == WRONG_TOTAL and one.start == row.start for one in findings)
-    return replace(row, state=ValueState.ERROR, offers=()) if is_wrong else row
 
 
 def _with_template_place(row: ValueRow, text: str, places: Sequence[TemplatePlace]) -> ValueRow:

@@ -86,10 +86,7 @@ class TemplateBlanks:
     @cached_property
     def draft(self) -> Draft:
         """The template: the paper with every blank empty."""
-        draft = self.paper
-        for blank in reversed(self.blanks):
-            draft = draft.changed(blank.start, blank.end, (blank.mark,))
-        return draft
+        return self.paper.changed_all((one.start, one.end, (one.mark,)) for one in self.blanks)
 
     @cached_property
     def cells(self) -> dict[TemplateBlank, FormSlot]:
@@ -102,7 +99,7 @@ class TemplateBlanks:
         text, chips = self.paper.text, self.paper.chips
         for place in self._places:
             start, end = place.start, place.end
-            touched = [one for one in chips if one.start < end and start < one.end]
+            touched = self.paper.chips_over(start, end)
             if touched:
                 start, end = min(start, touched[0].start), max(end, touched[-1].end)
             is_marked = MARKS.search(text, start, end) or MARKS.match(text, end)

@@ -15,7 +15,8 @@ from daibiao.papers.reports.reader.carrying import SelectionCarrier
 from daibiao.papers.reports.reader.clauses import ParagraphWalk
 from daibiao.papers.reports.reader.earlier_numbers import EarlierNumber, EarlierNumbers, is_total
 from daibiao.papers.reports.reader.label_counts import labels_at
-from daibiao.papers.reports.reader.measures import MeasureReader
+from daibiao.papers.reports.reader.measures import NEIGHBOUR_CHARS, MeasureReader
+from daibiao.papers.reports.reader.paragraph_cache import ParagraphCache, Reading
 from daibiao.papers.reports.reader.paragraphs import ScopedParagraph, paragraphs_of
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.selection import RowSelection
@@ -74,6 +75,12 @@ class _PaperWalk:
         self._codes: list[str] = []  # of the last numbers, the nearest first
         self._numbers: list[EarlierNumber] = []  # of the last paragraph that had numbers
         self.paragraphs = [*paragraphs_of(self._text, self._carrier)]
+        self._cache = ParagraphCache(
+            town, (self._text.partition("\n")[0], self._carrier.times.year)
+        )
+        # A paragraph that points back needs more of the earlier ones than their bindings.
+        pointing = (one for one in self.paragraphs if _POINTS_BACK.match(self._text, one.start))
+        self._cached_from = max((one.end for one in pointing), default=0)
 
     def bindings(self) -> Iterator[NumberBinding]:
         """Yield one for each slot, in order. Those in headings get no figure."""
@@ -84,10 +91,32 @@ class _PaperWalk:
                 yield from (
                     NumberBinding(slot=slot, figure=None) for slot in self._slots[done:first]
                 )
-                read = [*self._read(self._after(above, paragraph), range(first, last))]
+                read = self._read_once(self._after(above, paragraph), range(first, last))
                 yield from self._without_repeats(read)
                 done = last
         yield from (NumberBinding(slot=slot, figure=None) for slot in self._slots[done:])
+
+    def _read_once(self, paragraph: ScopedParagraph, numbers: range) -> Sequence[NumberBinding]:
+        """Read a paragraph, unless it was read before with the same words and context."""
+
+        def read() -> Reading:
+            return [*self._read(paragraph, numbers)], self._codes
+
+        if paragraph.start < self._cached_from:
+            return read()[0]
+        start, slots = paragraph.start, self._slots[numbers.start : numbers.stop]
+        first = max(0, self._text.rfind("\n", 0, start) - NEIGHBOUR_CHARS)
+        key = (
+            self._text[first:start],
+            self._text[start : paragraph.end + NEIGHBOUR_CHARS],
+            paragraph.heading,
+            repr((paragraph.selection, [slot.moved(-start) for slot in slots])),
+            (*self._codes,),
+            (*map(self._chosen_for, slots), *self._phrases[numbers.start : numbers.stop]),
+        )
+        bindings, codes = self._cache.get(key, start, read)
+        self._codes = [*codes]
+        return bindings
 
     def _without_repeats(self, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
         """Two numbers of one statement do not both count the same, so neither is settled."""

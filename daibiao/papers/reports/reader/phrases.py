@@ -13,6 +13,7 @@ _CLAUSE_END = "。！？；;\n，,：:"
 # characters; 其中□件 says nothing
 MIN_PHRASE_CHARS = 3
 MAX_PHRASE_CHARS = 80
+_STOP = re.compile(f"[{_CLAUSE_END}]")
 _IGNORED = re.compile(r"[\s\d“”《》、【】]|待核")
 
 
@@ -35,12 +36,9 @@ def contexts_of(text: str, slots: Sequence[Slot]) -> list[SlotContext]:
 
 
 def _context(text: str, slot: Slot, previous: int, following: int) -> SlotContext:
-    first = max((text.rfind(stop, 0, slot.start) for stop in _CLAUSE_END), default=-1) + 1
-    ends = [place for stop in _CLAUSE_END if (place := text.find(stop, slot.end)) >= 0]
-    last = min(ends, default=len(text))
     return SlotContext(
-        before=text[max(first, previous) : slot.start],
-        after=re.split("、", text[slot.end : min(last, following)], maxsplit=1)[0],
+        before=_STOP.split(text[previous : slot.start])[-1],
+        after=_STOP.split(text[slot.end : following], maxsplit=1)[0].partition("、")[0],
     )
 
 

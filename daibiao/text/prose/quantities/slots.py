@@ -2,7 +2,8 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL, to_number
@@ -107,6 +108,8 @@ def _is_regulation(lines: list[str]) -> bool:
 
 # Slots.
 
+CACHED_PARAGRAPHS = 2048  # an edit changes one, and its paper is then read again
+
 
 @dataclass(frozen=True, kw_only=True)
 class Slot:
@@ -121,6 +124,9 @@ class Slot:
     counted: str
     is_placeholder: bool
     verb: str
+
+    def moved(self, by: int) -> Slot:
+        return replace(self, start=self.start + by, end=self.end + by) if by else self
 
     def is_at_most(self, other: Slot) -> bool:
         """Whether both are plain numbers, and this is not the greater."""
@@ -141,19 +147,23 @@ def _scan(text: str) -> Iterator[Slot]:
     article_flags = flag_articles(text[start:end] for start, end in lines)
     for (start, end), is_article in zip(lines, article_flags, strict=True):
         if not is_article:
-            yield from _scan_paragraph(text, start, end)
+            for slot in _scan_paragraph(text[start : end + CONTEXT_LENGTH], end - start):
+                yield slot.moved(start)
 
 
-def _scan_paragraph(text: str, start: int, end: int) -> Iterator[Slot]:
-    taken, reader = start, SlotReader()
-    for match in _matches(text[start:end]):
-        if start + match.start() < taken:
+@lru_cache(maxsize=CACHED_PARAGRAPHS)
+def _scan_paragraph(text: str, length: int) -> tuple[Slot, ...]:
+    """Return the slots in the first `length` characters; the rest is only their context."""
+    slots, taken, reader = [], 0, SlotReader()
+    for match in _matches(text[:length]):
+        if match.start() < taken:
             continue
         groups = _groups(match)
-        candidate = _build_candidate(text, match, start, groups)
+        candidate = _build_candidate(text, match, groups)
         if rejection_reason(candidate) is None:
             taken = candidate.end
-            yield _build_slot(text, candidate, groups, reader)
+            slots.append(_build_slot(text, candidate, groups, reader))
+    return tuple(slots)
 
 
 def _matches(line: str) -> list[re.Match[str]]:
@@ -171,15 +181,15 @@ def _groups(match: re.Match[str]) -> Groups:
     return groups
 
 
-def _build_candidate(text: str, match: re.Match[str], offset: int, groups: Groups) -> Candidate:
-    start, end = offset + match.start(), offset + match.end()
+def _build_candidate(text: str, match: re.Match[str], groups: Groups) -> Candidate:
+    start, end = match.span()
     return Candidate(
         start=start,
         end=end,
         number=groups["number"] or "",
         measure=_measure(groups),
         writing=writing_of(groups),
-        before=text[max(offset, start - CONTEXT_LENGTH) : start],
+        before=text[max(0, start - CONTEXT_LENGTH) : start],
         after=text[end : end + CONTEXT_LENGTH],
         is_rounded=any(map(groups.get, _ROUNDED_GROUPS)),
         at_least=groups.get("after") == "以上",
