@@ -391,9 +391,9 @@ def _for_its_rows(
     is_share = any(map(names_share, headings[-1:]))
     unit = "%" if is_share else unit  # 办结率 under 建议（件） is no number of 件
     guesses = likely_labels(words, unit, "", title, FIRST_IN_PARAGRAPH) if words else []
-    guesses = [] if labels[-1:] == ["小计"] else guesses  # it is the sum of its neighbours
+    untimed, time = split_time(labels, town.frame)
+    guesses = [] if untimed == ["小计"] else guesses  # it does not say of what
     links = [links_of_label(label, BlankContext(words, unit)) for label, _ in guesses]
-    _, time = split_time(labels, town.frame)
     codes = [time.narrow(one.operands[0].key) for own in links for one in own if not one.formula]
     narrowed = (selection.narrow(code, town) for code in codes if code)
     offers = tuple(link_to(code) for code, left in narrowed if not left)
