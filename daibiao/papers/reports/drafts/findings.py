@@ -4,10 +4,12 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from hashlib import sha256
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.text.proofreading.rule import Finding
 
 CONTEXT_CHARS = 12
+_NUMBER_OR_BLANK = lazy_re(r"(?:\d+(?:\.\d+)?|[XxＸ×_＿]+)[余多]?")
 # The kind and the codes of the findings of `checking/borrowing/lookup.py`.
 BORROWED, NOT_RECORDED, OUT_OF_DATE = "borrowed", "R011", "R012"
 
@@ -36,6 +38,8 @@ def remark_of(
 ) -> DraftFinding:
     """Build a remark. `fixes` is the pair (mended draft, unmarked draft)."""
     identity = identity_of(draft, finding)
+    if identity not in dismissed and finding.level != "error" and finding.kind != BORROWED:
+        identity = _identity_without_numbers(draft, finding)
     paragraph = draft.paragraph_at(finding.start)
     return DraftFinding(finding, identity, paragraph, identity in dismissed, *fixes)
 
@@ -57,3 +61,18 @@ def identity_of(draft: Draft, finding: Finding) -> str:
     ]
     context += draft.paragraphs[number].pictures
     return sha256("\x1f".join((finding.code, *context)).encode()).hexdigest()[:32]
+
+
+def _identity_without_numbers(draft: Draft, finding: Finding) -> str:
+    """Hash a reminder so that it stays settled when a blank beside it is filled.
+
+    Its own words and its message are kept whole, so it is asked again once those change.
+    """
+    number = draft.paragraph_at(finding.start)
+    at, paragraph = draft.starts[number], draft.paragraphs[number]
+    before, after = (
+        _NUMBER_OR_BLANK.sub("□", words)
+        for words in (paragraph.text[: finding.start - at], paragraph.text[finding.end - at :])
+    )
+    context = (before[-CONTEXT_CHARS:], finding.quote, after[:CONTEXT_CHARS], *paragraph.pictures)
+    return sha256("\x1f".join((finding.code, finding.message, *context)).encode()).hexdigest()[:32]
