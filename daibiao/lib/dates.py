@@ -270,9 +270,9 @@ def _next_day(text: str, at: int, before: list[PartialDate]) -> tuple[PartialDat
     if len(written.get("year", "")) == 2:
         numbers["year"] += 2000
     # 3月4日、5日: a later date takes what it leaves out from the one before.
-    year = numbers.get("year", last.year if last else None)
-    month = numbers.get("month", last.month if last else None)
-    return PartialDate(year, month, numbers.get("day"), written.get("part") or ""), match.end()
+    implied = last or PartialDate(None)
+    when = numbers.get("year", implied.year), numbers.get("month", implied.month)
+    return PartialDate(*when, numbers.get("day"), written.get("part") or ""), match.end()
 
 
 def _exists(day: PartialDate) -> bool:

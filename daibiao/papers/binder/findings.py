@@ -208,7 +208,7 @@ class HomeFindings:
         facts: list[Fact] = []
         for slug, labels in MONEY_LABELS.items():
             rows = rows_in_volume(BY_SLUG[slug], self.scope).filter(home=self.home)
-            sums = rows.aggregate(*map(Sum, labels))
+            sums = rows.aggregate(*(Sum(field) for field in labels))
             facts += [
                 Fact(f"{label}{amount.normalize():f}元", register=slug)
                 for field, label in labels.items()
