@@ -113,19 +113,6 @@ def test_a_paragraph_is_counted_again_for_other_rows(clerk: Client, town: Townsh
     assert first_offers(report) == [f"{days.count()}次"]
 
 
-def test_the_chooser_counts_any_days(clerk: Client) -> None:
-    report = pasted(clerk, f"{TITLE}甲类的有XX件，乙类的有XX件。")
-    place = rows_of(report)[1].place
-    assert place
-    asked = {"identity": place.sentence.identity, "value": place.mention.start}
-    asked |= {"count": "suggestions", "q-first": "2026-01-01", "q-last": "2026-11-15"}
-    page = clerk.get(f"/report/{report.pk}/sources/", asked | {"q-topic": ["roads", "water"]}).text
-    assert "“乙类的有XX件”是哪个数" in page
-    assert 'value="query.suggestions@received_on=2026-01-01~2026-11-15@topic=roads,water"' in page
-    backwards = clerk.get(f"/report/{report.pk}/sources/", asked | {"q-last": "2024-01-01"})
-    assert "开始的日期不能晚于结束的日期" in backwards.text
-
-
 def test_a_typed_number_is_offered_and_compared_and_follows_its_paper(
     clerk: Client, town: Township
 ) -> None:

@@ -8,7 +8,7 @@ from daibiao.county.sheet_headings import figure_of_item
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.papers.reports.figure_answers import answer_questions
-from daibiao.papers.reports.reader.figure_search import offer_figures, search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures, offer_figures
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.tests.test_wordings import codes_without_words
@@ -32,7 +32,7 @@ def entrances(name: str, unit: str) -> dict[str, str]:
         "form, by row": figure_for_headings([f"{name}（{unit}）", "数量"])[0],
         "county's sheet": figure_of_item(f"{name}（{unit}）"),
         "form, offers": offer_figures(name, unit)[0].code,
-        "editor": search_figures(f"{name}多少{unit}")[0].code,
+        "editor": ask_figures(f"{name}多少{unit}")[0].code,
     }
 
 

@@ -4,11 +4,9 @@ from datetime import date
 
 import pytest
 
-from daibiao.figures.codes import filters_of
 from daibiao.figures.subperiods import days_of
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.figure_answers import answer_questions
-from daibiao.papers.reports.reader.figure_search import search_figures
+from daibiao.papers.reports.figure_answers import answer_questions, read_question
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.records.plans.time_windows import parse_time_window
@@ -55,13 +53,13 @@ def time_above(*lines: str) -> NamedPeriod:
 def test_every_entrance_reads_the_same_months(phrase: str, first: int, last: int) -> None:
     year = Period.year(YEAR)
     question, sentence = f"{phrase}收集群众意见多少条", f"{phrase}收集群众意见12条。"
-    (answer,) = answer_questions(question, a_township(), YEAR)
-    (offered,) = filters_of(search_figures(question)[0].code)
+    town = a_township()
+    (answer,) = answer_questions(question, town, YEAR)
     selection = name_figures(sentence)[-1].selection
     assert answer.is_sure
     read = {
         "search box": answer.period,
-        "editor": days_of(offered.value, year),
+        "editor": read_question(question, town, year).days,
         "county form": time_above(f"{YEAR}年{phrase}人大工作统计表").part_of(YEAR),
         "plan": parse_time_window(phrase, YEAR),
         "renewal": days_of(selection.days, year),
@@ -79,7 +77,6 @@ def test_a_phrase_that_is_not_understood_whole_is_asked_about(phrase: str) -> No
         assert answer.unclear_time
         assert not answer.is_sure
     assert time_above(f"{phrase}人大工作统计表").is_unclear
-    assert filters_of(search_figures(f"{phrase}收集群众意见多少条")[0].code) == []
 
 
 @pytest.mark.parametrize(

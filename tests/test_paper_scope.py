@@ -283,22 +283,3 @@ def test_a_blank_that_is_opened_again_keeps_its_word_for_more(clerk: Client) -> 
     assert "走访XX多户次，提出建议1件" in body_of(report)
     open_form(clerk, scope_dialog(report), "subject").send(clerk, subject="town")
     assert "走访XX多户次，提出建议XX余件" in body_of(report)
-
-
-def register_opened(clerk: Client, report: Report, words: str) -> str:
-    """Return the register that 另选 shows first for the value with these words."""
-    place = PaperPage(clerk, report).row(words).place
-    query = {"identity": place.sentence.identity, "value": place.mention.start, "row": "1"}
-    choices = clerk.get(f"/report/{report.pk}/sources/", query).context["choices"]
-    return str(next(tab.shown for tab in choices.registers if tab.is_current))
-
-
-def test_the_chooser_opens_on_the_register_that_is_meant(clerk: Client, town: Township) -> None:
-    in_a_term(town)
-    report = pasted(clerk, "工作报告\n五年来，收集群众意见XX条，已办结XX件。评议单位XX个。")
-    assert register_opened(clerk, report, "XX件") == "opinions"
-    assert register_opened(clerk, report, "XX个") == "appraisals"
-    report = pasted(clerk, "2026年工作总结\n代表们提出的好点子有XX条。")
-    page = PaperPage(clerk, report)
-    page.edit("choose", choice=f"{page.row('XX条').span} =inspections.opinions")
-    assert register_opened(clerk, report, f"{numbers_of(report)[0]}条") == "inspections"

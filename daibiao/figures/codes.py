@@ -13,7 +13,7 @@ rows that another figure counts too, and `@within=not.suggestions.concluded` tho
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache, partial
+from functools import lru_cache
 from urllib.parse import quote, unquote
 
 from django.db.models import Model
@@ -29,7 +29,6 @@ from daibiao.figures.comparisons import (
     AGAINST,
     SHARE_OF,
     YEAR_COMPARISONS,
-    OtherDays,
     comparison_figure,
     counted_over,
 )
@@ -43,7 +42,7 @@ from daibiao.figures.subjects import OF, Narrowing, Subject, SubjectKind, narrow
 from daibiao.figures.subperiods import (
     THIS_YEAR,
     TIME,
-    days_of,
+    days_of_stretch,
     is_counted_apart,
     is_stretch,
     stretch_label,
@@ -371,7 +370,7 @@ def measure_of(code: str) -> str:
     """Return the code without any condition on its rows; "" if nothing is counted without them."""
     counted, sign, other = without_subject(code).partition(AGAINST)
     if query := parse_code(counted) if is_query(counted) else None:
-        measure = replace(query, conditions={}).code
+        measure = replace(query, conditions={}, days="").code
     else:
         number, is_list, form = counted.partition(AS)
         measure = AND.join(dict.fromkeys(map(base_of, parts_of(number)))) + is_list + form
@@ -523,7 +522,7 @@ def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
 def _over_other_days(figure: Figure, filters: Sequence[Filter], time: Filter) -> Figure:
     others = [one for one in filters if one != time]
     part = _filtered_figure(figure, others) if others else figure
-    days = _days_of_stretch(time.value)
+    days = days_of_stretch(time.value)
 
     def in_those_days(code: str) -> str:
         values = {one.column.field: one.value for one in (*filters_of(code), time)}
@@ -539,12 +538,6 @@ def _over_other_days(figure: Figure, filters: Sequence[Filter], time: Filter) ->
         numerator=in_those_days(part.numerator),
         denominator=in_those_days(part.denominator),
     )
-
-
-@lru_cache(CACHE_SIZE)
-def _days_of_stretch(stretch: str) -> OtherDays:
-    """One function for each stretch, so that its figures share a source and a query."""
-    return partial(days_of, stretch)
 
 
 def _dated_within(figure: Figure, stretch: str) -> PeriodCondition:

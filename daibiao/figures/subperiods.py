@@ -8,7 +8,9 @@ beyond the period, and so does YEAR_TO_DATE, from 1 January to the period's last
 
 import re
 from calendar import monthrange
+from collections.abc import Callable
 from datetime import date
+from functools import lru_cache, partial
 from itertools import combinations
 
 from django.db.models import Q, TextChoices
@@ -142,6 +144,12 @@ def days_of(stretch: str, period: Period) -> Period:
     first, _, last = stretch.partition("-")
     ends = _day_in(year, first, default=1), _day_in(year, last or first, default=_LAST_DAY)
     return Period(min(ends), max(ends))
+
+
+@lru_cache(2000)
+def days_of_stretch(stretch: str) -> Callable[[Period], Period]:
+    """Return one function for each stretch, so that its figures share a source and a query."""
+    return partial(days_of, stretch)
 
 
 def _day_in(year: int, month_and_day: str, *, default: int) -> date:

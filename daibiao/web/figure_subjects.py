@@ -1,6 +1,8 @@
 """The subjects that group figures, and the labels of figure kinds, for desk and county."""
 
+from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.register_queries.query import is_query
 
 SUPERVISION = (
     "inspections",
@@ -45,5 +47,10 @@ KIND_LABELS = {
 
 
 def subject_of(figure: Figure) -> str:
+    """Return the heading that lists the figure; for a query, that of its register's figures."""
+    if is_query(figure.code):
+        register = figure.source.register
+        listed = next((one for one in FIGURES if one.source.register is register), None)
+        return subject_of(listed) if listed else ""
     prefix = figure.code.partition(".")[0]
     return next(name for name, _, prefixes in SUBJECTS if prefix in prefixes)

@@ -9,7 +9,6 @@ from tests.stories.report_sheet import (
     SIGN,
     card,
     choose,
-    decide,
     dialog,
     from_menu,
     open_pasted,
@@ -25,24 +24,11 @@ PAPER = "引泉镇2025年人大工作总结\n乡亲们上门289人次。看水�
 
 
 def the_clerk_chooses_a_link(desk: Desk) -> None:
-    page = desk.page
     press(desk, sheet(desk).get_by_text("4条"))
     expect(card(desk)).to_contain_text("台账里没有这个数（大模型")
-    choose(desk, "另选")
-    the_clerk_looks_at_a_register(desk)
-    page.get_by_label("查找依据").fill("视察农村饮水工程")
-    decide(desk, "查找")
-    offer = page.locator(".offers li", has_text="提出意见建议4条 6月12日")
-    expect(dialog(desk)).to_contain_text("“看水时说了4条”是哪个数")
-    offer.get_by_role("button", name="选用").click()
-    desk.reads("依据已改好")
-
-
-def the_clerk_looks_at_a_register(desk: Desk) -> None:
-    page = desk.page
-    page.get_by_label("哪本台账").select_option(label="视察调研登记簿")
-    page.get_by_role("button", name="看这一本").click()
-    expect(page.get_by_role("button", name="选用集中视察4条")).to_be_visible()
+    card(desk).get_by_placeholder("打字找").fill("视察农村饮水工程")
+    press(desk, card(desk).get_by_role("option", name="4条 提出意见建议4条 6月12日"))
+    desk.reads("已办好1处")
 
 
 def test_a_paper_is_linked_corrected_and_signed(desk: Desk) -> None:

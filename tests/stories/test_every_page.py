@@ -16,7 +16,7 @@ from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.page_walk import REFUSED, measure_layout, visit
 from tests.stories.pages import pages
-from tests.stories.report_sheet import begun, card, choose, dialog, press, sheet
+from tests.stories.report_sheet import begun, card, press, sheet
 from tests.support.winter import seat_demo_deputies
 
 PARTS = 6  # CI looks at one, the night at all
@@ -74,13 +74,13 @@ def test_every_page_opens_in_january(
 
 
 def test_a_paper_passes_the_visual_checks_with_a_card_open(desk: Desk, tmp_path: Path) -> None:
-    """Two of its dialogs need an open blank; the others are among the pages above."""
+    """Its answers and one dialog need an open blank; the others are among the pages above."""
     visual_checks.window(desk.page, 1440, 900)
     expect(card(begun(desk, tmp_path))).to_be_visible()
     assert visual_checks.as_text(measure_layout(desk.page)) == "{}"
     press(desk, sheet(desk).locator(".is-blank"))
-    choose(desk, "另选")
-    expect(dialog(desk)).to_contain_text("是哪个数")
+    card(desk).get_by_placeholder("自己填").fill("代表")
+    expect(card(desk)).to_contain_text("照写“代表”")
     assert visual_checks.as_text(measure_layout(desk.page)) == "{}"
     assert desk.complaints == []
     export = desk.page.url.removeprefix(desk.address) + "export/docx/"

@@ -47,7 +47,7 @@ def town(desk: Desk) -> Township:
 
 
 def is_asked(desk: Desk, blank: str) -> None:
-    expect(card(desk).get_by_label(blank).last).to_be_focused()
+    expect(card(desk).get_by_label(blank).and_(desk.page.locator(":focus"))).to_be_visible()
 
 
 def compose_and_cancel(desk: Desk) -> None:
@@ -94,6 +94,29 @@ def test_entries_typed_ahead_of_their_cards_keep_their_order(desk: Desk) -> None
     expect(desk.page.locator("#trouble")).to_contain_text("“9”没有填上")
 
 
+@pytest.mark.usefixtures("town")
+def test_words_in_the_box_are_answered_and_never_written(desk: Desk) -> None:
+    open_pasted(desk, "总结\n甲类的有XX场次，乙类的有XX人次，丙类的有XX份。")
+    is_asked(desk, "甲类的有XX场次")
+    keyboard, first = desk.page.keyboard, card(desk).get_by_role("option", selected=True)
+    keyboard.type("px")
+    expect(first).to_contain_text("培训")
+    press_keys(desk, "Enter")
+    is_asked(desk, "乙类的有XX人次")
+    composing = {"text": "jie'dai", "selectionStart": 7, "selectionEnd": 7}
+    desk.page.context.new_cdp_session(desk.page).send("Input.imeSetComposition", composing)
+    keyboard.insert_text("接待")
+    expect(first).to_contain_text("298人次")
+    press_keys(desk, "Enter")
+    is_asked(desk, "丙类的有XX份")
+    keyboard.insert_text("鹦鹉")
+    press_keys(desk, "Enter")
+    expect(card(desk)).to_contain_text("没有找到")
+    press_keys(desk, "Tab")
+    desk.reads("甲类的有1场次，乙类的有298人次，丙类的有XX份")
+    assert desk.complaints == []
+
+
 def a_record_moves_a_number(desk: Desk, town: Township) -> None:
     a_training(town, date(2025, 9, 1), "档案管理")
     desk.page.evaluate("window.dispatchEvent(new Event('focus'))")
@@ -112,9 +135,9 @@ def a_paragraph_gets_a_condition(desk: Desk) -> None:
 def test_blanks_are_settled_by_mouse_and_nothing_typed_is_lost(desk: Desk, town: Township) -> None:
     page = desk.page
     open_pasted(desk, TEMPLATE)
-    choose(desk, "另选")
-    press(desk, dialog(desk).get_by_role("button", name="选用上半年298人次"))
-    card(desk).get_by_placeholder("或者自己填").fill("60")
+    card(desk).get_by_placeholder("自己填").fill("上半年 接待")
+    press(desk, card(desk).get_by_role("option", name="298人次").filter(has_text="上半年"))
+    card(desk).get_by_placeholder("自己填").fill("60")
     with page.expect_navigation():
         from_menu(desk, "导出", "Word 文档")
     press(desk, dialog(desk).get_by_role("link", name="返回正文"))

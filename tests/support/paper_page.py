@@ -58,6 +58,10 @@ class PaperPage:
         key = value_key(self.row(place)) if isinstance(place, str) else place.key
         return self.part("place/", at=key)
 
+    def ask(self, place: str, words: str) -> Any:
+        """Type words into a place's box, and return the card of their answers."""
+        return self.part("place/", at=value_key(self.row(place)), words=words).context["card"]
+
     def labels(self, place: str | TodoItem) -> list[str]:
         return [action.label for _, action, _ in self.card(place).context["card"].options]
 

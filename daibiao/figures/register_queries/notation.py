@@ -95,13 +95,13 @@ def _lie_in_year_before(ranges: Sequence[str], period: Period) -> bool:
 def _parse_days(text: str, year: int) -> list[str]:
     """Return the ranges of days that the text names, in the form of a code."""
     for pieces in ([text], text.split("/")):  # 2026/4/1 is one day
-        ranges = [_days_written(read_text(piece), year) for piece in pieces]
+        ranges = [days_written(read_text(piece), year) for piece in pieces]
         if all(ranges):
             return [f"{one.first}{UNTIL}{one.last}" for own in ranges for one in own]
     raise UnknownQuery(text)
 
 
-def _days_written(parsed: ParsedDates, year: int) -> list[Period]:
+def days_written(parsed: ParsedDates, year: int) -> list[Period]:
     """Return the days of each date, month or range; none if any part was not understood."""
     if parsed.rest or parsed.unclear or parsed.turned or parsed.serial or parsed.impossible:
         return []

@@ -3,6 +3,7 @@
 `query.suggestions@session=2026-01-22@topic=roads,water` counts rows. With `@sum=FIELD` it adds up a
 column, and with `@distinct=FIELD` it counts that column's different values. Among a
 condition's values, `_empty` takes the rows without one, and `_but` those with any other.
+`@in=days.…` counts it for those days instead of the period (`subperiods.py`).
 """
 
 import re
@@ -29,6 +30,13 @@ from daibiao.figures.register_queries.columns import (
 )
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.source import Source
+from daibiao.figures.subperiods import (
+    TIME,
+    days_of_stretch,
+    is_counted_apart,
+    reaches_into,
+    stretch_label,
+)
 from daibiao.lib.periods import Period
 
 PREFIX = "query."
@@ -41,13 +49,17 @@ _PERSON_UNITS = frozenset({"人", "人次"})
 
 @dataclass(frozen=True)
 class Query:
-    """`conditions` are the accepted values by a column's key. `of` is the measured field."""
+    """`conditions` are the accepted values by a column's key. `of` is the measured field.
+
+    `days` is a stretch that takes the place of the period.
+    """
 
     register: QueryRegister
     conditions: Mapping[str, Sequence[str]]
     how: Aggregation = Aggregation.COUNT
     of: str = ""
     is_of_last_year: bool = False
+    days: str = ""
 
     @property
     def code(self) -> str:
@@ -63,7 +75,7 @@ class Query:
         for key in self.register.columns:
             if values := sorted(set(self.conditions.get(key, ()))):
                 code += f"@{key}={','.join(map(_escape, values))}"
-        return code
+        return f"{code}@{TIME.field}={self.days}" if self.days else code
 
 
 def is_query(code: str) -> bool:
@@ -82,6 +94,10 @@ def query_figure(code: str) -> Figure | None:
             return None
         selections.append(selection)
     figure = _measured(_counting(query, selections), query)
+    if query.days:
+        named = replace(figure, name=stretch_label(query.days) + figure.name)
+        is_known = is_counted_apart(query.days)
+        return counted_over(named, days_of_stretch(query.days)) if is_known else None
     first = _first_of_several_years(query)
     return counted_over(figure, _reaching_back_to(first)) if first else figure
 
@@ -115,11 +131,12 @@ def parse_code(code: str) -> Query | None:
         for name, value in written.items()
         if name in register.columns
     }
+    query = Query(register, conditions, days=written.get(TIME.field, ""))
     measured = {Aggregation.SUM: register.summed, Aggregation.DISTINCT: register.distinct}
     for how, fields in measured.items():
         if written.get(how.value) in fields:
-            return Query(register, conditions, how, written[how.value])
-    return Query(register, conditions)
+            return replace(query, how=how, of=written[how.value])
+    return query
 
 
 def may_count_in(code: str, days: Period) -> bool:
@@ -127,6 +144,8 @@ def may_count_in(code: str, days: Period) -> bool:
     query = parse_code(code) if is_query(code) and AGAINST not in code else None
     if query is None:
         return True
+    if query.days:
+        return reaches_into(query.days, days)
     dating = (query.conditions.get(key, ()) for key in (query.register.source.day, SESSION))
     return all(
         ANY_BUT in values or any(_overlaps(value, days) for value in values)

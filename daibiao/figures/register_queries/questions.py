@@ -21,7 +21,7 @@ from daibiao.figures.register_queries.vocabulary import Term, Vocabulary, units_
 MAX_LABEL_CHARS = 60
 MAX_COMBINATIONS = 64
 _SEPARATORS = re.compile(r"[\s、，,：:/（）()？?]+")
-_SHARE = re.compile("(?:所?占比[例重]?|比[例重])(?:[（(][%％][）)])?$")
+SHARE = re.compile("(?:所?占比[例重]?|比[例重])(?:[（(][%％][）)])?$")
 _INCLUDES_ITS_END = re.compile("[及含]|[-—–~～至到]")
 
 
@@ -54,7 +54,7 @@ def read_queries(
     if not labels or any(len(label) > MAX_LABEL_CHARS for label in labels):
         return []
     *wider, last = labels
-    counted = [*wider, _SHARE.sub("", last)]
+    counted = [*wider, SHARE.sub("", last)]
     text = "".join(labels)
     named = [name for name in names if name.written in text]
     readings = (

@@ -6,23 +6,33 @@ from dataclasses import dataclass
 
 from django.utils import timezone
 
-from daibiao.core.places.models import Township
+from daibiao.core.people.models import Person
+from daibiao.core.people.term_change import terms_until
+from daibiao.core.places.models import County, Township
 from daibiao.core.places.queries import period_of
+from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.basis import Basis
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts, FigureResult
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.everyday import HOW_MANY, everyday_label, figure_with_own_name, split_unit
 from daibiao.figures.figure import OWN_DEPUTIES, Figure
+from daibiao.figures.spelt_words import spelt_out
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.queries import places_of
-from daibiao.papers.reports.reader.figure_search import ask_figures, match_figures
+from daibiao.papers.reports.reader.figure_search import (
+    CHANGE,
+    MAX_QUERY_CHARS,
+    MAX_RESULTS,
+    Names,
+    ask_figures,
+    match_figures,
+)
+from daibiao.papers.reports.reader.times import span_of
 from daibiao.papers.reports.values import format_value
 from daibiao.papers.reports.writing.totals.counting import totals_of
-from daibiao.text.prose.lexicon.vocabulary import words_of
-from daibiao.text.prose.outline import first_of_years
 from daibiao.text.prose.periods import NamedPeriod, read_period
 
 MAX_QUESTIONS = 20
@@ -30,6 +40,8 @@ MAX_OFFERS = 3
 MAX_YEARS = 10
 ALL_DEPUTIES = "deputies.persons"
 _PRESENT = "现有"  # asks about today, whichever year was named before
+_WHOLE_TOWN = re.compile("全[镇乡]")
+_THIS_TERM = re.compile("(?:本届|这一?届|换届)(?:以来)?")
 _NOT_THE_TOTAL = re.compile("[上下]一?[次回场]|每|平均|最[多少近]|还[差要]")
 # A one-line box turns the line breaks of a pasted message into spaces.
 _BETWEEN_QUESTIONS = re.compile(
@@ -81,6 +93,18 @@ class FigureAnswer:
         return f"{format_day(self.period.first)}至{format_day(last)}"
 
 
+@dataclass(frozen=True)
+class AskedFigures:
+    """The figures that a question may mean, best first, and the `days` that it names, if any.
+
+    One that `names_whom` has a place, a person or 全镇 of its own.
+    """
+
+    figures: tuple[Figure, ...] = ()
+    days: Period | None = None
+    names_whom: bool = False
+
+
 def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]:
     """Return an answer for each part of the text that names a figure or asks how many.
 
@@ -98,7 +122,7 @@ def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]
             figures = [BY_CODE[ALL_DEPUTIES] if f.code == OWN_DEPUTIES else f for f in figures]
         is_sure = len(figures) == 1 and not unclear_time
         if not figures and HOW_MANY.search(named.rest):
-            figures = ask_figures(named.rest, places_of(town))
+            figures = ask_figures(named.rest, names_of(town))
         if figures or HOW_MANY.search(named.rest):
             period = period or period_of(town, year)
             values = tuple(count_values(figures[:MAX_OFFERS], town, period))
@@ -106,31 +130,72 @@ def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]
     return answers
 
 
+def read_question(
+    words: str, place: Township | County, period: Period, unit: str = "", *, is_exact: bool = False
+) -> AskedFigures:
+    """Return what a few typed words or their pinyin may ask for. `unit` is the answer's, if known.
+
+    去年 and 两年来 are counted from `period`. An `is_exact` question gets no merely similar figure.
+    Raises Refused if it names a time that is not understood.
+    """
+    names = names_of(place)
+    own_words = [name for called in names.values() for name in called]
+    questions = [
+        _split_days(question, place, period)
+        for question in spelt_out(words.strip()[:MAX_QUERY_CHARS], own_words)
+    ]
+    if not questions:
+        return AskedFigures()
+    first, days = questions[0]
+    rests = [rest for rest, own_days in questions if own_days == days]
+    # What any spelling names exactly goes before what is similar to the first.
+    exact = rests if len(rests) > 1 else ()
+    found = [ask_figures(rest, names, unit, with_similar=False) for rest in exact]
+    found.append(ask_figures(rests[0], names, unit, with_similar=not is_exact))
+    figures = {figure.code: figure for own in found for figure in own}
+    names_whom = bool(_WHOLE_TOWN.search(first)) or any(name in first for name in own_words)
+    return AskedFigures(tuple(figures.values()), days, names_whom)
+
+
 def count_asked(words: str, town: Township, period: Period) -> tuple[Period, Counts]:
     """Return the days that some words name, and the totals that they may mean, best first.
 
-    Without a time they mean `period`, from which 去年 and 两年来 are counted too. Raises
-    Refused if they name a time that is not understood.
+    Without a time they mean `period`. Raises Refused as `read_question` does.
     """
-    named = _read_time(words)
-    year = named.year_from(period.book_year)
-    if named.is_unclear:
-        period = Period(period_of(town, _first_year(named.words, year)).first, period.last)
-    elif named.ends or year != period.book_year:
-        period = named.part_of(year) or period_of(town, year)
-    figures = ask_figures(named.rest, places_of(town))
+    asked = read_question(words, town, period)
+    period, figures = asked.days or period, asked.figures[:MAX_RESULTS]
     counts = totals_of(town, period, figures) if figures else {}
     return period, {figure.code: counts[figure.code] for figure in figures}
 
 
-def _first_year(time: str, last_year: int) -> int:
-    """Return the first of several years that end with `last_year`, or raise Refused."""
-    written = f"{time}来" if time.endswith("年") else time
-    words = words_of(written, 0, len(written))
-    first = first_of_years(words[0], written, last_year) if len(words) == 1 else None
-    if first is None or last_year - first >= MAX_YEARS:
-        raise Refused(f"看不出“{time}”是哪段时间，请写明年份或月份。")
-    return first
+def names_of(place: Township | County) -> Names:
+    """Return the homes, villages, units and people that a question may name; a county has none."""
+    people = Person.objects.filter(township=place) if isinstance(place, Township) else None
+    persons = [] if people is None else [*people.values_list("name", flat=True)]
+    return {**places_of(place), Holds.PERSON: persons}
+
+
+def _split_days(
+    question: str, place: Township | County, period: Period
+) -> tuple[str, Period | None]:
+    """Return a question without its time, and the days of that. Raises Refused."""
+    change = "" if figure_with_own_name(question) else "".join(CHANGE.findall(question)[:1])
+    named = _read_time(question.replace(change, ""))
+    town, year = place if isinstance(place, Township) else None, period.book_year
+    if not named.words:
+        return question, None
+    if town and _THIS_TERM.fullmatch(named.words):
+        began = max((days.first for _, days in terms_until(town, period.last)), default=None)
+        days = Period(began, period.last) if began else None
+    else:
+        days = span_of(named.words, year, timezone.localdate())
+    if days is None or days.last.year - days.first.year >= MAX_YEARS:
+        raise Refused(f"看不出“{named.words}”是哪段时间，请写明年份或月份。")
+    if town and days == Period.year(days.first.year):  # its year need not be the calendar's
+        days = period_of(town, days.first.year)
+    if days.first < period.first and days.last == Period.year(year).last:
+        days = Period(days.first, period.last)
+    return named.rest + change, days
 
 
 def unanswered_parts(text: str, answers: Sequence[FigureAnswer]) -> list[str]:

@@ -29,10 +29,11 @@ from daibiao.county.sheet_doubts import check_files_read_before, parts_above_who
 from daibiao.county.sheet_items import MAX_NAME_CHARS, SheetItem, item_of_heading, item_of_key
 from daibiao.county.submitted_figures import find_files_left_out
 from daibiao.county.table_requests import MAX_FILE_BYTES
+from daibiao.figures.spelt_words import spelt_out
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.papers.reports.reader.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.writing.totals.reported_totals import Key
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.views import MAX_TABLE_COLUMNS, find_group, home_context
@@ -365,7 +366,7 @@ def _found_items(words: str, sheet: CountySheet) -> list[SheetItem]:
     """Return the figures that the words may mean, and last the words as an item of the county's."""
     if not words:
         return []
-    figures = (item_of_key(figure.code) for figure in search_figures(words))
+    figures = (item_of_key(figure.code) for one in spelt_out(words) for figure in ask_figures(one))
     found = [item_of_heading(words), *filter(None, figures)]
     offered = [*[item for item in found if item.figure][:MAX_FOUND], SheetItem.own(words)]
     return [item for item in dict.fromkeys(offered) if item not in sheet.items]

@@ -1,9 +1,12 @@
 /* 代表之家 report-places.js: the card under the place in focus, which works like an input method.
-   Arrows choose, Enter takes, typed words are the clerk's own, and Tab goes to the next place. */
+   Arrows choose, Enter takes, and Tab goes to the next place. A typed number is the clerk's own;
+   other words ask for one, and are answered in the same list. */
 (function () {
   "use strict";
   const { fetchPart } = window.daibiao.reportPanels;
-  const GAP_PIXELS = 6;
+  const GAP_PIXELS = 6,
+    PAUSE_MS = 120,
+    DIGITS = /^[\d.\s]*$/;
   const isPhone = () => matchMedia("(max-width: 860px)").matches;
   const rankOf = (mark) => Number(mark.kind === "spelling");
 
@@ -14,8 +17,13 @@
       Object.assign(this, { element, editor, events, marks: [], current: null, isBusy: false });
       this.turn = 0;
       this.enteredAhead = [];
+      this.asking = null; /* a promise, while typed words wait for their answers */
       element.addEventListener("keydown", (event) => this.press(event));
-      element.addEventListener("input", () => this.highlight(null));
+      /* Letters that an input method is still composing are no question yet. */
+      element.addEventListener("input", (event) =>
+        event.isComposing ? this.highlight(null) : this.typed(),
+      );
+      element.addEventListener("compositionend", () => this.typed());
       element.addEventListener("click", ({ target }) => {
         if (target.closest("[data-skip]")) events.step(1);
         if (target.closest("[data-leave]")) this.leave();
@@ -27,7 +35,7 @@
       return this.marks.filter((mark) => mark.isOpen);
     }
     get entry() {
-      return this.element.querySelector("[data-saves-on-leaving]");
+      return this.element.querySelector(".place-entry input");
     }
     get options() {
       return Array.from(this.element.querySelectorAll("[role=option]"));
@@ -72,6 +80,9 @@
       this.current = mark;
       this.element.innerHTML = html;
       this.element.hidden = false;
+      this.asking = null;
+      this.firstOptions = this.element.querySelector("[data-options]");
+      this.firstHighlighted = this.highlighted;
       this.element.dataset.kind = mark.kind;
       const scope = document.getElementById("paragraph-scope");
       scope.textContent = "";
@@ -79,15 +90,56 @@
       if (this.enteredAhead.length) this.sendEnteredAhead(mark);
       if (typedAhead && this.entry?.name === "words") this.entry.value = typedAhead;
       this.editor.focusMark(mark.key);
-      this.highlight(this.entry?.value ? null : this.highlighted);
+      if (this.entry?.value) this.typed();
+      else this.highlight(this.highlighted);
       this.position();
       if (takesFocus) this.control.focus({ preventScroll: true });
       this.reveal(takesFocus);
     }
 
+    /* Show the answers to what the box holds now, or else the card's first options. */
+    typed() {
+      const words = this.entry.value.trim();
+      this.asking = null;
+      this.highlight(null);
+      if (!this.entry.hasAttribute("data-asks") || this.isBusy) return;
+      if (DIGITS.test(words)) {
+        this.showOptions(this.firstOptions, false);
+        return this.highlight(words ? null : this.firstHighlighted);
+      }
+      const query = new URLSearchParams({ at: this.current.key, words }),
+        isLatest = () => this.asking === asking;
+      const asking = new Promise((resolve) => setTimeout(resolve, PAUSE_MS))
+        .then(() => isLatest() && fetchPart(`${this.element.dataset.address}?${query}`))
+        .then((html) => isLatest() && this.showAnswers(html));
+      this.asking = asking;
+    }
+
+    /* Without an answer from the server, the words stay a question, and so are not written. */
+    showAnswers(html) {
+      const holder = document.createElement("div");
+      holder.innerHTML = html ?? "<div data-options data-asks></div>";
+      const answers = holder.querySelector("[data-options]"),
+        isQuestion = answers.hasAttribute("data-asks");
+      this.asking = null;
+      this.showOptions(isQuestion ? answers : this.firstOptions, isQuestion);
+      this.highlight(isQuestion ? this.highlighted : null);
+    }
+
+    /* A question is never saved as the blank's text. */
+    showOptions(options, isQuestion) {
+      const shown = this.element.querySelector("[data-options]"),
+        button = this.element.querySelector(".place-entry button");
+      if (shown !== options) shown.replaceWith(options);
+      this.entry.toggleAttribute("data-saves-on-leaving", Boolean(button) && !isQuestion);
+      if (button) button.hidden = isQuestion;
+      this.reveal(true);
+    }
+
     /* Entries that came faster than their cards go into the blanks one by one, in their order. */
     sendEnteredAhead(mark) {
-      if (mark.kind !== "blank" || !this.entry) return this.dropEnteredAhead();
+      const isQuestion = this.entry?.hasAttribute("data-asks") && !/\d/.test(this.enteredAhead[0]);
+      if (mark.kind !== "blank" || !this.entry?.form || isQuestion) return this.dropEnteredAhead();
       this.entry.value = this.enteredAhead.shift();
       this.entry.form.requestSubmit();
     }
@@ -100,7 +152,7 @@
     close() {
       this.turn += 1;
       this.dropEnteredAhead();
-      Object.assign(this, { current: null, isBusy: false });
+      Object.assign(this, { current: null, isBusy: false, asking: null });
       this.element.hidden = true;
       this.element.textContent = "";
       this.editor.focusMark(null);
@@ -115,6 +167,7 @@
     /* Until the next card comes, keys press nothing; digits wait in the box for the next blank. */
     beginPress() {
       this.isBusy = true;
+      this.asking = null;
       this.sent = this.entry?.value;
       if (this.entry) this.entry.value = "";
     }
@@ -169,9 +222,16 @@
       option?.scrollIntoView({ block: "nearest" });
     }
 
-    take() {
+    /* An answer that was not yet shown is not taken: it needs another Enter. */
+    async take() {
+      if (this.asking) {
+        const words = this.entry.value;
+        await this.asking;
+        if (this.highlighted || this.isBusy || this.entry?.value !== words) return;
+      }
       if (this.highlighted) this.highlighted.click();
-      else if (this.entry?.value.trim()) this.entry.form.requestSubmit();
+      else if (this.entry?.matches("[data-saves-on-leaving]") && this.entry.value.trim())
+        this.entry.form.requestSubmit();
     }
 
     position() {

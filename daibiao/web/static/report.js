@@ -58,6 +58,7 @@
   /* What was typed into a card or the pane is saved like the text, unless it is refused. */
   function afterSaving(action) {
     enqueue(async () => {
+      await places.asking; /* its answer says whether the typed words are a question */
       const box = unsentBox();
       if (box && !(await send(box.form, new FormData(box.form), { goesOn: false }))) return;
       if (!(await saver.save())) return;

@@ -10,18 +10,16 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 from itertools import pairwise
 
-from django.utils import timezone
-
 from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import (
     AS,
     base_of,
+    figure_of,
     filter_columns,
-    filtered_code,
-    filters_of,
     parts_of,
     require_figure,
+    with_filter,
 )
 from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.everyday import (
@@ -33,25 +31,26 @@ from daibiao.figures.everyday import (
 )
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import DAYS, NAMES, forms_of
-from daibiao.figures.register_queries.questions import PlaceName, read_queries
-from daibiao.figures.subperiods import TIME
+from daibiao.figures.register_queries.query import is_query
+from daibiao.figures.register_queries.questions import SHARE, PlaceName, read_queries
+from daibiao.figures.series import PERSON_KINDS
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.reader.label_counts import change_code, share_code_in
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.headings import (
     figure_for_headings,
     without_item_mark,
 )
-from daibiao.text.prose.periods import read_period
 
 MAX_RESULTS = 8
+MAX_FOUND = 16  # before those that do not fit a blank are dropped
 MAX_QUERY_CHARS = 60
 CACHE_SIZE = 2000
 _BRACKETS_AT_END = lazy_re("[（(]([^（()）]*)[）)]$")
 _SAYS_NOTHING = lazy_re("数量|数值|数据|完成数")
 _HOW_MANY = lazy_re(r"多少|几|[XＸx]{2,}|\d+")
 _STOP_WORDS = lazy_re(r"今年|去年|一共|总共|全年|我们|全镇|有|了|的|吗|？|\?|，|。|\s")
-
-
+CHANGE = lazy_re("(?:[比较](?:去年|上年度?)(?:同期)?|同比)(?:增加|增长|减少|下降)?")
 _LEFT_OUT = lazy_re(r"（不含.*?）")
 _FORMS = {
     DAYS: re.compile(r"哪一?天|几月几[日号]|几号|什么时候|何时|日期"),
@@ -129,41 +128,48 @@ def _as_heading(words: str) -> str:
     return f"{name}（{unit}）" if unit else name
 
 
-def search_figures(words: str, names: Names | None = None) -> list[Figure]:
-    """Return the figures to offer for a question that may name a place or a time, best first.
+def ask_figures(
+    words: str, names: Names | None = None, unit: str = "", *, with_similar: bool = True
+) -> list[Figure]:
+    """Return the figures that a question without a time may mean, best first.
 
-    `names` are the town's villages and homes. If the question names one, or months, the filtered
-    figure precedes the total; if it asks for names or days, lists precede numbers.
+    `names` are the town's places and people, and `unit` is the one that the answer should have.
+    Figures of that name come first, then queries that account for every word, then similar ones.
     """
-    query = words.strip()[:MAX_QUERY_CHARS]
-    if figure_with_own_name(query):  # 上年结转 names no period
-        return offer_figures(query)
-    query, filters = _extract_places(query, names or {})
-    query, forms = _extract_list_forms(query)
-    period = read_period(query, timezone.localdate())
-    figures = offer_figures(period.rest)
-    parts = dict.fromkeys(
-        code
-        for figure in figures
-        for code in (_filtered_code(figure, filters, period.months), figure.code)
+    words = words.strip()[:MAX_QUERY_CHARS]
+    own = figure_with_own_name(words)
+    change = None if own else CHANGE.search(words)
+    words = words.replace(change[0], "") if change else words
+    bare, places = (words, {}) if own else _extract_places(words, names or {})
+    bare, forms = (bare, set[str]()) if own else _extract_list_forms(bare)
+    if not bare.strip():
+        return []
+    is_share = not own and bool(SHARE.search(bare))
+    measure = (SHARE.sub("", bare) if is_share else bare).strip()
+    asked = [f"{measure}多少{unit}"] * (unit in UNITS) + [measure]
+    named = [figure for one in asked for figure in match_figures(one).figures]
+    named += (
+        figure for figure in FIGURES if figure.name == measure and figure.kind is not Kind.NAME
     )
-    wanted = [require_figure(code) for code in parts]
-    return [*_list_figures(wanted, forms), *wanted][:MAX_RESULTS]
-
-
-def ask_figures(words: str, names: Names) -> list[Figure]:
-    """Return what `search_figures` does, and the queries whose columns and choices the words name.
-
-    A query accounts for every word, so it precedes all but the catalogue's figure of that name.
-    """
-    # A unit may stand in two columns of a register, which only a query tells apart.
-    found = search_figures(words, {kind: names[kind] for kind in names if kind is not Holds.UNIT})
-    period = read_period(words.strip()[:MAX_QUERY_CHARS], timezone.localdate())
-    places = [PlaceName(kind, name, name) for kind, called in names.items() for name in called]
-    readings = [] if period.ends else read_queries([period.rest], places)
-    own = found[:1] if match_figures(period.rest).is_sure else []
-    figures = (*own, *(require_figure(reading.code) for reading in readings), *found)
-    return [*{figure.code: figure for figure in figures}.values()][:MAX_RESULTS]
+    place_names = [PlaceName(kind, name, name) for kind, name in places.items()]
+    queries = [reading.code for reading in read_queries([words], place_names)]
+    similar = offer_figures(measure) if with_similar else []
+    if meant := {figure.source.register for figure in (*named, *map(require_figure, queries))}:
+        similar = [figure for figure in similar if figure.source.register in meant]
+    codes = [
+        *(queries if is_share else ()),
+        *(_filtered_code(figure, places, "") for figure in named),
+        *queries,
+        *(_filtered_code(figure, places, one) for figure in similar for one in (measure, "")),
+        *(figure.code for figure in similar),
+    ]
+    codes = [*filter(None, dict.fromkeys(codes))]
+    if change:
+        codes = [change_code(code, change[0], unit) for code in codes]
+    elif is_share or unit == "%":
+        codes = [c if require_figure(c).unit == "%" else share_code_in(c, []) for c in codes]
+    figures = [*filter(None, map(figure_of, dict.fromkeys(codes)))]
+    return [*_list_figures(figures, forms), *figures][:MAX_FOUND]
 
 
 def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
@@ -194,17 +200,25 @@ def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
     return words, filters
 
 
-def _filtered_code(figure: Figure, filters: Mapping[Holds, str], months: str) -> str:
-    """Add the place and the months to the filters that the figure has; a sum takes none."""
-    if AGAINST in figure.code or len(parts_of(figure.code)) > 1:
-        return figure.code
-    values = {condition.column.field: condition.value for condition in filters_of(figure.code)}
-    for column in reversed(filter_columns(require_figure(base_of(figure.code)))):
-        if column.kind in filters:
-            values[column.field] = filters[column.kind]
-    if months:
-        values[TIME.field] = months
-    return filtered_code(figure.code, values)
+def _filtered_code(figure: Figure, places: Mapping[Holds, str], words: str) -> str:
+    """Return the code with the places, and the choices that the words name; "" if it lacks one."""
+    if AGAINST in figure.code or is_query(figure.code):
+        return "" if places else figure.code
+    code, columns = figure.code, filter_columns(require_figure(base_of(parts_of(figure.code)[0])))
+    for kind, name in places.items():
+        kinds = PERSON_KINDS if kind is Holds.PERSON else (kind,)
+        field = next((column.field for column in columns if column.kind in kinds), "")
+        code = code and field and with_filter(code, field, name)
+    for word in words.replace(figure.name, " ", 1).split():
+        choices = (
+            (column.field, str(value))
+            for column in columns
+            for value, label in (column.choices.choices if column.choices else ())
+            if label == word and word != words
+        )
+        if code and (choice := next(choices, None)):
+            code = with_filter(code, *choice)
+    return code
 
 
 def _search_as_sentence(words: str) -> list[str]:

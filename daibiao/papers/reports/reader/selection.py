@@ -23,7 +23,7 @@ from daibiao.figures.comparisons import AGAINST, SHARE_OF
 from daibiao.figures.register_queries.columns import UNTIL, parse_iso_day
 from daibiao.figures.register_queries.query import is_query, parse_code
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.figures.subperiods import THIS_YEAR, TIME, days_of, is_counted_apart
+from daibiao.figures.subperiods import BETWEEN, THIS_YEAR, TIME, days_of, is_counted_apart
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.text.prose.lexicon.vocabulary import Named
@@ -176,6 +176,8 @@ def _days_of_code(code: str, town: TownSetting) -> str:
     query = parse_code(without_subject(code)) if is_query(code) else None
     if query is None:
         return next((one.value for one in filters_of(code) if one.column == TIME), "")
+    if query.days:
+        return query.days
     ranges = query.conditions.get(query.register.source.day, ())
     days = [*filter(None, map(parse_iso_day, ranges[0].split(UNTIL)))] if len(ranges) == 1 else []
     if not days or not all(town.period and day in town.period for day in days):
@@ -202,6 +204,8 @@ def in_days(code: str, stretch: str, period: Period | None) -> str:
 
 def _query_in_days(code: str, stretch: str, period: Period) -> str:
     query = parse_code(code)
+    if query and stretch.startswith(BETWEEN):
+        return replace(query, days=stretch).code
     day = query.register.source.day if query else ""
     if query is None or day not in query.register.columns:
         return "" if stretch else code
@@ -209,4 +213,4 @@ def _query_in_days(code: str, stretch: str, period: Period) -> str:
     if stretch:
         days = Period.year(period.book_year) if stretch == THIS_YEAR else days_of(stretch, period)
         conditions[day] = [f"{days.first}{UNTIL}{days.last}"]
-    return replace(query, conditions=conditions).code
+    return replace(query, conditions=conditions, days="").code

@@ -4,6 +4,7 @@ import re
 from dataclasses import replace
 from datetime import date
 
+from daibiao.figures.register_queries.notation import days_written
 from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import (
     PARTS_OF_A_YEAR,
@@ -13,7 +14,7 @@ from daibiao.figures.subperiods import (
     is_stretch,
     stretch_between,
 )
-from daibiao.lib.dates import PartialDate, read_text
+from daibiao.lib.dates import read_text
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.selection import RowSelection
@@ -21,8 +22,9 @@ from daibiao.papers.reports.reader.session_names import find_session_names, is_s
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.sittings import NamedSession, resolve_sitting
 from daibiao.text.prose.document import parse
-from daibiao.text.prose.lexicon.vocabulary import Word
+from daibiao.text.prose.lexicon.vocabulary import Word, words_of
 from daibiao.text.prose.outline import first_of_years, is_several_years, names_term, names_years
+from daibiao.text.prose.periods import read_period
 from daibiao.text.prose.reported_year import Basis
 
 OUTSET = "年初"
@@ -32,12 +34,34 @@ _SAME_TIME = frozenset({"then", "quarter", "sameyear", "now"})
 _ALWAYS_PASSING = frozenset({"formerly", "outset"})
 _OTHER_YEARS = lazy_re(r"past|years|\d{4}-?")
 _A_YEAR = lazy_re(r"(?:\d{4}|去|前)年$")
+_UNTIL = lazy_re("以来$|至今$|[至到—–~～-]+")
 
 _SAME_DAY = lazy_re("当[天日晚]|[这那]一?天|[本此这该]次|[上下]午|会[前中]|会上的")
 _FIRST_MONTHS = range(1, 5)
 _THIS_SESSION = lazy_re("[本此这该那]一?次(?:人代会|大会|会议)$")
 _SESSION_NUMBER = lazy_re("[0-9一二三四五六七八九十]{1,3}次(?=会议以来$)")
 _MAX_POINTING_CHARS = 3  # 那一次
+
+
+def span_of(words: str, year: int, today: date | None = None) -> Period | None:
+    """Return the days that some words name when `year` is 今年; None if they do not tell them."""
+    several = f"{words}来" if words.endswith("年") else words
+    read = words_of(several, 0, len(several))
+    is_several = len(read) == 1 and not _A_YEAR.match(words)
+    if is_several and (first := first_of_years(read[0], several, year)):
+        return Period(date(first, 1, 1), Period.year(year).last)
+    named = read_period(words, today)
+    is_open = words.endswith(("以来", "至今")) and named.year_from(year) != year
+    if named.words and not (named.rest or named.is_unclear or is_open):
+        own_year = named.year_from(year)
+        return named.part_of(own_year) or Period.year(own_year)
+    if len(written := days_written(read_text(words), year)) == 1:
+        return written[0]
+    since, *until = _UNTIL.split(words, maxsplit=1)
+    if not (until and read_period(since).names_a_year):
+        return None
+    start, end = (span_of(one or "今年", year) for one in (since, until[0]))
+    return Period(start.first, end.last) if start and end and start.first <= end.last else None
 
 
 class TimeReader:
@@ -55,8 +79,12 @@ class TimeReader:
         if word.meaning in _SAME_TIME or (_SAME_DAY.fullmatch(written) and selection.narrows):
             return selection
         days, earlier = self._days_named(word, written), selection.other_time
-        if days and earlier and self._text.endswith(earlier, 0, word.start):
-            return selection  # 去年上半年
+        if earlier and self._text.endswith((earlier, f"{earlier}的"), 0, word.start):
+            # 去年上半年, 2025年11月至2026年3月
+            if span := self._other_days(earlier + written):
+                return replace(_of_another_time(selection, earlier + written), days=span)
+            if days:
+                return replace(selection, days="")
         names_year = _A_YEAR.match(earlier) or selection.days == THIS_YEAR
         if written.startswith("全年") and names_year and not selection.is_guessed:
             return selection  # 2025年，依法履职，全年
@@ -66,25 +94,17 @@ class TimeReader:
         if word.meaning.isdigit() and self.year and int(word.meaning) > self.year:
             return replace(selection, plan=written)
         # Other years may have no ledgers, so that their counts are offers and prove nothing.
-        return replace(_of_another_time(selection, written), days=self._other_days(word, written))
+        return replace(_of_another_time(selection, written), days=self._other_days(written))
 
-    def _other_days(self, word: Word, written: str) -> str:
+    def _other_days(self, written: str) -> str:
         """Return the stretch of a time outside the paper's period; "" if its days are not known."""
         year = self._town.frame.year
-        if year is None:
+        days = span_of(written, year) if year else None
+        # In a paper on several years, 上半年 may be that of any.
+        if year is None or days is None or (days.first.year == year and str(year) not in written):
             return ""
-        if word.meaning.isdigit():
-            return stretch_between(Period.year(int(word.meaning)))
-        if first := first_of_years(word, written, year):
-            return f"{SINCE}{date(first, 1, 1)}"
-        parsed = read_text(written)
-        if parsed.rest or parsed.impossible or len(parsed.days) != 1:
-            return ""
-        match parsed.days[0]:
-            case PartialDate(year=int(own_year), month=int(month), day=int(day)):
-                named = date(own_year, month, day)
-                return stretch_between(Period(named, named))
-        return ""
+        is_up_to_now = days.first.year < year and days.last == Period.year(year).last
+        return f"{SINCE}{days.first}" if is_up_to_now else stretch_between(days)
 
     def _in_days(self, selection: RowSelection, word: Word, days: str) -> RowSelection:
         written, is_now = self._text[word.start : word.end], word.meaning == "sofar"

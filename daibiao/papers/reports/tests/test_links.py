@@ -12,9 +12,8 @@ from daibiao.papers.reports.assistant.linking import request as requests
 from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.editing.sentence_facts import choose_link, find_place
+from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
-from daibiao.papers.reports.filling.value_choices import choices_for
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand, merge_links
 from daibiao.papers.reports.models import Report
@@ -350,10 +349,6 @@ def test_the_clerks_choice_outlasts_edits_elsewhere_and_can_be_taken_back(town: 
         choose_link(report=report, version=report.version, by=OPERATOR, value=value, link=link)
         return checked(report, "上门")[0].values[0]
 
-    sentence = checked(report, "上门")[0]
-    place, reader = find_place(report, sentence.identity, sentence.values[0].start)
-    found = choices_for(place, reader, words="接待群众").splits[0].parts
-    assert "reception.visitors" in [part.count.code for part in found if part.count]
     assert choose(Link(CLERK, (Operand("reception.visitors"),))).correction == "298人次"
     retype(report, "大家辛苦了。", "一年过去了。同志们受累了。")
     answer(report, "无")

@@ -10,7 +10,7 @@ from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_wor
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
-from daibiao.papers.reports.filling.value_choices import choices_for
+from daibiao.papers.reports.filling.value_choices import answers_for
 from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.tests.drafting import signed, text_of
@@ -88,8 +88,10 @@ def test_a_choice_fills_the_blank_and_once_signed_settles_the_next_paper(town: T
 def test_a_day_is_taken_from_the_record_that_she_presses(town: Township) -> None:
     report = paper(town, "X月X日，大家聚在一起。")
     (row,) = rows(report)
-    records = choices_for(row.place, table_of(report).reader, words="第八次会议").records
-    operand = next(operand for operand, value in records if "第八次" in value.name)
+    table = table_of(report)
+    assert row.place
+    answers = answers_for("第八次会议", row.place, table.reader, table.ranker)
+    (operand,) = answers.offers[0].link.operands
     press(report, chosen={row.span: f"={operand.key} {operand.selector}"})
     assert text_of(report) == f"{TITLE}9月9日，大家聚在一起。"
 

@@ -1,10 +1,13 @@
 """Find the figures and sentences that can be inserted into a paper."""
 
+from contextlib import suppress
+
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.views.decorators.http import require_safe
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
+from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import chip
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_for
 from daibiao.papers.reports.filling.value_choices import find_totals
@@ -22,7 +25,9 @@ def find(request: HttpRequest, report: int) -> HttpResponse:
     """Return as JSON the figures and sentences that match the editor's search box."""
     _, row = get_desk_and_report(request, report)
     facts = recent_facts(ReportScope.of_report(row))
-    matches = find_totals(request.GET.get("words", ""), facts)
+    matches = []
+    with suppress(Refused):  # the page then says that nothing was found
+        matches = find_totals(request.GET.get("words", ""), facts)
     counted = totals_of(row.place, period_of(row), matches)
     values = {figure: format_value(counted[figure.code].value) for figure in matches}
     figures = [_offer(figure, value_text) for figure, value_text in values.items() if value_text]

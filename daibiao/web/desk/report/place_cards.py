@@ -1,7 +1,7 @@
 """The card under the place in focus: what is known of it, and the actions that settle it."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator
+from dataclasses import replace
 
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
@@ -36,6 +36,15 @@ from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
+from daibiao.web.desk.report.card_answers import (
+    MAX_FACT_CHARS,
+    answer_card,
+    lower_bound_actions,
+    rows_url,
+    takes_questions,
+    waiting_rows_link,
+)
+from daibiao.web.desk.report.cards import CardAction, Fields, PlaceCard
 from daibiao.web.desk.report.page import render_part
 from daibiao.web.desk.report.paragraph_scopes import value_context
 from daibiao.web.desk.report.sentence_checks import show_case
@@ -43,75 +52,33 @@ from daibiao.web.office_wording import worded
 from daibiao.web.readers import current_reader
 
 SEEN = "已看过，保留原文"
-MAX_FACT_CHARS = 60
 CHARS_BEFORE, CHARS_AFTER = 18, 12
-Fields = Mapping[str, str | int | Sequence[str]]
-
-
-@dataclass(frozen=True)
-class CardAction:
-    """A press that sends `fields` to the edit called `verb`, or else opens the dialog at `url`.
-
-    `detail` is the address of what the pane shows while it is highlighted. The `url` of one that
-    `leaves_page` is another page.
-    """
-
-    label: str
-    verb: str = ""
-    fields: Fields = field(default_factory=dict)
-    note: str = ""
-    url: str = ""
-    detail: str = ""
-    is_highlighted: bool = False
-    leaves_page: bool = False
-
-    @property
-    def pairs(self) -> Iterator[tuple[str, object]]:
-        for name, value in self.fields.items():
-            values = [value] if isinstance(value, str | int) else value
-            yield from ((name, one) for one in values)
-
-
-@dataclass(frozen=True)
-class PlaceCard:
-    """`name` tells the place from the others. `minor` are the actions in its foot.
-
-    `entry` sends what is typed as its field `entry_field`. `detail` is as for an action.
-    """
-
-    name: str
-    lines: Sequence[str] = ()
-    actions: Sequence[CardAction] = ()
-    minor: Sequence[CardAction] = ()
-    entry: CardAction | None = None
-    entry_field: str = "words"
-    detail: str = ""
-
-    @property
-    def options(self) -> list[tuple[str, CardAction, bool]]:
-        """All actions, each with the id of its form and whether it is minor."""
-        actions = enumerate([*self.actions, *self.minor])
-        return [(f"place-{n}", action, n >= len(self.actions)) for n, action in actions]
 
 
 @require_safe
 def show_place(request: HttpRequest, report: int) -> HttpResponse:
-    """Render the card of the place whose key is `at`, and for a value what its paragraph counts."""
+    """Render the card of the place whose key is `at`, and for a value what its paragraph counts.
+
+    With `words`, render only the answers to what was typed into the card's box.
+    """
     desk, row = get_writable_report(request, report)
     key, table = request.GET.get("at", ""), table_of(row)
+    value = next((one for one in table.rows if value_key(one) == key), None)
+    cards, context = CardBuilder(desk, row, table), {"desk": desk, "report": row}
+    gone = PlaceCard("这一处已经变了", [str(RowGone())])
+    if "words" in request.GET:
+        words = request.GET["words"].strip()
+        context["card"] = answer_card(words, value, table, row, desk) if value else gone
+        return render_part(request, "place_options", context)
     item = next(
         (one for one in (*todos_of(row), *list_hints(table.review)) if one.key == key), None
     )
-    value = next((one for one in table.rows if value_key(one) == key), None)
-    cards, context = CardBuilder(desk, row, table), {"desk": desk, "report": row}
     if value and (card := _list_card(row, value, desk)):
         context["card"] = card
     elif value:
         context |= {"card": cards.of_value(value, item), **value_context(table, value, desk.author)}
     else:
-        context["card"] = (
-            cards.of_item(item) if item else PlaceCard("这一处已经变了", [str(RowGone())])
-        )
+        context["card"] = cards.of_item(item) if item else gone
     return render_part(request, "place", context)
 
 
@@ -135,9 +102,9 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
     leave = CardAction("这一列不填", "list", {**fields, "value": NOTHING})
     by_hand = CardAction("各行自己填", "list", {**fields, "value": BY_HAND})
     name = f"“{column.heading}”一列"
-    return PlaceCard(
-        name, [f"{name}填什么？选一次，整列都填上。", *notes], offers, [by_hand, leave]
-    )
+    lines = [f"{name}填什么？选一次，整列都填上。", *notes]
+    box = CardAction("", note="打字找别的：栏目名，或者“走访”“建议 满意”")
+    return PlaceCard(name, lines, offers, [by_hand, leave], entry=box, asks=True)
 
 
 class CardBuilder:
@@ -151,16 +118,23 @@ class CardBuilder:
         card = PlaceCard(
             self._name_of(row),
             [line for line in lines if line],
-            minor=[*self._chooser(row), *self._usual_shortcomings(row.paragraph)],
+            minor=[*self._unlinking(row), *self._usual_shortcomings(row.paragraph)],
             detail=self._detail_of(row),
         )
         if row.takes_typing:
-            card = replace(card, entry=CardAction("填上", "type", {"span": row.span}, "或者自己填"))
+            hint = "自己填，或者打字找：议案、意见 去年" if takes_questions(row) else "或者自己填"
+            entry = CardAction("填上", "type", {"span": row.span}, hint)
+            card = replace(card, entry=entry, asks=takes_questions(row))
+        elif takes_questions(row):
+            box = CardAction("", note="说的是别的数？打字找：议案、意见 去年")
+            card = replace(card, entry=box, asks=True)
         if row.state is ValueState.OPEN:
             stay = ("保留原文", "confirm") if row.is_marked else ("照原样留着", "leave")
             minor = [CardAction(*stay, {"span": row.span}), *card.minor]
             card = replace(card, lines=[*card.lines, *self._told_in_news(row)], minor=minor)
-            return replace(card, actions=[*self._columns(row), *self._offers(row)])
+            return replace(
+                card, actions=[*self._columns(row), *self._so_far(row), *self._offers(row)]
+            )
         if row.state is ValueState.LEFT:
             return replace(card, actions=[CardAction("还是要填", "reopen", {"span": row.span})])
         if item and row.state is ValueState.ERROR:
@@ -178,7 +152,8 @@ class CardBuilder:
             label = f"改为{row.value.correction}"
             actions.append(CardAction(label, "correct", {"span": row.span}, is_highlighted=True))
         if not item.remarks:
-            return replace(card, actions=[*actions, _not_this_number(row)])
+            minor = [one for one in card.minor if one.fields.get("link") != "none"]
+            return replace(card, actions=[*actions, _not_this_number(row)], minor=minor)
         return _with_reason(replace(card, actions=actions), item)
 
     def _name_of(self, row: ValueRow) -> str:
@@ -256,16 +231,30 @@ class CardBuilder:
             "choose",
             _choice(row, key),
             "".join(notes),
-            detail=self._rows_url(offer.fact.key),
+            detail=rows_url(offer.fact.key, self.report),
             is_highlighted=is_highlighted,
         )
 
-    def _chooser(self, row: ValueRow) -> Iterator[CardAction]:
-        if row.place and row.can_be_linked:
-            query = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
-            yield CardAction(
-                "另选", url=reverse("report-sources", args=[self.report.pk], query=query)
-            )
+    def _so_far(self, row: ValueRow) -> Iterator[CardAction]:
+        """Offer the likeliest total if it is only a lower bound, and the way to what it lacks."""
+        if row.place is None or row.likely_offer or row.suggestion:
+            return
+        is_meant = self.table.reader.figure_at(row.place).is_likely
+        code = next(self.table.ranker.codes_at(row.place), "") if is_meant else ""
+        if figure_of(code) and all(offer.fact.key != code for offer in row.offers):
+            total = self.facts.assessed(code)
+            yield from lower_bound_actions(total, row, self.report)
+            yield from waiting_rows_link(total)
+
+    def _unlinking(self, row: ValueRow) -> Iterator[CardAction]:
+        """Offer to take the clerk's own choice back, or to say that no record has the number."""
+        if row.place is None or row.value is None or not row.can_be_linked:
+            return
+        fields: Fields = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
+        if row.value.linker is LinkAuthor.CLERK:
+            yield CardAction("撤销所选的依据", "sources", {**fields, "link": "auto"})
+        if row.value.facts and row.state is not ValueState.QUESTION:
+            yield CardAction("台账里没有这个数", "sources", {**fields, "link": "none"})
 
     def _detail_of(self, row: ValueRow) -> str:
         """Return the address of its chip's evidence, or of the rows that it was compared with."""
@@ -277,11 +266,7 @@ class CardBuilder:
         if facts and not facts[0].total:
             return self._sentence_url(row.paragraph, row.start)
         facts = facts or tuple(offer.fact for offer in row.offers)
-        return self._rows_url(facts[0].key) if facts else ""
-
-    def _rows_url(self, code: str) -> str:
-        query = {"report": self.report.pk, "rows": 1}
-        return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
+        return rows_url(facts[0].key, self.report) if facts else ""
 
     def _sentence_url(self, paragraph: int, offset: int) -> str:
         sentences = sentences_of(self.draft)
@@ -442,4 +427,4 @@ def _with_reason(card: PlaceCard, item: TodoItem) -> PlaceCard:
     entry = CardAction(
         "保留原文", "keep", {"identity": item.remarks[0].identity}, "不改的，写明理由"
     )
-    return replace(card, entry=entry, entry_field="reason")
+    return replace(card, entry=entry, entry_field="reason", asks=False)

@@ -1,7 +1,6 @@
 """The facts of one sentence in the editor: show them, and let the clerk choose others."""
 
 from typing import Any
-from urllib.parse import urlencode
 
 from django import forms
 from django.core.exceptions import PermissionDenied
@@ -9,38 +8,28 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.core.registers.author import Author
-from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.editing.sentence_facts import (
     choose_link,
-    find_place,
     find_sentence,
     likely_facts,
     set_fact,
 )
-from daibiao.papers.reports.filling.paragraph_scope import load_scopes
-from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.value_choices import choices_for
-from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
-from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.desk.report.page import render_part
-from daibiao.web.desk.report.query_form import QueryForm, asked_query
 from daibiao.web.desk.report.quick_edits import run_quick_edit
 from daibiao.web.desk.report.sentence_checks import shown_fact, shown_sentence
-from daibiao.web.readers import current_reader
 
 MAX_SEARCH_CHARS = 60
-MAX_CLAUSE_CHARS = 16
-_CLAUSE_END = lazy_re("[，；：\t]")
 _FIXED_LINKS = {"none": Link(LinkAuthor.CLERK), "auto": Link(LinkAuthor.PROGRAM)}
 
 
@@ -76,10 +65,7 @@ def sentence_context(
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
-    """Offer the facts that are most like a sentence, or like the `words` that the clerk types.
-
-    For one `value` of it, offer a register's counts instead.
-    """
+    """Offer the facts that are most like a sentence, or like the `words` that the clerk types."""
     if request.method == "POST":
         return run_quick_edit(request, report, SourceForm(request.POST), _set_fact)
     desk, row = get_desk_and_report(request, report)
@@ -89,37 +75,12 @@ def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
     context: dict[str, Any] = {"desk": desk, "report": row, "title": "加一条依据", "words": words}
     try:
         sentence = find_sentence(row, request.GET.get("identity", ""))
-        if "value" in request.GET:
-            place, reader = find_place(row, sentence.identity, parse_number(request.GET["value"]))
-            context |= _chooser_context(request, row, place, reader, words)
-            context["place"] = {"identity": sentence.identity, "value": place.mention.start}
-            context["place_query"] = urlencode(context["place"])
-        else:
-            offered = likely_facts(row, words or sentence.text)
-            context["offered"] = [shown_fact(fact, row, words or sentence.text) for fact in offered]
+        offered = likely_facts(row, words or sentence.text)
+        context["offered"] = [shown_fact(fact, row, words or sentence.text) for fact in offered]
         context["sentence"] = sentence
     except Refused as error:
         context["notice"] = str(error)
     return render_part(request, "sentence_sources", context)
-
-
-def _chooser_context(
-    request: HttpRequest, report: Report, place: ValueSpan, reader: PaperReader, words: str
-) -> dict[str, Any]:
-    """Return the counts for one value, under a title that has its clause."""
-    scopes = load_scopes(report.paragraph_scopes, reader)
-    ranker = CountRanker(reader, load_links(report.links), scopes)
-    form, code = asked_query(reader, request.GET) if place.mention.amount else (None, "")
-    shown = code or (form.offer.register.register.slug if form else request.GET.get("shown", ""))
-    choices = choices_for(place, reader, shown, words, ranker)
-    said, text = place.mention, current_reader().star(place.sentence.text)
-    clause = _CLAUSE_END.split(text[: said.start])[-1][-MAX_CLAUSE_CHARS:]
-    return {
-        "title": f"“{clause}{said.words}”是哪个数",
-        "value": said,
-        "choices": choices,
-        "query_form": form or (choices.offer and QueryForm(choices.offer)),
-    }
 
 
 def _set_fact(form: SourceForm, report: Report, by: Author) -> str:

@@ -150,7 +150,7 @@ class ShownList:
 
     def offers_for(self, at: int) -> ShownColumn:
         """Return a column as it is shown while it has no link."""
-        offers = (self._offer(link, at) for link in self._reader.offers(self.settings.headings[at]))
+        offers = (self.offer(link, at) for link in self._reader.offers(self.settings.headings[at]))
         return ShownColumn(at, self.settings.heading(at), OPEN, "", [*offers])
 
     def _name(self, link: str) -> str:
@@ -162,7 +162,10 @@ class ShownList:
             return self.offers_for(at)
         return ShownColumn(at, heading, link, self._name(link), notice=self._notice(link))
 
-    def _offer(self, link: str, at: int) -> ColumnOffer:
+    def may_take(self, link: str) -> bool:
+        return is_possible_link(link, self._reader)
+
+    def offer(self, link: str, at: int) -> ColumnOffer:
         records = self.records[:SAMPLED_RECORDS]
         cells = self.written.cells.column(link, records, self.settings.unit_words(at))
         words = dict.fromkeys("".join(map(piece_text, cell)) for cell in cells if cell)
