@@ -11,7 +11,6 @@ from daibiao.papers.reports.figure_answers import answer_questions
 from daibiao.papers.reports.reader.figure_search import ask_figures, offer_figures
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
-from daibiao.papers.reports.tests.test_wordings import codes_without_words
 from tests.support.builders import a_township
 
 NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
@@ -100,6 +99,6 @@ def is_bound_by_its_example(figure: Figure) -> bool:
 
 @pytest.mark.slow
 def test_the_example_of_every_figure_with_a_vocabulary_is_bound_to_it() -> None:
-    with_words = [figure for figure in NUMBERS if figure.code not in codes_without_words()]
+    with_words = [figure for figure in NUMBERS if figure.words.wordings]
     unbound = {figure.code for figure in with_words if not is_bound_by_its_example(figure)}
     assert unbound == EXAMPLE_NEEDS_CONTEXT

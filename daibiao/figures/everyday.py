@@ -1,14 +1,35 @@
-"""The everyday names of figures (`everyday.tsv`): 进站多少人次, 妇女代表, 收了多少条."""
+"""The everyday names of figures: 进站多少人次, 妇女代表, 收了多少条."""
 
 import re
 from collections import Counter
 from functools import cache
-from pathlib import Path
 
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.figure import Figure, Kind
 
-COMMON_COUNT = 20
+# The figures that counties ask for.
+_COMMON = (
+    "reception.turns",
+    "reception.visitors",
+    "opinions.received",
+    "opinions.concluded",
+    "suggestions.received",
+    "suggestions.replied",
+    "suggestions.concluded",
+    "deputies.persons",
+    "deputies.women",
+    "homes.built",
+    "sessions.held",
+    "presidium.meetings",
+    "special_reports.heard",
+    "inspections.tours",
+    "inspections.studies",
+    "inspections.enforcement",
+    "training.sessions",
+    "activities.held",
+    "visits.household_visits",
+    "disputes.settled",
+)
 HOW_MANY = re.compile("多少|几(?![乎何])|[XＸx×_＿]{2,}")
 _SAME_THING = {"联络站": "代表之家", "选民": "群众", "村民": "群众", "人大代表": "代表"}
 # What people say for a figure's own measure word.
@@ -30,22 +51,15 @@ _IDLE = re.compile(
 
 
 @cache
-def _lines() -> dict[str, tuple[str, list[str]]]:
-    text = Path(__file__).with_suffix(".tsv").read_text(encoding="utf-8")
-    rows = (line.split("\t") for line in text.splitlines() if not line.startswith("#"))
-    return {code: (label, names.split()) for code, label, names in rows}
-
-
-@cache
 def _by_name() -> dict[str, list[Figure]]:
     """An everyday name hides the same word as a catalogue name, such as the three called 办结."""
     official: dict[str, list[Figure]] = {}
     everyday: dict[str, list[Figure]] = {}
     for figure in (figure for figure in FIGURES if figure.kind is not Kind.NAME):
         official.setdefault(_bare(figure.name), []).append(figure)
-    for code, (_, names) in _lines().items():
-        for name in dict.fromkeys(map(_bare, names)):
-            everyday.setdefault(name, []).append(BY_CODE[code])
+    for figure in dict.fromkeys((*common_figures(), *FIGURES)):
+        for name in dict.fromkeys(map(_bare, figure.words.called)):
+            everyday.setdefault(name, []).append(figure)
     return official | everyday
 
 
@@ -101,12 +115,8 @@ def figures_called(words: str) -> list[Figure]:
 
 def everyday_label(figure: Figure) -> str:
     """Return a name that is clear without the heading under which the catalogue lists it."""
-    return _lines()[figure.code][0] if figure.code in _lines() else figure.name
-
-
-def everyday_names(figure: Figure) -> list[str]:
-    return _lines()[figure.code][1] if figure.code in _lines() else []
+    return (figure.code in BY_CODE and figure.words.label) or figure.name
 
 
 def common_figures() -> list[Figure]:
-    return [BY_CODE[code] for code in _lines()][:COMMON_COUNT]
+    return [BY_CODE[code] for code in _COMMON]

@@ -6,7 +6,7 @@ from functools import cache, lru_cache
 from itertools import islice, product
 
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.everyday import common_figures, everyday_names
+from daibiao.figures.everyday import common_figures
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS
 from daibiao.figures.register_queries.vocabulary import vocabulary_of
 from daibiao.lib.pinyin import readings
@@ -57,7 +57,7 @@ def _declared_index() -> Index:
     words = (
         *(noun for register in registers for noun in register.nouns),
         *_OTHER_WORDS,
-        *(name for figure in (*common_figures(), *FIGURES) for name in everyday_names(figure)),
+        *(name for figure in (*common_figures(), *FIGURES) for name in figure.words.called),
         *(figure.name for figure in FIGURES),
         *(word for register in registers for word in vocabulary_of(register)),
     )

@@ -12,6 +12,7 @@ from daibiao.figures.needs import (
     or_unknown,
 )
 from daibiao.figures.source import event_source
+from daibiao.figures.words import declare_words
 from daibiao.records.activities.models.activities import (
     KINDS_WITH_OWN_REGISTER,
     REGISTER,
@@ -33,6 +34,15 @@ present = partial(
     measure=total("present"),
 )
 
+_USUAL_WORDS = "代表 镇代表 小组 主席团 完成 闭会 召开"
+_WORDS_BY_KIND = {
+    "visit": declare_words("走访慰问 + 活动", also=_USUAL_WORDS),
+    "forum": declare_words("座谈 + 活动 召开", also=_USUAL_WORDS),
+    "service": declare_words("志愿服务 + 活动", also=_USUAL_WORDS),
+    "policy_talk": declare_words("政策宣传 + 活动 惠农政策 法律法规", also=_USUAL_WORDS),
+    "mediation": declare_words("纠纷排查 + 活动", also=_USUAL_WORDS),
+}
+
 FIGURES = (
     activities(
         code="activities.held",
@@ -40,6 +50,12 @@ FIGURES = (
         needs=kept(ACTIVITIES),
         counts="期内活动登记簿的全部活动，培训和视察也在内；取消、延期、作废、计划的不算",
         example="开展代表活动23次。",
+        words=declare_words(
+            "活动",
+            "小组 ~小组 -会议 -培训 -学习 -召开 + 参加 活动",
+            also=_USUAL_WORDS,
+            called="活动 代表活动 组织活动 组织代表活动",
+        ),
     ),
     present(
         code="activities.attendances",
@@ -47,6 +63,13 @@ FIGURES = (
         needs=head_counts(ACTIVITIES, "present"),
         counts="期内各次活动实到代表之和",
         example="参加活动代表410人次。",
+        words=declare_words(
+            "代表/镇代表 参加 ~活动 + 活动",
+            "小组 参加 活动",
+            "参加 ~活动 -群众 -接待日 -主席团",
+            "实到 ~小组 + 活动",
+            also=_USUAL_WORDS,
+        ),
     ),
     activities(
         code="activities.own",
@@ -55,6 +78,7 @@ FIGURES = (
         needs=or_unknown(classified(ACTIVITIES, "kind")),
         counts="期内活动登记簿中类型不是培训、视察调研的活动",
         example="开展代表活动（不含培训、视察调研）12次。",
+        words=declare_words("自主活动 + 活动", also=_USUAL_WORDS),
     ),
     present(
         code="activities.own_attendances",
@@ -63,6 +87,7 @@ FIGURES = (
         needs=or_unknown(classified(ACTIVITIES, "kind")) + head_counts(ACTIVITIES, "present"),
         counts="期内培训、视察调研以外各次活动实到代表之和",
         example="参加活动代表（不含培训、视察调研）198人次。",
+        words=declare_words("参加 代表 ~自主活动", also=_USUAL_WORDS),
     ),
     *(
         activities(
@@ -72,6 +97,7 @@ FIGURES = (
             needs=classified(ACTIVITIES, "kind"),
             counts=f"期内活动登记簿中类型为{kind.label}的活动",
             example=f"开展{kind.label}活动3次。",
+            words=_WORDS_BY_KIND[kind],
         )
         for kind in (
             ActivityKind.VISIT,

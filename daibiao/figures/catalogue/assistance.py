@@ -18,6 +18,7 @@ from daibiao.figures.needs import (
     listed,
 )
 from daibiao.figures.source import child_source, register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.households.models.assistance_plans import REGISTER, PlanMeasure
 
@@ -37,6 +38,8 @@ PLANS = replace(APPROVED, rows=_plans)
 MEASURES = child_source(REGISTER, PlanMeasure, name="plan_measures", parent="plan", title="text")
 assistance = partial(Figure, source=PLANS, unit="项", kind=Kind.FLOW)
 
+_USUAL_WORDS = "代表 联系户 困难户 农户"
+
 FIGURES = (
     assistance(
         code="assistance.plans",
@@ -45,6 +48,11 @@ FIGURES = (
         needs=kept(PLANS),
         counts="期内制定的帮扶计划；草稿和上年的不算",
         example="制定年度帮扶计划26份。",
+        words=declare_words(
+            "[份/个] 帮扶计划 + 制定 落实 帮扶措施 达成",
+            "[份/个] 制定 ~帮扶计划",
+            also=_USUAL_WORDS,
+        ),
     ),
     assistance(
         code="assistance.measures",
@@ -53,6 +61,9 @@ FIGURES = (
         needs=listed(PLANS, MEASURES, "measures"),
         counts="期内帮扶计划的措施，逐项计",
         example="帮扶措施73项。",
+        words=declare_words(
+            "[项/条] 帮扶措施 + 实际问题 制定 提出 帮扶计划 达成", also=_USUAL_WORDS
+        ),
     ),
     assistance(
         code="assistance.measures_done",
@@ -61,6 +72,9 @@ FIGURES = (
         needs=filled(PLANS, "measures_done"),
         counts="期内帮扶计划中已落实的措施之和；落实时间在截至日以后的不算",
         example="落实措施60项。",
+        words=declare_words(
+            "[项/条] 帮扶措施 落实/完成", "[项/条] 落实/完成 ~帮扶措施", also=_USUAL_WORDS
+        ),
     ),
     assistance(
         code="assistance.funds",
@@ -70,6 +84,7 @@ FIGURES = (
         needs=always_filled(PLANS, "funds"),
         counts="期内帮扶计划的投入资金之和",
         example="投入帮扶资金82000元。",
+        words=declare_words("帮扶资金 + 投入 落实", "资金 联系户 + 投入 落实", also=_USUAL_WORDS),
     ),
     assistance(
         code="assistance.done_rate",
@@ -80,5 +95,6 @@ FIGURES = (
         denominator="assistance.measures",
         counts="落实措施÷帮扶措施",
         example="措施落实率82.2%。",
+        words=declare_words("落实率 ~帮扶措施", also=_USUAL_WORDS),
     ),
 )

@@ -29,6 +29,7 @@ from daibiao.figures.needs import (
     some_row,
 )
 from daibiao.figures.source import Source, register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.activities.models import activities
 from daibiao.records.activities.models.trainings import TrainingCategory
@@ -141,6 +142,9 @@ PARTY_STUDY_CALLED = (
 )
 
 
+_USUAL_WORDS = "召开 会议 代表 镇代表"
+_WORDS_OF_ATTENDANCE = "代表 镇代表 政府"
+
 FIGURES = (
     attendance(
         code="attendance.due",
@@ -151,6 +155,7 @@ FIGURES = (
         needs=ROLL_CALLED + empty_means_none("due", "present", activities.REGISTER.slug),
         counts="期内考勤簿各次会议活动应到的代表（当日在任）之和；按这次会议活动登记的应到算，没有登记到会情况的也在内",
         example="会议活动应到167人次。",
+        words=declare_words("应到 ~会议活动/活动/考勤 + 参加", also=_USUAL_WORDS),
     ),
     attendance(
         code="attendance.present",
@@ -159,6 +164,7 @@ FIGURES = (
         needs=ROLL_CALLED,
         counts="期内考勤簿中出席的人次",
         example="实到136人次。",
+        words=declare_words("实到 ~会议活动/活动/考勤", also=_USUAL_WORDS),
     ),
     attendance(
         code="attendance.leave",
@@ -167,6 +173,7 @@ FIGURES = (
         needs=ROLL_CALLED,
         counts="期内考勤簿中请假的人次，病假事假都算",
         example="请假26人次。",
+        words=declare_words("请假 ~会议活动/活动/考勤", also=_USUAL_WORDS),
     ),
     attendance(
         code="attendance.absent",
@@ -175,6 +182,7 @@ FIGURES = (
         needs=ROLL_CALLED,
         counts="期内考勤簿中未经批准缺席的人次",
         example="未经批准缺席5人次。",
+        words=declare_words("缺席 ~会议活动/活动/考勤", also=_USUAL_WORDS),
     ),
     attendance(
         code="attendance.rate",
@@ -185,6 +193,7 @@ FIGURES = (
         denominator="attendance.due",
         counts="考勤实到÷考勤应到",
         example="会议活动出席率81.4%。",
+        words=declare_words("出席率 ~会议活动/活动/考勤 + 参加", also=_USUAL_WORDS),
     ),
     attendance(
         code="attendance.persons",
@@ -195,6 +204,7 @@ FIGURES = (
         needs=EVERYBODY_NAMED,
         counts="截至日在任、期内至少出席过一次会议活动的代表，按人；还没有代表名册时，按登记的姓名计",
         example="43名代表参加了活动。",
+        words=declare_words("代表/镇代表 参加 活动/会议 + 会议", also=_WORDS_OF_ATTENDANCE),
     ),
     attendance(
         code="attendance.participation",
@@ -205,6 +215,7 @@ FIGURES = (
         denominator="deputies.persons",
         counts="参加过会议活动的代表÷三级人大代表",
         example="代表参与率93.5%。",
+        words=declare_words("参与率 + 代表 活动", also=_WORDS_OF_ATTENDANCE),
     ),
     attendance(
         code="attendance.party_study",
@@ -216,6 +227,7 @@ FIGURES = (
         needs=ROLL_CALLED + PARTY_STUDY_CALLED,
         counts="期内至少参加过一场党建学习的中共党员代表，按人",
         example="22名党员代表参加了党建学习。",
+        words=declare_words("党员代表 党建 参加 + 学习 培训", also=_WORDS_OF_ATTENDANCE),
     ),
     attendance(
         code="attendance.session_absentees",
@@ -227,5 +239,6 @@ FIGURES = (
         + some_row(ROWS, "人代会没有点名记录", CALLED & has(event__kind=EventKind.SESSION)),
         counts="期内未经批准缺席过人代会的代表，按人",
         example="未经批准缺席人代会的代表2名。",
+        words=declare_words("缺席 ~人代会", "代表/镇代表 缺席 人代会", also=_USUAL_WORDS),
     ),
 )

@@ -11,6 +11,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 
 AWARDS = register_source(REGISTER)
 awards = partial(Figure, source=AWARDS, kind=Kind.FLOW, where=has(collective=""))
@@ -24,6 +25,7 @@ FIGURES = (
         needs=kept(AWARDS) + empty_means_none("deputy"),  # then a group was commended
         counts="期内受到表彰的代表，按人",
         example="3名代表受到表彰。",
+        words=declare_words("表彰", also="代表 主席团"),
     ),
     awards(
         code="awards.received",
@@ -32,5 +34,6 @@ FIGURES = (
         needs=kept(AWARDS),
         counts="期内代表受到的表彰，一人一项算一人次",
         example="代表受到表彰4人次。",
+        words=declare_words("表彰", also="代表 主席团"),
     ),
 )

@@ -8,6 +8,7 @@ from daibiao.figures.needs import (
     filled,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.records.matters.models.bills import REGISTER, BillKind
 
 BILLS = register_source(REGISTER)
@@ -22,5 +23,8 @@ FIGURES = (
         needs=filled(BILLS, "kind"),
         counts="期内提出的议案；质询案、罢免案和临时召集会议的提议不算",
         example="收到代表议案2件。",
+        words=declare_words(
+            "议案 + 收到 受理 提出 附议", also="代表 主席团", called="议案 代表议案 收到议案"
+        ),
     ),
 )

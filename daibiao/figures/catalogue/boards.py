@@ -12,6 +12,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.records.homes.models.boards import REGISTER
 
 WALLS = register_source(REGISTER, day="put_up_on")
@@ -35,6 +36,13 @@ FIGURES = (
         needs=BOARDS_KEPT,
         counts="截至日挂在墙上的展板块数之和",
         example="制度上墙28块。",
+        words=declare_words(
+            "上墙 + 代表 接待 制度 展板 代表之家制度",
+            "展板 -新建 -今年 + 制度",
+            "建成 <展板",
+            "有 <展板 + 配齐",
+            also="代表之家",
+        ),
     ),
     boards(
         code="boards.homes",
@@ -46,6 +54,7 @@ FIGURES = (
         needs=BOARDS_KEPT,
         counts="截至日墙上有展板的代表之家",
         example="5个代表之家制度上墙。",
+        words=declare_words("代表之家 上墙 + 制度", "代表之家 覆盖 <上墙", also="代表之家"),
     ),
     boards(
         code="boards.new",
@@ -55,6 +64,7 @@ FIGURES = (
         needs=filled(WALLS, "put_up_on") + empty_means_none("quantity"),
         counts="期内上墙的展板块数之和",
         example="新上墙展板12块。",
+        words=declare_words("新上墙 + 制度 展板", "新建 ~展板/制度/上墙", also="代表之家"),
     ),
     boards(
         code="boards.replaced",
@@ -65,5 +75,6 @@ FIGURES = (
         needs=BOARDS_KEPT,
         counts="期内撤下的展板块数之和",
         example="更换撤下展板3块。",
+        words=declare_words("更换 + 制度 展板", also="代表之家"),
     ),
 )

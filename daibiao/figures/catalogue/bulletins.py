@@ -14,6 +14,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import Source, register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.activities.models.bulletins import REGISTER, Bulletin, BulletinGenre
 from daibiao.records.events.models import Event, NewsGenre
@@ -63,6 +64,7 @@ FIGURES = (
         needs=kept(BULLETINS) + empty_means_none("genre"),
         counts="期内编发的简报，没有填体裁的也算，随活动登记的简报也在内；同一期报送几个单位只算一期",
         example="编发简报4期。",
+        words=declare_words("简报", also="代表 主席团"),
     ),
     bulletins(
         code="bulletins.written",
@@ -73,6 +75,7 @@ FIGURES = (
         needs=kept(BULLETINS),
         counts="期内编发的各种体裁的稿件，随活动登记的信息稿也在内；同一篇报送几个单位只算一篇",
         example="编发简报信息12篇。",
+        words=declare_words("[篇/条] 简报信息", also="代表 主席团"),
     ),
     bulletins(
         code="bulletins.printed",

@@ -29,6 +29,7 @@ from daibiao.figures.needs import (
     some_row,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 
 MANDATES = register_source(REGISTER, day="started_on", also=(("people.Person", "person__pk"),))
@@ -92,6 +93,14 @@ FIGURES = (
         needs=ROSTER,
         counts="截至日在任的市、县、乡镇三级代表，一人兼任几级只算一人，同名不同村是两人",
         example="全镇46名人大代表走村入户。",
+        words=declare_words(
+            "代表 有/全镇/合计/累计 -推选",
+            "代表 平均年龄",
+            "@person__sex=male 男代表 ~代表 + 代表",
+            also="划分 编入",
+            label="各级人大代表",
+            called="各级代表",
+        ),
     ),
     seats(
         code="deputies.seats",
@@ -101,6 +110,7 @@ FIGURES = (
         needs=ROSTER,
         counts="截至日在任的代表资格，一人兼任两级算两个",
         example="全镇共有三级代表席位50个。",
+        words=declare_words("席位 + 代表 镇代表", also="划分 编入"),
     ),
     seats(
         code="deputies.township",
@@ -109,6 +119,15 @@ FIGURES = (
         needs=ROSTER,
         counts="截至日在任的本级（乡镇）代表资格",
         example="镇人大代表42名。",
+        words=declare_words(
+            "镇代表 -推选 + 代表 辖 划分 编入",
+            "@person__sex=female 女代表 ~镇代表 + 代表 划分 编入",
+            "@person__sex=male 男代表 ~镇代表 + 代表 划分 编入",
+            "有 <席位 + 划分 编入",
+            "镇代表 划分 全镇 + 小组 参加 活动 代表 镇代表 县代表 市代表",
+            label="本级人大代表",
+            called="代表 镇代表 乡代表 乡镇代表 本级代表 代表总 代表总人",
+        ),
     ),
     seats(
         code="deputies.county",
@@ -117,6 +136,7 @@ FIGURES = (
         needs=HIGHER_LEVELS,
         counts="截至日在任的县级代表资格",
         example="县人大代表6名。",
+        words=declare_words("县代表 + 代表", also="划分 编入"),
     ),
     seats(
         code="deputies.city",
@@ -125,6 +145,7 @@ FIGURES = (
         needs=HIGHER_LEVELS,
         counts="截至日在任的市级代表资格",
         example="市人大代表2名。",
+        words=declare_words("市代表 + 代表", also="划分 编入"),
     ),
     persons(
         code="deputies.dual",
@@ -133,6 +154,7 @@ FIGURES = (
         needs=HIGHER_LEVELS,
         counts="截至日在任、同时有两级以上代表资格的人，一人算一次",
         example="其中兼任两级代表4名。",
+        words=declare_words("兼职 + 代表 镇代表", also="划分 编入"),
     ),
     persons(
         code="deputies.women",
@@ -141,6 +163,12 @@ FIGURES = (
         needs=ROSTER + SEX_KNOWN,
         counts="截至日在任的女代表，各级合计，按人",
         example="其中女代表18名。",
+        words=declare_words(
+            "女代表 ~代表 + 代表",
+            "女代表 有/全镇 + 代表",
+            also="划分 编入",
+            called="女代表 妇女 妇女代表 女性代表",
+        ),
     ),
     persons(
         code="deputies.party_members",
@@ -149,6 +177,9 @@ FIGURES = (
         needs=ROSTER + PARTY_KNOWN,
         counts="截至日在任的中共党员代表，各级合计，按人",
         example="中共党员代表23名。",
+        words=declare_words(
+            "党员代表 ~代表 + 代表", also="划分 编入", label="党员代表", called="党员 党员代表"
+        ),
     ),
     seats(
         code="deputies.township_party_members",
@@ -157,6 +188,7 @@ FIGURES = (
         needs=ROSTER + PARTY_KNOWN,
         counts="截至日在任的本级代表中的中共党员",
         example="组织镇代表中22名党员认真学习。",
+        words=declare_words("党员代表 ~镇代表 + 代表", also="划分 编入"),
     ),
     persons(
         code="deputies.grassroots",
@@ -165,6 +197,7 @@ FIGURES = (
         needs=ROSTER + classified(MANDATES, "person__category", IN_OFFICE),
         counts="截至日在任、类别为农民、工人或专业技术人员的代表，各级合计，按人",
         example="基层一线代表30名。",
+        words=declare_words("基层代表 ~代表/镇代表 + 代表", also="划分 编入"),
     ),
     seats(
         code="deputies.no_fixed_wage",
@@ -173,6 +206,7 @@ FIGURES = (
         needs=ROSTER + filled(MANDATES, "person__has_fixed_wage") + WAGES_KNOWN,
         counts="截至日在任的本级代表中没有固定工资收入的",
         example="无固定工资收入代表30名。",
+        words=declare_words("无固定工资 + 代表 镇代表 就业", also="划分 编入"),
     ),
     seats(
         code="deputies.ended",
@@ -182,6 +216,7 @@ FIGURES = (
         needs=ROSTER,
         counts="期内终止的本级代表资格；换届时任期届满的不算",
         example="终止代表资格1名。",
+        words=declare_words("终止 资格/代表/镇代表 + 代表 镇代表 资格", also="划分 编入"),
     ),
     seats(
         code="deputies.by_elected",
@@ -191,5 +226,6 @@ FIGURES = (
         needs=ROSTER + some_row(MANDATES, "这段时间没有登记补选", BY_ELECTED),
         counts="期内经补选开始任职的本级代表",
         example="补选镇人大代表1名。",
+        words=declare_words("补选 ~代表/镇代表/资格 + 推选 代表 原选区", also="划分 编入"),
     ),
 )

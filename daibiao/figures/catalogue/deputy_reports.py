@@ -19,6 +19,7 @@ from daibiao.figures.needs import (
     no_row,
 )
 from daibiao.figures.source import event_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.activities.models.activities import REPORT_MEETING
 from daibiao.records.congress.models.deputy_reports import REGISTER
@@ -74,6 +75,8 @@ REPORTERS_NAMED = no_row(
     Probe(ACTIVITIES, has(event__title=REPORT_MEETING) & ~exists(_has_reports)),
 ) + kept(REPORTS)
 
+_USUAL_WORDS = "代表 镇代表 群众 原选区 推选"
+
 FIGURES = (
     reports(
         code="deputy_reports.deputies",
@@ -83,6 +86,12 @@ FIGURES = (
         needs=REPORTERS_NAMED,
         counts="期内述职的代表，按人，述职两次的算一人，同名不同村是两人",
         example="安排述职代表9名。",
+        words=declare_words(
+            "述职 + 参加",
+            "[人] 述职 代表/镇代表 + 参加",
+            also=_USUAL_WORDS,
+            called="述职 代表述职 述职代表",
+        ),
     ),
     reports(
         code="deputy_reports.reports",
@@ -91,6 +100,7 @@ FIGURES = (
         needs=REPORTERS_NAMED,
         counts="期内代表述职的人次",
         example="代表述职10人次。",
+        words=declare_words("述职 代表/镇代表 -群众", also=_USUAL_WORDS),
     ),
     reports(
         code="deputy_reports.meetings",
@@ -100,6 +110,7 @@ FIGURES = (
         needs=kept(REPORTS),
         counts="期内开述职会的日子，一天算一次",
         example="召开述职会3次。",
+        words=declare_words("述职 + 召开 代表之家 评议 主席团", also=_USUAL_WORDS),
     ),
     reports(
         code="deputy_reports.voters",
@@ -110,6 +121,11 @@ FIGURES = (
         needs=head_counts(REPORTS, "voters"),
         counts="期内各次述职会到场选民之和；几名代表的日期、地点和选民人数都相同的，是同一批选民，只算一次",
         example="参加述职会选民410人次。",
+        words=declare_words(
+            "群众 ~述职 + 参加 实到 听取 参训 评议 测评 评价",
+            "[名] 群众 述职 参加/实到 + 听取 评议 测评 评价",
+            also=_USUAL_WORDS,
+        ),
     ),
     reports(
         code="deputy_reports.in_term",
@@ -130,5 +146,6 @@ FIGURES = (
         denominator="deputies.township",
         counts="述职代表÷截至日在任的镇人大代表；期内换届的，都按新一届算",
         example="述职代表占镇人大代表的21.4%。",
+        words=declare_words("占/述职率 ~述职 + 代表总数 镇代表 代表", also=_USUAL_WORDS),
     ),
 )

@@ -21,6 +21,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import Source, table
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.matters.models.disputes import (
     REGISTER,
@@ -87,6 +88,8 @@ DEPUTIES_NOTED = listed(CASES, CASES, "deputies", FOUND_WITH_DEPUTIES) + empty_m
     "deputies", "part"
 )
 
+_USUAL_WORDS = "群众 政府 行政村"
+
 FIGURES = (
     cases(
         code="disputes.found",
@@ -95,6 +98,13 @@ FIGURES = (
         needs=zero_confirms(kept(CASES)),
         counts="期内登记的矛盾纠纷；作废的、重复登记的不算",
         example="排查矛盾纠纷27起。",
+        words=declare_words(
+            "排查 ~纠纷 + 代表 群众 政府 行政村",
+            "纠纷排查 + 代表 群众 政府 行政村",
+            "纠纷 记录/受理/收到 + 群众 政府 行政村",
+            "纠纷 -化解 + 代表 主席团",
+            called="排查 排查纠纷 排查矛盾 排查矛盾纠纷",
+        ),
     ),
     cases(
         code="disputes.settled",
@@ -104,6 +114,11 @@ FIGURES = (
         needs=zero_confirms(OUTCOMES),
         counts="化解日期在期内的矛盾纠纷，不论哪年排查；未填化解时间的按排查时间算；回访发现协议没有履行的，从回访之日起不算",
         example="排查化解群众矛盾纠纷22起。",
+        words=declare_words(
+            "化解 + 纠纷 排查 代表",
+            also=_USUAL_WORDS,
+            called="化解 化解纠纷 化解矛盾 化解矛盾纠纷 矛盾纠纷化解 调解成功",
+        ),
     ),
     cases(
         code="disputes.settled_carried_over",
@@ -113,6 +128,9 @@ FIGURES = (
         needs=OUTCOMES + filled(CASES, "settled_on"),
         counts="期内化解、期前排查的矛盾纠纷",
         example="其中上年结转3起。",
+        words=declare_words(
+            "结转 办结 ~纠纷", "上年化解 ~纠纷", "结转 ~纠纷 <化解 + 问题", also=_USUAL_WORDS
+        ),
     ),
     cases(
         code="disputes.settled_of_found",
@@ -121,6 +139,7 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内排查并在期内化解的矛盾纠纷",
         example="当期排查当期化解19起。",
+        words=declare_words("当期化解 ~纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.written",
@@ -130,6 +149,9 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内化解的矛盾纠纷中达成书面协议的",
         example="达成书面协议13起。",
+        words=declare_words(
+            "[起/份] 书面协议 + 达成 纠纷", "书面 + 达成 纠纷 化解", also=_USUAL_WORDS
+        ),
     ),
     cases(
         code="disputes.oral",
@@ -139,6 +161,7 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内化解的矛盾纠纷中达成口头协议的",
         example="达成口头协议9起。",
+        words=declare_words("口头 + 达成 纠纷 化解", "口头协议 + 达成 纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.form_not_stated",
@@ -156,6 +179,7 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内排查的矛盾纠纷中转介其他部门的",
         example="转介2起。",
+        words=declare_words("转介 ~纠纷 + 单位", "交办 单位 ~纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.failed",
@@ -164,6 +188,7 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内排查的矛盾纠纷中调解不成的",
         example="调解不成1起。",
+        words=declare_words("调解不成 + 纠纷 化解", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.withdrawn",
@@ -172,6 +197,7 @@ FIGURES = (
         needs=OUTCOMES,
         counts="期内排查的矛盾纠纷中当事人撤回的",
         example="撤回1起。",
+        words=declare_words("撤回 ~纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.open",
@@ -180,6 +206,7 @@ FIGURES = (
         needs=or_unknown(OUTCOMES),
         counts="期内排查的矛盾纠纷中截至日尚未调解完的；截至日后才有结果的算在内",
         example="正在调解4起。",
+        words=declare_words("正在调解 + 纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.with_deputies",
@@ -188,6 +215,7 @@ FIGURES = (
         needs=DEPUTIES_NOTED,
         counts="期内排查的矛盾纠纷中有代表参与的",
         example="代表参与排查纠纷20起。",
+        words=declare_words("参与排查 + 纠纷 代表", "代表/镇代表 参加 ~纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.settled_with_deputies",
@@ -197,6 +225,13 @@ FIGURES = (
         needs=OUTCOMES + DEPUTIES_NOTED,
         counts="期内化解的矛盾纠纷中有代表参与的",
         example="代表参与化解矛盾纠纷15起。",
+        words=declare_words(
+            "代表/镇代表 参加 <化解",
+            "参与化解 + 纠纷 代表",
+            "化解 ~参与排查",
+            "化解 代表/镇代表 参加 ~纠纷",
+            also=_USUAL_WORDS,
+        ),
     ),
     cases(
         code="disputes.base",
@@ -215,6 +250,7 @@ FIGURES = (
         denominator="disputes.base",
         counts="当期排查当期化解÷（排查－转介）",
         example="矛盾纠纷化解率76.0%。",
+        words=declare_words("化解率 ~纠纷", also=_USUAL_WORDS),
     ),
     cases(
         code="disputes.amount",
@@ -225,5 +261,6 @@ FIGURES = (
         needs=OUTCOMES + filled(CASES, "amount"),
         counts="期内排查并化解的矛盾纠纷的涉及金额之和",
         example="涉及金额62700元。",
+        words=declare_words("涉及金额/金额 ~纠纷/化解/书面协议", also=_USUAL_WORDS),
     ),
 )

@@ -33,6 +33,7 @@ from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total, total_of
 from daibiao.figures.needs import kept
 from daibiao.figures.source import Source, table
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.elections.models import Candidate, Contest, Poll, Tally
 from daibiao.records.elections.models.candidates import CandidateState
@@ -133,6 +134,8 @@ number = partial(
 deputies = partial(number, unit="名")
 share = partial(number, unit="%", kind=Kind.RATE, denominator="elections.elected")
 
+_USUAL_WORDS = "换届选举 代表 镇代表 群众"
+
 FIGURES = (
     number(
         code="elections.districts",
@@ -141,6 +144,7 @@ FIGURES = (
         where=has(),
         counts="选举日在期内的本级换届选举划分的选区；补选和县级代表的选举不算",
         example="全镇划分20个选区。",
+        words=declare_words("原选区 划分/换届选举/有 + 推选", also=_USUAL_WORDS),
     ),
     number(
         code="elections.voters",
@@ -149,6 +153,7 @@ FIGURES = (
         measure=total_of(VOTERS_ON_THE_DAY),
         counts="期内换届选举各选区选举日的选民之和，没有另记的按公布的选民名单",
         example="全镇登记选民12600人。",
+        words=declare_words("登记选民", also=_USUAL_WORDS),
     ),
     number(
         code="elections.came_of_age",
@@ -157,6 +162,7 @@ FIGURES = (
         measure=total("came_of_age"),
         counts="期内换届选举的选民中，上次选举以后年满18周岁的",
         example="新满18周岁选民630人。",
+        words=declare_words("新选民 + 登记选民", also=_USUAL_WORDS),
     ),
     number(
         code="elections.voters_counted",
@@ -172,6 +178,7 @@ FIGURES = (
         measure=total_of(_tally_sum(TOOK_PART)),
         counts="期内换届选举各选区第一次有效投票的参加人数之和；再次投票、另行选举不重复算",
         example="参加投票11340人。",
+        words=declare_words("参加投票 + 登记选民 -代表 -镇代表", also=_USUAL_WORDS),
     ),
     number(
         code="elections.turnout",
@@ -182,6 +189,7 @@ FIGURES = (
         denominator="elections.voters_counted",
         counts="参加投票选民÷已投票选区的选民",
         example="参选率90%。",
+        words=declare_words("参选率", also=_USUAL_WORDS),
     ),
     number(
         code="elections.by_proxy",
@@ -189,6 +197,7 @@ FIGURES = (
         measure=total_of(_tally_sum(F("by_proxy"))),
         counts="期内换届选举各选区第一次有效投票中，由别人代领选票的选民",
         example="委托投票820人。",
+        words=declare_words("委托投票", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.first_candidates",
@@ -197,6 +206,7 @@ FIGURES = (
         measure=total_of(_candidates(*PROPOSED)),
         counts="期内换届选举中各方面推荐过的代表候选人，后来没有列入正式名单的也算",
         example="推荐初步代表候选人96名。",
+        words=declare_words("初步候选人 + 提出 推选", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.final_candidates",
@@ -205,6 +215,7 @@ FIGURES = (
         measure=total_of(_candidates(CandidateState.FINAL)),
         counts="期内换届选举中确定的正式代表候选人",
         example="确定正式代表候选人68名。",
+        words=declare_words("正式候选人 + 推选 筛选", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.seats",
@@ -213,6 +224,7 @@ FIGURES = (
         measure=total("seats"),
         counts="期内换届选举各选区应选名额之和",
         example="应选代表42名。",
+        words=declare_words("应选代表", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.elected",
@@ -220,6 +232,12 @@ FIGURES = (
         measure=total_of(_elected()),
         counts="期内换届选举中选举委员会宣布当选的代表，期内各次投票合计",
         example="依法选举产生镇人大代表42名。",
+        words=declare_words(
+            "当选代表 + 推选",
+            "推选 代表/镇代表 <换届选举/参加投票/参选率/正式候选人/应选代表",
+            "推选 镇代表 + 代表",
+            also=_USUAL_WORDS,
+        ),
     ),
     deputies(
         code="elections.women",
@@ -227,6 +245,7 @@ FIGURES = (
         measure=total_of(_elected(Q(candidate__sex=Sex.FEMALE))),
         counts="期内换届选举的当选代表中的妇女",
         example="当选代表中妇女代表15名。",
+        words=declare_words("女代表 <当选代表/换届选举/参选率/参加投票", also=_USUAL_WORDS),
     ),
     share(
         code="elections.women_share",
@@ -234,6 +253,11 @@ FIGURES = (
         numerator="elections.women",
         counts="当选妇女代表÷当选代表",
         example="当选代表中妇女占35.7%。",
+        words=declare_words(
+            "占 女代表 <当选代表/换届选举/参选率/参加投票",
+            "占 <女代表 <当选代表/换届选举/参选率/参加投票",
+            also=_USUAL_WORDS,
+        ),
     ),
     deputies(
         code="elections.party_members",
@@ -241,6 +265,7 @@ FIGURES = (
         measure=total_of(_elected(Q(candidate__party=Party.CPC))),
         counts="期内换届选举的当选代表中的中共党员",
         example="当选代表中中共党员25名。",
+        words=declare_words("党员代表 <当选代表/换届选举/参选率/参加投票", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.non_party",
@@ -248,6 +273,7 @@ FIGURES = (
         measure=total_of(_elected(~Q(candidate__party=Party.CPC))),
         counts="期内换届选举的当选代表中不是中共党员的，政治面貌没有填的也算",
         example="当选代表中非中共党员17名。",
+        words=declare_words("非党代表 ~当选代表/换届选举/代表/镇代表", also=_USUAL_WORDS),
     ),
     share(
         code="elections.non_party_share",
@@ -255,6 +281,7 @@ FIGURES = (
         numerator="elections.non_party",
         counts="当选非中共党员代表÷当选代表",
         example="当选代表中非中共党员占40.5%。",
+        words=declare_words("占 非党代表", "占 <非党代表", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.grassroots",
@@ -262,6 +289,7 @@ FIGURES = (
         measure=total_of(_elected(Q(candidate__category__in=GRASSROOTS))),
         counts="期内换届选举的当选代表中，类别为农民、工人或专业技术人员的",
         example="当选代表中基层代表30名。",
+        words=declare_words("基层代表 <当选代表/换届选举/参选率/参加投票", also=_USUAL_WORDS),
     ),
     deputies(
         code="elections.minorities",
@@ -269,5 +297,6 @@ FIGURES = (
         measure=total_of(_elected(ETHNIC_MINORITY)),
         counts="期内换届选举的当选代表中，民族填了汉族以外的",
         example="当选代表中少数民族代表3名。",
+        words=declare_words("少数民族代表 <当选代表/换届选举/参选率/参加投票", also=_USUAL_WORDS),
     ),
 )

@@ -18,6 +18,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.money.models import budgets, funds, subsidies
 
@@ -62,6 +63,8 @@ def _is_given_back(period: Period) -> Exists:
     return Exists(sums.filter(balance__lte=0, least__lt=0))
 
 
+_USUAL_WORDS = "代表 镇代表 无固定工资 发放 人代会 会议"
+
 FIGURES = (
     money(
         code="funds.opening",
@@ -72,6 +75,7 @@ FIGURES = (
         needs=filled(ENTRIES, "income") + some_row(ENTRIES, "经费台账里没有登记上年结转", OPENING),
         counts="期初结转的金额",
         example="上年结转2000元。",
+        words=declare_words("结转 + 经费", also="代表之家 政府"),
     ),
     money(
         code="funds.appropriated",
@@ -81,6 +85,7 @@ FIGURES = (
         needs=filled(ENTRIES, "income") + ENTRIES_COMPLETE,
         counts="期内拨入金额之和；上年结转不是拨入",
         example="拨入活动经费65000元。",
+        words=declare_words("拨付/落实/安排 ~经费/经费预算", also="代表之家 政府"),
     ),
     money(
         code="funds.spent",
@@ -90,6 +95,14 @@ FIGURES = (
         needs=zero_confirms(filled(ENTRIES, "expense")) + ENTRIES_COMPLETE,
         counts="期内支出金额之和；作废凭证不算",
         example="支出活动经费28230元。",
+        words=declare_words(
+            "支出/投入 ~经费/经费预算",
+            "支出 某事",
+            "某事 <支出",
+            "某事 <经费 + 代表",
+            also="代表之家 政府",
+            called="经费支出 支出经费 花钱 花经费 活动经费支出",
+        ),
     ),
     money(
         code="funds.balance",
@@ -99,6 +112,7 @@ FIGURES = (
         needs=or_unknown(filled(ENTRIES, "income", "expense") + ENTRIES_COMPLETE),
         counts="上年结转加拨入减支出，截至日",
         example="经费结余38770元。",
+        words=declare_words("结余 ~经费", also="代表之家 政府"),
     ),
     money(
         code="funds.available",
@@ -108,6 +122,7 @@ FIGURES = (
         needs=filled(ENTRIES, "income") + ENTRIES_COMPLETE,
         counts="上年结转加拨入",
         example="可用经费67000元。",
+        words=declare_words("可用 + 经费", also="代表之家 政府"),
     ),
     money(
         code="funds.execution_rate",
@@ -118,6 +133,7 @@ FIGURES = (
         denominator="funds.available",
         counts="支出÷（上年结转加拨入）",
         example="经费支出率42.1%。",
+        words=declare_words("支出率 ~经费", "占 可用 <支出", also="代表之家 政府"),
     ),
     money(
         code="funds.homes",
@@ -128,6 +144,9 @@ FIGURES = (
         needs=filled(ENTRIES, "expense", "home"),
         counts="期内有经费支出的代表之家",
         example="为5个代表之家落实活动经费。",
+        words=declare_words(
+            "代表之家 经费 落实/拨付", "代表之家 落实/拨付 <经费", also="代表之家 政府"
+        ),
     ),
     money(
         code="funds.home_building",
@@ -146,6 +165,7 @@ FIGURES = (
         needs=kept(BUDGET),
         counts="期内批准的预算金额之和",
         example="安排活动经费预算60000元。",
+        words=declare_words("经费预算 + 经费 活动 代表之家 落实", also="代表 镇代表 政府"),
     ),
     planned(
         code="funds.budget_homes",
@@ -156,6 +176,7 @@ FIGURES = (
         needs=filled(BUDGET, "home"),
         counts="期内批准的预算中单列了预算的代表之家",
         example="为8个代表之家单列活动经费预算。",
+        words=declare_words("代表之家 经费预算 + 单列 活动 落实", also="代表 镇代表 政府"),
     ),
     paid(
         code="subsidies.payments",
@@ -165,6 +186,7 @@ FIGURES = (
         needs=zero_confirms(kept(PAYMENTS)),
         counts="期内发放的误工补贴笔数；退回的、期内已全部退回的、更正后补发差额的不算",
         example="发放误工补贴55人次。",
+        words=declare_words("补贴", "领取/发放 ~补贴", also=_USUAL_WORDS),
     ),
     paid(
         code="subsidies.persons",
@@ -175,6 +197,9 @@ FIGURES = (
         needs=kept(PAYMENTS),
         counts="期内领取误工补贴的代表，按人；期内已全部退回的不算",
         example="33名代表领取误工补贴。",
+        words=declare_words(
+            "领取/发放 ~补贴", "[名/人] 代表/镇代表/无固定工资 补贴 + 领取", also=_USUAL_WORDS
+        ),
     ),
     paid(
         code="subsidies.amount",
@@ -184,5 +209,12 @@ FIGURES = (
         needs=AMOUNTS_KNOWN,
         counts="期内误工天数乘补贴标准之和",
         example="发放误工补贴12150元。",
+        words=declare_words(
+            "补贴 + 参加 会议 活动 领取 落实",
+            "补贴 无固定工资 + 落实 群众",
+            "代表/发放/领取 ~补贴",
+            "累计/合计/金额 ~补贴",
+            also=_USUAL_WORDS,
+        ),
     ),
 )

@@ -21,6 +21,7 @@ from daibiao.figures.needs import (
     or_unknown,
 )
 from daibiao.figures.source import child_source, register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 
 GROUPS = register_source(REGISTER, day="founded_on")
@@ -61,6 +62,8 @@ GROUPS_KEPT = kept(GROUPS) + empty_means_none("founded_on", "dissolved_on")
 # A table without columns for the leaders lists them among the members.
 MEMBERS_LISTED = _role_listed(GroupPart.MEMBER, "members") + empty_means_none("leader", "vice")
 
+_USUAL_WORDS = "代表 镇代表 县代表 市代表"
+
 FIGURES = (
     Figure(
         code="groups.count",
@@ -72,6 +75,13 @@ FIGURES = (
         needs=GROUPS_KEPT,
         counts="截至日在活动的代表小组；已撤销的不算",
         example="将三级人大代表分成5个代表小组。",
+        words=declare_words(
+            "小组 + 主席团 划分 编入 建成 推选 单位",
+            "小组 划分 + 活动",
+            "产业小组 划分",
+            also=_USUAL_WORDS,
+            called="小组 代表小组",
+        ),
     ),
     people(
         code="groups.leaders",
@@ -80,6 +90,7 @@ FIGURES = (
         needs=_role_listed(GroupPart.LEADER, "leader") + LEADERS_NAMED,
         counts="在活动的小组的现任组长，按人",
         example="推选确定组长5名。",
+        words=declare_words("组长 + 推选 小组 筛选 配齐", also=_USUAL_WORDS),
     ),
     people(
         code="groups.vice_leaders",
@@ -88,6 +99,7 @@ FIGURES = (
         needs=_role_listed(GroupPart.VICE, "vice"),
         counts="在活动的小组的现任副组长，按人，兼任两组的算一人",
         example="推选确定副组长8名。",
+        words=declare_words("副组长 + 推选 小组 筛选 配齐", also=_USUAL_WORDS),
     ),
     people(
         code="groups.members",
@@ -96,6 +108,12 @@ FIGURES = (
         needs=MEMBERS_LISTED,
         counts="截至日在任并编入小组的代表（含组长、副组长），按人；已离任的不算；还没有代表名册时，按登记的姓名计",
         example="45名代表编入小组。",
+        words=declare_words(
+            "编入 ~代表/镇代表 -县代表 -市代表 + 小组 参加 活动",
+            "代表 划分 + 小组 参加 活动 -镇代表",
+            "覆盖 代表/镇代表 <小组",
+            also=_USUAL_WORDS,
+        ),
     ),
     people(
         code="groups.ungrouped",
@@ -105,5 +123,6 @@ FIGURES = (
         needs=or_unknown(ROSTER + MEMBERS_LISTED),
         counts="截至日在任而没有编入任何小组的代表，按人",
         example="尚有1名代表未编组。",
+        words=declare_words("未编组 ~代表/镇代表 + 小组", also=_USUAL_WORDS),
     ),
 )

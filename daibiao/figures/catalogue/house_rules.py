@@ -9,6 +9,7 @@ from daibiao.figures.needs import (
     filled,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.records.homes.models.house_rules import REGISTER
 
 RULES = register_source(REGISTER, day="valid_from")
@@ -24,5 +25,6 @@ FIGURES = (
         needs=filled(RULES, "valid_from"),
         counts="期内开始施行的制度，同名的只算一项",
         example="制定制度5项。",
+        words=declare_words("制度 制定", also="代表 主席团"),
     ),
 )

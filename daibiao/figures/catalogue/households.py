@@ -24,6 +24,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import Source, child_source, register_source, table
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.households.models.households import (
     REGISTER,
@@ -72,6 +73,13 @@ households = partial(
     kind=Kind.STOCK,
 )
 
+_USUAL_WORDS = "代表 镇代表 群众 农户 行政村"
+_WORDS_BY_STATUS = {
+    "general": declare_words("一般户 ~联系/联系户", also=_USUAL_WORDS),
+    "lifted": declare_words("脱贫户 ~联系/联系户", also=_USUAL_WORDS),
+    "monitored": declare_words("监测户 ~联系/联系户", also=_USUAL_WORDS),
+}
+
 FIGURES = (
     households(
         code="households.linked",
@@ -79,6 +87,12 @@ FIGURES = (
         needs=zero_confirms(kept(LIST)),
         counts="在册的代表联系户；已注销的、截至日以后才开始联系的不算",
         example="代表联系户62户。",
+        words=declare_words(
+            "联系 群众/农户/联系户/困难户 + 分布",
+            "联系户 + 联系 筛选 落实 建成 分布",
+            "联系 ~群众/农户/联系户",
+            also=_USUAL_WORDS,
+        ),
     ),
     households(
         code="households.skills",
@@ -87,6 +101,7 @@ FIGURES = (
         needs=filled(LIST, "skill"),
         counts="在册的代表联系户中填了想学的技术的",
         example="有培训需求的联系户30户。",
+        words=declare_words("培训需求 + 联系户", also=_USUAL_WORDS),
     ),
     households(
         code="households.surveyed",
@@ -95,6 +110,7 @@ FIGURES = (
         needs=kept(LIST) + some_row(SURVEYS, "联系户还没有登记这一年的四类收入"),
         counts="本年四类收入都已填写的联系户；填0算已填，空着不算；截至日以后才开始联系的不算",
         example="完成收入调查55户。",
+        words=declare_words("收入调查 + 联系户 完成", "收入 调查 + 联系户", also=_USUAL_WORDS),
     ),
     households(
         code="households.deputies",
@@ -106,6 +122,12 @@ FIGURES = (
         needs=listed_for_each(LIST, PAIRINGS, "deputy", "pairings") + STILL_SERVING,
         counts="截至日在任并负责联系户的代表，按人；已离任的不算",
         example="32名代表联系农户。",
+        words=declare_words(
+            "代表/镇代表 联系 群众/农户/联系户 -行政村 -全镇",
+            "代表/镇代表 联系户 有",
+            "代表/镇代表 有 联系 群众/农户/联系户/困难户 -行政村",
+            also=_USUAL_WORDS,
+        ),
     ),
     households(
         code="households.villages",
@@ -115,6 +137,7 @@ FIGURES = (
         needs=always_filled(LIST, "village"),
         counts="有联系户的村，一村算一次",
         example="联系户分布在8个村。",
+        words=declare_words("行政村 ~联系户 + 覆盖", "行政村 分布 <联系户/联系", also=_USUAL_WORDS),
     ),
     *(
         households(
@@ -124,6 +147,7 @@ FIGURES = (
             needs=classified(LIST, "status"),
             counts=f"在册的联系户中农户类型为{status.label}的",
             example=f"其中{status.label}21户。",
+            words=_WORDS_BY_STATUS[status],
         )
         for status in (PovertyStatus.GENERAL, PovertyStatus.LIFTED, PovertyStatus.MONITORED)
     ),
@@ -135,6 +159,9 @@ FIGURES = (
         needs=always_filled(LIST, "members"),
         counts="在册的联系户人口之和",
         example="联系户人口211人。",
+        words=declare_words(
+            "联系户 -代表 -镇代表 + 覆盖", "人口 <联系户/联系 + 联系户 覆盖 联系", also=_USUAL_WORDS
+        ),
     ),
     households(
         code="households.income",
@@ -145,5 +172,6 @@ FIGURES = (
         needs=kept(LIST) + some_row(SURVEYS, "联系户还没有登记这一年的四类收入"),
         counts="完成收入调查的联系户四类收入之和",
         example="已调查户年收入3184720元。",
+        words=declare_words("收入 联系户 + 合计 覆盖", also=_USUAL_WORDS),
     ),
 )

@@ -9,6 +9,7 @@ from daibiao.figures.needs import (
     kept,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.records.households.models.leaders import REGISTER
 
 LEADERS = register_source(REGISTER)
@@ -24,6 +25,7 @@ FIGURES = (
         needs=kept(LEADERS),
         counts="期内核实过的产业带头人，一人带几个产业只算一人",
         example="12名代表成为产业带头人。",
+        words=declare_words("产业带头人 + 代表 镇代表", also="代表 镇代表 政府"),
     ),
     leaders(
         code="leaders.households_led",
@@ -33,5 +35,6 @@ FIGURES = (
         needs=always_filled(LEADERS, "households_led"),
         counts="期内核实的产业带头人带动户数之和",
         example="产业带头人带动农户180户。",
+        words=declare_words("带动 ~产业带头人 + 农户 代表 群众", also="代表 镇代表 政府"),
     ),
 )

@@ -23,6 +23,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.supervision.models.livelihood_projects import REGISTER, LivelihoodProject
 
@@ -84,6 +85,8 @@ CHOICE_MARKED = (
     )
 )
 
+_USUAL_WORDS = "群众 代表 镇代表 人代会 会上 行政村 主席团"
+
 FIGURES = (
     projects(
         code="livelihood.collected",
@@ -93,6 +96,12 @@ FIGURES = (
         needs=filled(PROJECTS, "collected_on"),
         counts="期内征集的民生实事项目；上年结转的不算",
         example="征集民生实事项目12条。",
+        words=declare_words(
+            "征求/收集 ~民生实事 + 项目 建议 意见",
+            "征求/收集 项目 + 建议 意见 民生实事",
+            "项目 建议 + 提出 收到 民生实事",
+            also=_USUAL_WORDS,
+        ),
     ),
     projects(
         code="livelihood.candidates",
@@ -102,6 +111,12 @@ FIGURES = (
         needs=CANDIDATES_MARKED,
         counts="期内提交票决或列为候选的项目；期内票决以后才列入、留待下次票决的不算",
         example="确定候选项目8项。",
+        words=declare_words(
+            "候选项目 政府 提出 + 民生实事",
+            "候选项目 + 筛选 民生实事 制定 收集 提出 征求 建议",
+            "筛选 ~民生实事 + 项目 民生实事",
+            also=_USUAL_WORDS,
+        ),
     ),
     projects(
         code="livelihood.chosen",
@@ -111,6 +126,19 @@ FIGURES = (
         needs=CHOICE_MARKED,
         counts="期内经代表票决确定的项目；没有票决日期的，按征集时间",
         example="票决民生实事项目5项。",
+        words=declare_words(
+            "票决 ~民生实事/项目/候选项目 + 民生实事 项目 推选 筛选",
+            "民生实事 + 项目",
+            (
+                "筛选/推选 ~民生实事/项目/候选项目/票决 <票决 <民生实事/项目/候选项目 "
+                "-候选项目 -收集 + 民生实事 项目"
+            ),
+            "票决 候选项目/项目",
+            "票决 <候选项目",
+            also=_USUAL_WORDS,
+            label="票决民生实事",
+            called="民生实事 票决民生实事 民生实事项目 票决项目",
+        ),
     ),
     projects(
         code="livelihood.completed",
@@ -120,6 +148,12 @@ FIGURES = (
         needs=zero_confirms(CHOICE_MARKED + filled(PROJECTS, "completed_on")),
         counts="票决项目中竣工日期不晚于截至日的",
         example="已完成民生实事项目2项。",
+        words=declare_words(
+            "完成/建成/办结/落实 ~民生实事/项目/票决 + 票决 民生实事 项目",
+            also=_USUAL_WORDS,
+            label="完成民生实事",
+            called="完工 完成民生实事 民生实事完成 民生实事完工",
+        ),
     ),
     projects(
         code="livelihood.budget",
@@ -131,6 +165,14 @@ FIGURES = (
         needs=CHOICE_MARKED + always_filled(PROJECTS, "budget"),
         counts="票决项目的计划投资之和",
         example="票决项目投资1340000元。",
+        words=declare_words(
+            "投资 某事 + 项目 民生实事",
+            "投资 ~民生实事/项目/票决 -完成 + 项目 民生实事",
+            "涉及金额 ~民生实事/项目/票决/候选项目",
+            "资金/投入 某事 项目 + 民生实事 拨付 落实",
+            "投入/资金 <民生实事/票决 -代表 -群众 + 投入 资金 项目 拨付 落实",
+            also=_USUAL_WORDS,
+        ),
     ),
     projects(
         code="livelihood.completion_rate",
@@ -141,5 +183,6 @@ FIGURES = (
         denominator="livelihood.chosen",
         counts="已完成项目÷票决项目",
         example="民生实事项目完成率40.0%。",
+        words=declare_words("完成率 ~民生实事/项目/票决 + 民生实事 项目", also=_USUAL_WORDS),
     ),
 )

@@ -20,6 +20,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.matters.models.opinion_choices import Channel, Result, Route, Topic
 from daibiao.records.matters.models.opinions import REGISTER
@@ -118,6 +119,25 @@ _SHOWS_CLOSING = HANDLED | has(resulted_on__isnull=False)
 CLOSINGS = some_outcome(ITEMS, "群众意见登记簿的“办结时间”每一行都空着", _SHOWS_CLOSING) + RESULTS
 
 
+_USUAL_WORDS = "代表 镇代表 群众 代表之家 办理 反映"
+_WORDS_OF_CATEGORY = "代表 镇代表 群众 意见 问题 反映 收集 提出"
+_WORDS_BY_TOPIC = {
+    "roads": declare_words("道路交通 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "water": declare_words("饮水水利 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "power": declare_words("电力通信 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "environment": declare_words("人居环境 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "industry": declare_words("产业发展 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "education": declare_words("教育 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "health": declare_words("医疗卫生 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "welfare": declare_words("社会保障 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "land": declare_words("土地林权 ~意见/问题", also=_WORDS_OF_CATEGORY),
+    "culture": declare_words("文化体育 ~意见/问题", also=_WORDS_OF_CATEGORY),
+}
+_WORDS_BY_ANSWER = {
+    "satisfied": declare_words("满意 ~意见/问题", also=_USUAL_WORDS),
+    "basically": declare_words("基本满意 ~意见/问题", also=_USUAL_WORDS),
+}
+
 FIGURES = (
     items(
         code="opinions.received",
@@ -125,6 +145,23 @@ FIGURES = (
         needs=zero_confirms(kept(ITEMS)),
         counts="期内登记的群众意见，一条记录写了几条的按几条算，重复登记的算一条",
         example="收集群众意见建议115条。",
+        words=declare_words(
+            "意见/建议/问题 收集/反映/征求/听取/受理/收到/记录 "
+            "+ 闭会 镇代表 群众 代表之家 办理 反映",
+            "意见/问题 群众 + 提出 镇代表 群众 代表之家 办理 反映",
+            "收集/反映/征求/受理/记录 ~意见/问题 + 镇代表 群众 代表之家 办理 反映",
+            "@channel=visit 走访 意见/问题 + 收集 反映 听取 镇代表 群众 代表之家 办理",
+            "@channel=visit 走访 收集 ~意见/问题 + 镇代表 群众 代表之家 办理 反映",
+            "@channel=forum 座谈 收集 ~意见/问题 + 镇代表 群众 代表之家 办理 反映",
+            "@channel=scan 扫码 ~意见/问题 + 收集 反映 提出 建议 镇代表 群众 代表之家 办理",
+            "@channel=forum 座谈 意见/问题 + 收集 反映 听取 召开 镇代表 群众 代表之家 办理",
+            "意见 + 主席团",
+            also="代表",
+            label="收集群众意见",
+            called="收 收集 收到 收意见 意见 群众意见 收集意见 收到意见 收集群众意见 "
+            "收到群众意见 收集意见建议 收集群众意见建议 意见建议 收集问题 "
+            "群众反映问题 社情民意 收集社情民意",
+        ),
     ),
     items(
         code="opinions.on_spot",
@@ -133,6 +170,7 @@ FIGURES = (
         needs=or_unknown(filled(ITEMS, "route")) + empty_means_none("result", "resulted_on"),
         counts="期内群众意见中当场答复的，含代表当天答复的留言；不满意、重新办理的不在内",
         example="当场答复35条。",
+        words=declare_words("当场 ~意见/问题 + 办结 答复 解决", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.out_of_scope",
@@ -141,6 +179,7 @@ FIGURES = (
         needs=or_unknown(filled(ITEMS, "route")) + empty_means_none("result", "resulted_on"),
         counts="期内群众意见中不属受理范围、转信访等渠道的",
         example="不属受理范围3条。",
+        words=declare_words("不属受理 ~意见/问题", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.became_suggestion",
@@ -149,6 +188,7 @@ FIGURES = (
         needs=ROUTES,
         counts="期内群众意见中转为代表建议的",
         example="转为代表建议1条。",
+        words=declare_words("转为建议 ~意见/问题 + 制定 收集 主席团", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.became_topic",
@@ -157,6 +197,11 @@ FIGURES = (
         needs=ROUTES,
         counts="期内群众意见中列入监督议题或民生实事项目的",
         example="列入议题3条。",
+        words=declare_words(
+            "列入议题 ~意见/问题",
+            "议题 ~意见/问题 + 主席团 现场监督 -研究 -听取",
+            also=_USUAL_WORDS,
+        ),
     ),
     items(
         code="opinions.closed",
@@ -173,6 +218,7 @@ FIGURES = (
         needs=CLOSINGS,
         counts="期内群众意见中截至日已解释说明结案的",
         example="解释说明7条。",
+        words=declare_words("说明解释 ~意见/问题 + 办结", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.open",
@@ -181,6 +227,13 @@ FIGURES = (
         needs=or_unknown(RESULTS),
         counts="期内群众意见中截至日还没有结果的，正在重新办理的也算",
         example="正在办理23条。",
+        words=declare_words(
+            "正在办理 ~意见/问题 + 反映 收集 听取",
+            "正在办理 群众 意见/问题 + 提出 反映 收集",
+            also=_USUAL_WORDS,
+            label="正在办理的群众意见",
+            called="没办完 未办结 正在办理 未办结意见",
+        ),
     ),
     items(
         code="opinions.concluded",
@@ -189,6 +242,13 @@ FIGURES = (
         needs=zero_confirms(RESULTS),
         counts="当场答复、办结、解释说明结案三项之和",
         example="共办结群众意见85条。",
+        words=declare_words(
+            "办结/解决 ~意见/问题 + 反映 收集",
+            "办结/解决 群众 意见/问题 + 提出 反映 收集",
+            also=_USUAL_WORDS,
+            label="办结群众意见",
+            called="办结 办完 办结意见 意见办结 办结群众意见 群众意见办结",
+        ),
     ),
     rate(
         code="opinions.conclusion_rate",
@@ -197,6 +257,12 @@ FIGURES = (
         denominator="opinions.received",
         counts="办结合计÷收集群众意见建议",
         example="群众意见办结率73.9%。",
+        words=declare_words(
+            "办结率 ~意见/问题",
+            also=_USUAL_WORDS,
+            label="群众意见办结率",
+            called="办结率 意见办结率 群众意见办结率",
+        ),
     ),
     items(
         code="opinions.to_villages",
@@ -205,6 +271,7 @@ FIGURES = (
         needs=ROUTES,
         counts="期内群众意见中由村组办理的；代表建议不在内",
         example="向村组提出意见建议41条。",
+        words=declare_words("交村组 ~意见/建议/问题 + 提出 行政村 主席团", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.to_township",
@@ -213,6 +280,9 @@ FIGURES = (
         needs=ROUTES,
         counts="期内群众意见中交镇级单位办理的",
         example="交镇级办理28条。",
+        words=declare_words(
+            "交镇级 ~意见/问题 + 交办 主席团 单位", "政府 办理 ~意见/问题", also=_USUAL_WORDS
+        ),
     ),
     items(
         code="opinions.to_county",
@@ -221,6 +291,7 @@ FIGURES = (
         needs=ROUTES,
         counts="期内群众意见中上报县级的",
         example="上报县级4条。",
+        words=declare_words("上报县级 ~意见/问题 + 主席团", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.told_back",
@@ -229,6 +300,7 @@ FIGURES = (
         needs=RESULTS + filled(ITEMS, "told_on"),
         counts="有结果的群众意见中，反馈日期不晚于截至日的",
         example="已反馈本人44条。",
+        words=declare_words("反馈 ~意见/问题", "反馈 群众 + 办理", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.resulted",
@@ -237,6 +309,7 @@ FIGURES = (
         needs=CLOSINGS,
         counts="办结和解释说明结案之和",
         example="有结果50条。",
+        words=declare_words("有结果 ~意见/问题", also=_USUAL_WORDS),
     ),
     rate(
         code="opinions.feedback_rate",
@@ -245,6 +318,7 @@ FIGURES = (
         denominator="opinions.resulted",
         counts="已反馈本人÷有结果",
         example="反馈率88.0%。",
+        words=declare_words("反馈率 + 意见 问题 建议", also=_USUAL_WORDS),
     ),
     *(
         items(
@@ -254,6 +328,7 @@ FIGURES = (
             needs=RESULTS + filled(ITEMS, "satisfaction", "told_on"),
             counts=f"已反馈本人和当场答复的群众意见中评价为{answer.label}的；正在重新办理的不在内",
             example=f"群众{answer.label}3条。",
+            words=_WORDS_BY_ANSWER[answer],
         )
         for answer in (Satisfaction.SATISFIED, Satisfaction.BASICALLY)
     ),
@@ -264,6 +339,7 @@ FIGURES = (
         needs=RESULTS + filled(ITEMS, "satisfaction", "told_on"),
         counts="期内群众意见中截至日有过不满意评价的；正在重新办理的、重新办理后满意的也算",
         example="群众不满意3条。",
+        words=declare_words("不满意 ~意见/问题", "不满意 群众 + 反馈", also=_USUAL_WORDS),
     ),
     items(
         code="opinions.since_satisfied",
@@ -280,6 +356,9 @@ FIGURES = (
         needs=classified(ITEMS, "channel"),
         counts="期内群众意见中接待日收集的，应与接待日登记的意见条数相等",
         example="接待日收集意见71条。",
+        words=declare_words(
+            "接待日 ~意见/问题 + 收集 反映 收到 提出 听取 征求 记录", also=_USUAL_WORDS
+        ),
     ),
     *(
         items(
@@ -289,6 +368,7 @@ FIGURES = (
             needs=classified(ITEMS, "topic", HANDLED),
             counts=f"期内群众意见中类别为{topic.label}的",
             example=f"{topic.label}类意见8条。",
+            words=_WORDS_BY_TOPIC[topic],
         )
         for topic in Topic
         if topic != Topic.OTHER

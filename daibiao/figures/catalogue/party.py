@@ -8,6 +8,7 @@ from daibiao.figures.needs import (
     classified,
 )
 from daibiao.figures.source import register_source
+from daibiao.figures.words import declare_words
 from daibiao.records.congress.models.party_support import REGISTER, SupportKind
 
 MEETINGS = register_source(REGISTER)
@@ -21,6 +22,14 @@ FIGURES = (
         needs=classified(MEETINGS, "kind"),
         counts="期内党委专题研究人大工作的会议；取消、延期、作废、计划的不算",
         example="党委专题研究人大工作2次。",
+        words=declare_words(
+            "党委/党委会 专题研究 + 人大工作 召开 研究",
+            "专题研究 人大工作 ~党委/党委会 + 召开 研究",
+            "专题研究 <人大工作 <党委/党委会 + 召开 研究",
+            "专题研究 <党委/党委会 + 召开",
+            "研究 人大工作 党委/党委会 + 召开",
+            also="主席 会议",
+        ),
     ),
     meetings(
         code="party.hearings",
@@ -29,6 +38,11 @@ FIGURES = (
         needs=classified(MEETINGS, "kind"),
         counts="期内党委听取人大工作汇报",
         example="党委听取人大工作汇报2次。",
+        words=declare_words(
+            "党委/党委会 汇报 + 听取 人大工作",
+            "听取 汇报 ~党委/党委会 + 人大工作 主席团",
+            also="主席 会议",
+        ),
     ),
     meetings(
         code="party.attended_committee",
@@ -37,6 +51,12 @@ FIGURES = (
         needs=classified(MEETINGS, "kind"),
         counts="期内人大主席列席党委会",
         example="人大主席列席党委会4次。",
+        words=declare_words(
+            "列席 党委会/党委",
+            "列席 <党委会 + 主席 召开",
+            "主席 参加/实到 党委会",
+            also="主席 会议",
+        ),
     ),
     meetings(
         code="party.attended_joint",
@@ -45,5 +65,8 @@ FIGURES = (
         needs=classified(MEETINGS, "kind"),
         counts="期内人大主席列席党政联席会",
         example="人大主席列席党政联席会3次。",
+        words=declare_words(
+            "党政联席会 ~列席 + 参加 实到", "党政联席会 主席 参加/实到", also="主席 会议"
+        ),
     ),
 )

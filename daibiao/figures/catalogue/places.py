@@ -18,6 +18,7 @@ from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
 from daibiao.figures.needs import Probe, kept, no_row, or_unknown, some_row
 from daibiao.figures.source import Source, register_source, table
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 
 
@@ -175,5 +176,6 @@ FIGURES = (
         needs=_VILLAGES_LISTED,
         counts="系统设置中截至日未撤并的行政村和社区",
         example="全镇辖8个行政村。",
+        words=declare_words("行政村 辖/全镇/：/中 -代表之家 -建成 -设施", also="设施 行政村"),
     ),
 )

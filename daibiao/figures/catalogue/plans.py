@@ -16,6 +16,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import Source, table
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.plans.models.plan_items import REGISTER, PlanItem, PlanState
 
@@ -47,6 +48,7 @@ FIGURES = (
         needs=kept(ITEMS) + empty_means_none("state"),
         counts="本年工作计划的事项；取消的不算",
         example="年初计划事项15项。",
+        words=declare_words("重点工作 筛选/制定/安排", "年度计划 + 筛选 重点工作 制定 票决"),
     ),
     plan(
         code="plan.done",
@@ -56,6 +58,12 @@ FIGURES = (
         needs=zero_confirms(filled(ITEMS, "done_on")),
         counts="完成日期不晚于截至日的计划事项",
         example="已完成计划事项11项。",
+        words=declare_words(
+            "完成 ~年度计划 + 重点工作 -年度计划",
+            "完成计划 + 重点工作",
+            "完成/落实/办结 <重点工作",
+            "落实/办结 <年度计划 + 重点工作 按期 -年度计划",
+        ),
     ),
     plan(
         code="plan.completion_rate",
@@ -66,5 +74,6 @@ FIGURES = (
         denominator="plan.items",
         counts="已完成计划事项÷年度计划事项",
         example="计划完成率73.3%。",
+        words=declare_words("完成率 <重点工作", "完成率 ~年度计划", "落实率 <年度计划"),
     ),
 )

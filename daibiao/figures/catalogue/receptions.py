@@ -17,6 +17,7 @@ from daibiao.figures.needs import (
     zero_confirms,
 )
 from daibiao.figures.source import child_source, event_source
+from daibiao.figures.words import declare_words
 from daibiao.lib.periods import Period
 from daibiao.records.homes.models.receptions import REGISTER, Reception
 
@@ -40,6 +41,8 @@ RECEIVERS_NAMED = listed(DAYS, RECEIVED, "received_by") + no_row(
     "其中{rows}次没有记到岗代表", Probe(DAYS, ~exists(_has_receivers))
 )
 
+_USUAL_WORDS = "代表 镇代表 代表之家"
+
 FIGURES = (
     reception(
         code="reception.days",
@@ -48,6 +51,16 @@ FIGURES = (
         needs=zero_confirms(kept(DAYS)),
         counts="期内接待日，一家一天算一次；取消、延期、作废、计划的不算",
         example="开展代表接待日43次。",
+        words=declare_words(
+            "[次/个/天] 接待日 + 召开 活动",
+            "接待 <接待日 -群众",
+            "[场/场次] 接待 -群众 + 活动",
+            "开放 + 接待 接待日",
+            "接待 代表之家 -群众",
+            also=_USUAL_WORDS,
+            label="接待日",
+            called="接待日 接待 接待活动",
+        ),
     ),
     reception(
         code="reception.visitors",
@@ -57,6 +70,17 @@ FIGURES = (
         needs=head_counts(DAYS, "visitors"),
         counts="期内接待日的来访人次之和",
         example="接待选民127人次。",
+        words=declare_words(
+            "接待 群众 + 接待日 参加",
+            "接待 ~群众/接待日",
+            "接待 代表之家",
+            "群众/反映 代表之家 + 问题",
+            "群众 代表之家 反映",
+            "群众 <接待日",
+            also=_USUAL_WORDS,
+            label="接待群众",
+            called="接待 接待群众 群众接待 接待来访 接待来访群众 来访 来访群众 群众来访",
+        ),
     ),
     reception(
         code="reception.items",
@@ -75,6 +99,10 @@ FIGURES = (
         needs=RECEIVERS_NAMED,
         counts="期内接待日实际到岗的代表，到岗一次算一人次；不含在代表之家参加的其他活动",
         example="代表进站接待86人次。",
+        words=declare_words(
+            called="进站 代表进站 进站接待 代表进站接待 进家 代表进家 进家入站 进站履职 "
+            "代表进站履职 到岗 值班 代表值班"
+        ),
     ),
     reception(
         code="reception.deputies",
@@ -85,5 +113,11 @@ FIGURES = (
         needs=RECEIVERS_NAMED,
         counts="期内接待日实际到岗的代表，按人",
         example="23名代表参加接待。",
+        words=declare_words(
+            "代表 接待/接待日 + 参加 群众 -全镇",
+            "代表 接待/接待日 参加 + 群众",
+            "代表 参加 <接待/接待日 -全镇",
+            also=_USUAL_WORDS,
+        ),
     ),
 )

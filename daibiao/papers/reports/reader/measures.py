@@ -31,6 +31,7 @@ from daibiao.papers.reports.reader.wordings import (
     OCCASIONS,
     among_named,
     confirmed_figures,
+    is_untaught,
     label_names,
     match_wordings,
     with_choices,
@@ -104,7 +105,7 @@ class MeasureReader:
         why = doubt_of_rows(clause, first.code, first.not_narrowed_to)
         if not (why or is_confirmed or links[0] in map(link_to, worded)):
             why = doubt_of_words(clause, first.code, self._text)
-        is_agreed = is_worded and label_names(self._label, worded[0])
+        is_agreed = is_worded and self._is_not_denied(worded[0])
         is_sure = is_confirmed or is_agreed or (is_worded and self._has_only_declared_words)
         is_sure = is_sure or (bool(guesses[0]) and self._is_sure_by_label(first.code))
         others = (self._for_its_rows(link).link for link in links[1:])
@@ -137,6 +138,11 @@ class MeasureReader:
     @property
     def _has_only_declared_words(self) -> bool:
         return all(map(is_declared, self._clause.own))
+
+    def _is_not_denied(self, code: str) -> bool:
+        """Whether the classifier names the figure, or was never taught it and so has no say."""
+        is_left_alone = is_untaught(code) and self._has_only_declared_words
+        return is_left_alone or label_names(self._label, code)
 
     def _remembered(self, phrase: str, worded: Sequence[str]) -> list[str]:
         """Return the measure that the town's or its county's signed papers agree on, if any."""
@@ -188,7 +194,7 @@ class MeasureReader:
         lacks_verb = is_a_figure and not acts <= words_of_figure(self._label)[0]
         is_denied = self._label in BY_CODE and bool(acts & words_of_figure(self._label)[1])
         is_overruled = bool(confirmed or (worded and is_denied)) or any(
-            label_names(self._label, code)
+            self._is_not_denied(code)
             or (self._has_only_declared_words and (register_of(code) in registers or lacks_verb))
             for code in worded
         )

@@ -1,4 +1,4 @@
-"""Match the words of a clause with the declared wordings of the figures (`wordings.txt`)."""
+"""Match the words of a clause with the wordings that the figures declare (`figures/words.py`)."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
 
+from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import (
     AND,
     base_of,
@@ -16,6 +17,9 @@ from daibiao.figures.codes import (
     with_filter,
 )
 from daibiao.figures.comparisons import AGAINST
+from daibiao.figures.everyday import figure_with_own_name
+from daibiao.figures.figure import Figure
+from daibiao.figures.label_classifier import load_model
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subperiods import TIME
 from daibiao.figures.subsets import AMONG
@@ -24,6 +28,9 @@ from daibiao.text.prose.lexicon.vocabulary import KNOWN
 
 Meanings = frozenset[str]
 RECENT_CLAUSES = 3
+MIN_NAME_CHARS = 4  # of a name that is clear without the catalogue's heading
+# The lexicon's meanings, and those that a clause gets for a name, a time or a label.
+_MEANINGS = {meaning for _, meaning in KNOWN.values()} | {"单位", "某事", "今年", "：", "中"}
 # What a required word counts for, by where it stands. Earlier ones count less with each clause.
 _NO_SCORE = (0.0, False)
 _OWN, _BESIDE, _EARLIER = 3.0, 2.0, 1.0
@@ -95,30 +102,49 @@ def _declared(key: str) -> list[list[str]]:
 
 
 def _load_wordings() -> Iterator[FigureWording]:
-    also: Meanings = frozenset()
-    for first, *rest in _LINES:
-        if first == "also":
-            also = frozenset(rest)
-        elif "." in first:
-            yield _parse_wording(first, rest, also)
+    for figure in FIGURES:
+        yield from (parse_wording(figure, line) for line in figure.words.wordings)
+    for code, *parts in _declared("query"):
+        yield parse_wording(require_figure(code), " ".join(parts))
 
 
-def _parse_wording(code: str, parts: list[str], also: Meanings) -> FigureWording:
-    units, *words = parts
+def parse_wording(figure: Figure, line: str) -> FigureWording:
+    """Return one of a figure's wordings. Raises ValueError if no clause could ever have it."""
+    words = line.split()
+    code = figure.code + (words.pop(0) if line.startswith("@") else "")
+    units = words.pop(0).strip("[]") if words[0].startswith("[") else figure.unit
     required = words[: words.index("+")] if "+" in words else words
 
     def marked(sign: str) -> tuple[Meanings, ...]:
         return tuple(frozenset(one[1:].split("/")) for one in required if one.startswith(sign))
 
-    return FigureWording(
+    wording = FigureWording(
         code=code,
         units=tuple(units.split("/")),
         near=tuple(frozenset(one.split("/")) for one in required if one[0] not in "~<-"),
         context=marked("~"),
         recent=marked("<"),
-        also=also | {word for word in words[len(required) + 1 :] if not word.startswith("-")},
+        also=figure.words.also
+        | {word for word in words[len(required) + 1 :] if not word.startswith("-")},
         never=frozenset(word[1:] for word in words if word.startswith("-")),
     )
+    if unknown := (wording.allowed | wording.never) - _MEANINGS:
+        raise ValueError(
+            f"{code}: no line of text/prose/words/roles/ begins with {sorted(unknown)}"
+        )
+    if figure_of(code) is None or not wording.near:
+        raise ValueError(f"{code}: “{line}” has an unknown filter, or requires no word")
+    return wording
+
+
+def _confirmed_wordings() -> Iterator[tuple[re.Pattern[str], list[str]]]:
+    """Yield the lines of `confirmed.tsv`, and the own name of each figure without a wording."""
+    for pattern, *codes in _lines_of("confirmed.tsv"):
+        yield lazy_re(pattern), codes
+    for figure in FIGURES:
+        is_clear = len(figure.name) >= MIN_NAME_CHARS and figure_with_own_name(figure.name)
+        if is_clear and not figure.words.wordings:
+            yield lazy_re(f"^{re.escape(figure.name)}□{figure.unit}$"), [figure.code]
 
 
 WORDINGS = tuple(_load_wordings())
@@ -133,7 +159,7 @@ DEPENDENT_REGISTERS = frozenset(_declared("dependent")[0])
 CHOICES = frozenset(word for _, _, word in _declared("by"))
 TOPICS = CHOICES.union(*_declared("topic"))
 _AMONG = {name: lazy_re(pattern) for name, pattern in _declared("among")}
-CONFIRMED = [(lazy_re(pattern), codes) for pattern, *codes in _lines_of("confirmed.tsv")]
+CONFIRMED = [*_confirmed_wordings()]
 _FAMILIES = {label: lazy_re(codes) for label, codes in _lines_of("classifier_labels.tsv")}
 
 
@@ -260,3 +286,9 @@ def label_names(label: str, code: str) -> bool:
     """Return whether the classifier's label stands for this figure, or for a part of a sum."""
     family = _FAMILIES.get(label)
     return label in map(base_of, parts_of(code)) or bool(family and family.match(code))
+
+
+def is_untaught(code: str) -> bool:
+    """Return whether it is a figure of the catalogue for which the classifier has no label."""
+    labels = load_model().labels if code in BY_CODE else [code]
+    return not (code in labels or any(family.match(code) for family in _FAMILIES.values()))

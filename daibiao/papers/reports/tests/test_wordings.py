@@ -1,43 +1,43 @@
-"""Figures and their words agree: a new figure forces the decision how reports speak of it."""
+"""A figure's words are declared on it, and what could never work is refused."""
 
 from collections import Counter
 
+import pytest
+
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import figure_of
-from daibiao.papers.reports.reader.wordings import CONFIRMED, WORDINGS
+from daibiao.figures.everyday import figure_with_own_name
+from daibiao.papers.reports.reader.paper import name_figures
+from daibiao.papers.reports.reader.wordings import (
+    CONFIRMED,
+    MIN_NAME_CHARS,
+    WORDINGS,
+    parse_wording,
+)
 from daibiao.text.prose.words import families
 
-CONFIRMED_CODES = {code.removeprefix("?") for _, codes in CONFIRMED for code in codes}
-# By subject. A past report that speaks of one of these keeps its blank open.
-WITHOUT_WORDS = {
-    "town": "name",
-    "elections": "voters_counted",
-    "homes": "names",
-    "opinions": "closed since_satisfied",
-    "reception": "items",
-    "disputes": "base form_not_stated",
-    "deputy_reports": "in_term",
-    "follow_ups": "handed_over mended open",
-}
-OF_NAMES = {"代表", "小组", "代表之家", "单位", "某事"}
-OF_TIMES, OF_LABELS = {"今年"}, {"：", "中"}
+
+@pytest.mark.parametrize("line", ["鹦鹉", "议案 -鹦鹉", "@colour=red 议案", "~议案"])
+def test_a_wording_that_could_never_match_is_refused(line: str) -> None:
+    with pytest.raises(ValueError, match=r"bills\.received"):
+        parse_wording(BY_CODE["bills.received"], line)
 
 
-def codes_without_words() -> set[str]:
-    return {
-        f"{subject}.{name}" for subject, names in WITHOUT_WORDS.items() for name in names.split()
+def test_every_confirmed_wording_names_a_figure() -> None:
+    codes = {code.removeprefix("?") for _, codes in CONFIRMED for code in codes}
+    assert [code for code in codes if figure_of(code) is None] == []
+
+
+@pytest.mark.slow
+def test_a_figure_without_a_wording_is_filled_by_its_own_name() -> None:
+    unworded = [one for one in FIGURES if not one.words.wordings and figure_with_own_name(one.name)]
+    settled = {
+        figure.code: name_figures(f"{figure.name}XX{figure.unit}。")[0].figure
+        for figure in unworded
+        if len(figure.name) >= MIN_NAME_CHARS
     }
-
-
-def test_every_figure_has_words_or_stands_in_the_list_of_those_without() -> None:
-    with_words = {wording.code.partition("@")[0] for wording in WORDINGS}
-    with_words |= CONFIRMED_CODES
-    assert {figure.code for figure in FIGURES} - with_words == codes_without_words()
-
-
-def test_every_wording_names_a_figure() -> None:
-    assert [wording.code for wording in WORDINGS if figure_of(wording.code) is None] == []
-    assert [code for code in CONFIRMED_CODES if figure_of(code) is None] == []
+    assert len(settled) > 5
+    assert settled == {code: code for code in settled}
 
 
 def test_the_figures_own_measure_word_fits() -> None:
@@ -46,14 +46,6 @@ def test_the_figures_own_measure_word_fits() -> None:
     }
     codes = {code for code, _ in known if code in BY_CODE}
     assert [code for code in codes if (code, BY_CODE[code].unit) not in known] == []
-
-
-def test_every_wording_term_is_in_the_lexicon() -> None:
-    """A word that is no first word of its line would never be found."""
-    files = ("things", "acts", "bodies", "town", "idle")
-    known = {word for file in files for word in families(f"roles/{file}").values()}
-    asked = {word for wording in WORDINGS for word in wording.allowed | wording.never}
-    assert asked - known - OF_NAMES - OF_TIMES - OF_LABELS == set()
 
 
 def test_no_word_has_two_meanings() -> None:

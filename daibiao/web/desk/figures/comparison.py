@@ -9,7 +9,6 @@ from daibiao.core.audit.versions import Versions
 from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import FigureResult, count_periods
-from daibiao.figures.everyday import everyday_names
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
@@ -104,7 +103,7 @@ def matches_search(line: FigureComparison, search: str) -> bool:
     """Return whether all search words occur in the figure's names, rule, subject or code."""
     figure = line.figure
     text = f"{figure.name} {figure.counts} {figure.code} {subject_of(figure)}".lower()
-    text += " ".join(everyday_names(figure))
+    text += " ".join(figure.words.called)
     return all(word in text for word in search.lower().split())
 
 
