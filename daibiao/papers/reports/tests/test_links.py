@@ -225,12 +225,10 @@ def test_records_beyond_the_limit_are_chosen_by_the_papers_words(
     town: Township, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     whole = paper_of(town, "村道硬化花了134万元。").linking.request()
-    records = sum(len(line) for line in whole.facts.values() if "（" in line and "月" in line)
-    room = sum(len(line) + 7 for line in whole.facts.values()) - records + 1
-    monkeypatch.setattr(requests, "MAX_REQUEST_CHARS", 0)
-    monkeypatch.setattr(requests, "MIN_FACT_CHARS", room)
+    monkeypatch.setattr(requests, "MIN_REQUEST_CHARS", len(whole.text) * 3 // 4)
     short = paper_of(town, "村道硬化花了134万元。").linking.request()
     assert ("“村道硬化”" in short.text, "照料中心" in short.text) == (True, False)
+    assert len(short.text) <= requests.MIN_REQUEST_CHARS
     assert (whole.notice, f"另有{short.left_out}条" in short.notice) == ("", True)
 
 

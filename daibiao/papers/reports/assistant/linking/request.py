@@ -8,6 +8,7 @@ the same after other records have come or gone.
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import batched, zip_longest
 from zlib import crc32
 
 from pydantic import BaseModel, ConfigDict
@@ -16,6 +17,7 @@ from daibiao.figures.catalogue.places import PROFILE
 from daibiao.figures.codes import figure_of
 from daibiao.figures.register_queries.notation import describe_offer
 from daibiao.papers.reports.assistant.linking.queries import offers_of
+from daibiao.papers.reports.assistant.linking.subjects import PaperSubjects
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice, TypedWords
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
@@ -25,10 +27,15 @@ from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT, OutgoingFilter
 
-MAX_REQUEST_CHARS = 20_000
-MIN_FACT_CHARS = 10_000  # however long the paper is
+# A request grows with its paper, between these limits.
+MIN_REQUEST_CHARS, MAX_REQUEST_CHARS = 5_000, 20_000
+CHARS_PER_CHAR_OF_PAPER = 6
+MIN_FACT_SHARE = 0.4  # of the limit, however long the paper is
+REGISTERS_SHARE = 0.2
+TOTALS_PER_RECORD = 4  # a record's line is about as long as these
+MAX_LINE_CHARS = 200  # of nearly all facts
 MAX_CHARS_BESIDE_DAY = 5  # 今年 before it, 下午 after it
-BLANK_NUMBERS = range(1000, 8000)  # of the first blank
+BLANK_NUMBERS = range(20_000, 90_000)  # of the first blank; no fact has such a number
 FACT_NUMBERS = range(100, 10_000)
 _INSTRUCTION = """\
 下面是一个乡镇的台账依据和一份稿子。稿子里的数字和时间已被挖空，写作〔编号〕。\
@@ -83,7 +90,7 @@ class LinkQuestions(BaseModel):
 
 @dataclass(frozen=True)
 class LinkRequest:
-    """`facts` are the lines that it holds, by number. `left_out` records did not fit."""
+    """`facts` are the lines that it holds, by number. `left_out` facts did not fit."""
 
     text: str
     questions: LinkQuestions
@@ -119,12 +126,15 @@ def link_request(
         f"第{position}句：{_blanked(sentence, asked[sentence], numbers, gate)}"
         for position, sentence in enumerate(sentences, 1)
     ]
-    registers = [] if only_sheet else _register_lines(reader)
+    limit = CHARS_PER_CHAR_OF_PAPER * sum(map(len, paper))
+    limit = min(max(limit, MIN_REQUEST_CHARS), MAX_REQUEST_CHARS)
+    subjects = PaperSubjects.of(reader, sentences)
+    registers = [] if only_sheet else _register_lines(reader, subjects, REGISTERS_SHARE * limit)
     on_queries = _ON_QUERIES.format(year=reader.period.book.facts.scope.year) if registers else ""
     words = _OF_OUR_PAPER if cited else _OF_ANY_PAPER
     instruction = _INSTRUCTION.format(scope=_scope_words(reader), queries=on_queries, **words)
-    room = MAX_REQUEST_CHARS - len("\n".join([instruction, *registers, *paper]))
-    room = max(MIN_FACT_CHARS, room)
+    frame = "\n".join([instruction, "", "【依据】", *registers, "", "【稿子】", *paper]) + "\n"
+    room = max(limit - len(frame), MIN_FACT_SHARE * limit)
     on_sheet = gate.sent_keys if only_sheet else {*cited, *gate.sent_keys}
     offered = {
         number: fact
@@ -133,7 +143,10 @@ def link_request(
     }
     typed = TypedWords(choice)
     line_of = partial(_fact_line, reader=reader, gate=gate, typed=typed, paper="\n".join(paper))
-    lines, left_out = _fact_lines(offered, reader, line_of, cited, room)
+    required = {*cited, *subjects.codes}
+    ranked = _ranked_facts(offered, reader, subjects, required)
+    lines, left_out = _fact_lines(ranked, line_of, required, room)
+    lines = {number: lines[number] for number in offered if number in lines}
     facts = (f"［{number}］{line}" for number, line in lines.items())
     text = (
         "\n".join([instruction, "", "【依据】", *facts, *registers, "", "【稿子】", *paper]) + "\n"
@@ -189,13 +202,19 @@ def numbered_facts(reader: PaperReader, sentences: Iterable[DraftSentence]) -> d
     return numbered
 
 
-def _register_lines(reader: PaperReader) -> list[str]:
-    """Return the section on what a query can count; nothing if no register is in use."""
-    facts = reader.period.book.facts
-    lines = [facts.outsider.clear(describe_offer(offer)) for offer in offers_of(facts)]
-    return (
-        ["", "【可以数的台账】", *(one.translate(_OWN_BRACKETS) for one in lines)] if lines else []
-    )
+def _register_lines(reader: PaperReader, subjects: PaperSubjects, room: float) -> list[str]:
+    """Return the section on what a query can count; nothing if no register is in use.
+
+    It has the registers that the paper most likely means, as far as there is room, but at least one.
+    """
+    facts, lines = reader.period.book.facts, list[str]()
+    offers = sorted(offers_of(facts), key=lambda one: -subjects.weight(one.register.register))
+    for offer in offers:
+        line = facts.outsider.clear(describe_offer(offer)).translate(_OWN_BRACKETS)
+        if len(line) <= room or not lines:
+            lines.append(line)
+            room -= len(line)
+    return ["", "【可以数的台账】", *lines] if lines else []
 
 
 def _asked_places(
@@ -268,36 +287,47 @@ def _blanked(
     return gate.without_people(text, sentence.text)
 
 
-def _fact_lines(
-    facts: dict[int, Fact],
-    reader: PaperReader,
-    line_of: Callable[[Fact, float], str | None],
-    cited: Collection[str],
-    room: int,
-) -> tuple[dict[int, str], int]:
-    """Return the lines that fit, in their order, and how many records did not.
+def _ranked_facts(
+    facts: dict[int, Fact], reader: PaperReader, subjects: PaperSubjects, required: Collection[str]
+) -> list[tuple[int, Fact, float]]:
+    """Return each fact with its number and its nearness to the paper's words, best first.
 
-    Every total goes. Records go as they are cited, or share words with the paper.
+    Behind those that are `required`, totals and records take turns, so that neither crowds out the
+    other. Totals go by their registers, and records by the words that they share with the paper.
     """
-    index = reader.period.records.index
     terms = (
         term for one in reader.sentence_keys for term in reader.read(one).terms if len(term) > 1
     )
-    shared = {entry.fact: score for entry, score in index.search(dict.fromkeys(terms, 1.0)).items()}
+    scores = reader.period.records.index.search(dict.fromkeys(terms, 1.0))
+    shared = {entry.fact: score for entry, score in scores.items()}
+    entries = [(number, fact, shared.get(fact, 0.0)) for number, fact in facts.items()]
+    entries.sort(key=lambda entry: (-subjects.weight_of_total(entry[1]), -entry[2]))
+    first = [(number, fact, near + 1) for number, fact, near in entries if fact.key in required]
+    others = [entry for entry in entries if entry[1].key not in required]
+    totals = [entry for entry in others if entry[1].address is None]
+    records = [entry for entry in others if entry[1].address]
+    turns = zip_longest(batched(totals, TOTALS_PER_RECORD, strict=False), records)
+    return first + [entry for some, record in turns for entry in (*(some or ()), record) if entry]
 
-    def weight(number: int) -> tuple[bool, bool, float]:
-        fact = facts[number]
-        return fact.address is None, fact.key in cited, shared.get(fact, 0.0)
 
+def _fact_lines(
+    ranked: Iterable[tuple[int, Fact, float]],
+    line_of: Callable[[Fact, float], str | None],
+    required: Collection[str],
+    room: float,
+) -> tuple[dict[int, str], int]:
+    """Return the lines that fit by their numbers, and how many facts did not.
+
+    A total that is `required` goes in any case.
+    """
     lines, left_out = {}, 0
-    for number in sorted(facts, key=weight, reverse=True):
-        fact = facts[number]
-        if room <= 0 and fact.address:
+    for number, fact, nearness in ranked:
+        if room < MAX_LINE_CHARS and (fact.address or fact.key not in required):
             left_out += 1
-        elif line := line_of(fact, shared.get(fact, 0.0) + (fact.key in cited)):
+        elif line := line_of(fact, nearness):
             lines[number] = line.translate(_OWN_BRACKETS)
             room -= len(f"［{number}］{line}\n")
-    return {number: lines[number] for number in facts if number in lines}, left_out
+    return lines, left_out
 
 
 def _fact_line(

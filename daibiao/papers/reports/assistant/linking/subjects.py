@@ -1,0 +1,52 @@
+"""Find the figures and the registers that a paper's numbers can mean."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from daibiao.core.registers.register import Register
+from daibiao.figures.codes import figure_of
+from daibiao.figures.register_queries.registers import QUERY_REGISTERS
+from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.drafts.sentences import DraftSentence
+
+
+@dataclass(frozen=True)
+class PaperSubjects:
+    """`codes` are all figures that the reader offers. `weights` rank the registers, by slug."""
+
+    codes: frozenset[str]
+    weights: Mapping[str, float]
+
+    @classmethod
+    def of(cls, reader: PaperReader, sentences: Iterable[DraftSentence]) -> PaperSubjects:
+        """A register weighs more with each offer from it, and if a sentence names its rows."""
+        codes, named, weights = set[str](), set[str](), dict[str, float]()
+        for sentence in sentences:
+            figures = reader.figures_in(sentence).values() if reader.places_in(sentence) else ()
+            offered = [(rank, code) for one in figures for rank, code in enumerate(one.codes, 1)]
+            offered += ((1, chip.code) for chip in sentence.chips)
+            for rank, code in offered:
+                codes.add(code)
+                if register := _register_of(code):
+                    weights[register.slug] = weights.get(register.slug, 0) + 1 / rank
+            named.update(
+                one.register.slug
+                for one in QUERY_REGISTERS.values()
+                if any(noun in sentence.text for noun in one.nouns)
+            )
+        for slug in named:
+            weights[slug] = weights.get(slug, 0) + 1
+        return cls(frozenset(codes), weights)
+
+    def weight(self, register: Register | None) -> float:
+        return self.weights.get(register.slug, 0) if register else 0
+
+    def weight_of_total(self, fact: Fact) -> float:
+        """Return the weight of a total's register; 0 for any other fact."""
+        return self.weight(_register_of(fact.key)) if fact.total else 0
+
+
+def _register_of(code: str) -> Register | None:
+    figure = figure_of(code)
+    return figure.source.register if figure else None
