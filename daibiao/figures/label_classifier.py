@@ -96,6 +96,11 @@ def extract_features(before: str, after: str, title: str, previous: str) -> dict
         **_ngrams("adjacent", near_left[-4:]),
         **_ngrams("left", near_left[-14:]),
         **_ngrams("right", near_right[1:8]),
+        # The same weights for both sides, since 收到议案2件 is also written 收到2件议案.
+        **_ngrams(
+            "either side", f"{near_left[-6:]}|{near_right[1:7]}|{near_right[1:][-4:]}", (2, 3)
+        ),
+        **_ngrams("end", near_right[8:][-6:], (2,)),
         **_ngrams("clause", f"{near_left[-14:]}|{near_right[:12]}", (2, 3)),
         **_ngrams("sentence", left.rpartition("。")[2][-60:], (2,), 0.8),
         **_ngrams("paragraph", left + right, (2,), 0.6),

@@ -25,6 +25,7 @@ def test_every_feature_of_a_short_sentence() -> None:
         **zone("adjacent", "办 结 办结"),
         **zone("left", "办 结 办结"),
         **zone("right", "的"),
+        **zone("either side", "办结 结| |的 的| 办结| 结|的 |的| 的|的"),
         **zone("clause", "办结 结| |件 件的 办结| 结|件 |件的"),
         **zone("sentence", "▯% %， ，办 办结", 0.8),
         **zone("paragraph", "好。 。▯ ▯% %， ，办 办结 结件 件的 的，", 0.6),

@@ -87,8 +87,10 @@ class BlankLinker:
         match = noun.match(self.template.paper.text, blank.end) if noun and not blank.chip else None
         if match is None:
             return blank
+        lead = "第" * self.template.paper.text.endswith("第", 0, blank.start)  # 第X代表小组
+        words, mark = (lead + one + match[0] for one in (blank.words, blank.mark))
         return replace(
-            blank, end=match.end(), words=blank.words + match[0], mark=blank.mark + match[0]
+            blank, start=blank.start - len(lead), end=match.end(), words=words, mark=mark
         )
 
     def _linked(

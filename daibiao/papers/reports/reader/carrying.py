@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from daibiao.figures.codes import FREE_TEXT_CATEGORIES
 from daibiao.figures.subjects import Subject
-from daibiao.figures.subperiods import is_range_of_months
+from daibiao.figures.subperiods import is_counted_apart, is_range_of_months
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.selection import OWNERS, Name, RowSelection
 from daibiao.papers.reports.reader.setting import TownSetting
@@ -88,7 +88,8 @@ class SelectionCarrier:
             dated = replace(dated, names=(), is_placed_in_passing=False)  # 到某村观摩。全年共……
         before = (one for one in clause if one.role is Role.WHEN and one.start < word.start)
         is_listed = any(one.meaning.isdigit() and is_range_of_months(one.meaning) for one in before)
-        return replace(dated, days="", is_guessed=True) if is_listed and dated.days else dated
+        is_one_of_several = is_listed and dated.days and not is_counted_apart(dated.days)
+        return replace(dated, days="", is_guessed=True) if is_one_of_several else dated
 
     def _is_unknown_owner(self, before: Sequence[Word], noun: Word) -> bool:
         """Whether a clause opens with a group, a home or a village that the records lack."""

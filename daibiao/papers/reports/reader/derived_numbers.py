@@ -1,13 +1,14 @@
 """Read a number that is worked out from the one before: a share, a change, or last year's value."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from daibiao.figures.codes import base_of, figure_of
-from daibiao.figures.comparisons import AGAINST, LAST_YEAR
+from daibiao.figures.comparisons import AGAINST, LAST_YEAR, SHARE_OF
 from daibiao.figures.register_queries.query import is_query
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
-from daibiao.papers.reports.reader.clauses import NumberClause
+from daibiao.papers.reports.reader.clauses import NumberClause, meanings_of
 from daibiao.papers.reports.reader.earlier_numbers import (
     PERCENT_SIGNS,
     ROSTER,
@@ -23,7 +24,15 @@ from daibiao.papers.reports.reader.label_counts import (
     change_code,
     share_code_in,
 )
-from daibiao.papers.reports.reader.wordings import CHOICES, SUBSETS, with_choices
+from daibiao.papers.reports.reader.selection import in_days
+from daibiao.papers.reports.reader.wordings import (
+    CHOICES,
+    SUBSETS,
+    ClauseWords,
+    match_wordings,
+    with_choices,
+)
+from daibiao.text.prose.lexicon.vocabulary import Word
 from daibiao.text.prose.quantities.slots import Slot
 
 _HANDED_ON = frozenset({"suggestions.assigned", "suggestions.evaluated", "livelihood.chosen"})
@@ -76,6 +85,26 @@ def read_derived(
         why=why,
         compared_slot=next(compared, None),
     )
+
+
+def named_share(clause: NumberClause, earlier: EarlierNumbers) -> str:
+    """Return the share whose part and whole only words name: A类占办复总数的XX%; else "".
+
+    A second percentage in the same clause, as in 变为XX%, is the same share at its own time.
+    """
+    if clause.slot.unit not in PERCENT_SIGNS:
+        return ""
+    at = next((index for index, word in enumerate(clause.before) if word.meaning == "占"), None)
+    if at is None:
+        last = earlier.of_statement[-1].code if clause.is_entangled and earlier.of_statement else ""
+        return in_days(last, "", None) if SHARE_OF in last and not clause.words.own else ""
+    part, whole = (_counts_named(words) for words in (clause.before[:at], clause.before[at + 1 :]))
+    return share_code_in(part[0], [*whole, base_of(part[0])]) if part else ""
+
+
+def _counts_named(words: Sequence[Word]) -> list[str]:
+    asked = (ClauseWords(unit=unit, own=meanings_of(words)) for unit in ("件", "名", "次"))
+    return next(filter(None, (match_wordings(one, needs_context=False) for one in asked)), [])
 
 
 def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -> tuple[str, bool]:

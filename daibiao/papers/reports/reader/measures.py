@@ -10,7 +10,7 @@ from daibiao.figures.register_queries.query import is_query
 from daibiao.papers.reports.links import Link, Operand
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to, register_of
 from daibiao.papers.reports.reader.clauses import NumberClause, is_declared
-from daibiao.papers.reports.reader.derived_numbers import read_derived
+from daibiao.papers.reports.reader.derived_numbers import named_share, read_derived
 from daibiao.papers.reports.reader.doubts import doubt_of_rows, doubt_of_words, negated_word
 from daibiao.papers.reports.reader.earlier_numbers import ROSTER, EarlierNumbers, total_of
 from daibiao.papers.reports.reader.label_counts import (
@@ -89,7 +89,7 @@ class MeasureReader:
         unread = NumberBinding(
             slot=clause.slot, figure=None, selection=selection, words=clause.written
         )
-        if derived := read_derived(unread, clause, self._labels, self._earlier):
+        if derived := self._derived(unread):
             return derived
         blank = BlankContext(clause.written, clause.slot.unit, codes)
         guesses = [links_of_label(label, blank) for label, _ in self._labels]
@@ -134,6 +134,16 @@ class MeasureReader:
         return self._with_other_readings(
             replace(offered, figure=first.code), confirmed[1:] if is_confirmed else ()
         )
+
+    def _derived(self, unread: NumberBinding) -> NumberBinding | None:
+        """Return the binding of a share or a change, unless a figure of the catalogue is worded."""
+        derived = read_derived(unread, self._clause, self._labels, self._earlier)
+        share = "" if derived and derived.offers else named_share(self._clause, self._earlier)
+        if not figure_of(share) or self._worded():
+            return derived
+        selection = replace(unread.selection, part="")
+        offer = link_to(selection.narrow(share, self._town)[0])
+        return replace(unread, offers=(offer,), why=selection.doubt)
 
     @property
     def _has_only_declared_words(self) -> bool:

@@ -248,6 +248,13 @@ def test_only_what_the_text_says_of_the_rows_narrows_them(text: str, wanted: str
         ("近三年，收到代表建议XX件。", "suggestions.received@in=since.2024-01-01"),
         ("2024年以来，收到代表建议XX件。", "suggestions.received@in=since.2024-01-01"),
         ("2025年，排查矛盾纠纷XX起。", "disputes.found@in=days.2025-01-01.2025-12-31"),
+        ("去年上半年排查矛盾纠纷XX起。", "disputes.found@in=days.2025-01-01.2025-06-30"),
+        ("去年11月以来，排查矛盾纠纷XX起。", "disputes.found@in=since.2025-11-01"),
+        ("2024年至2025年，排查矛盾纠纷XX起。", "disputes.found@in=days.2024-01-01.2025-12-31"),
+        (
+            "2025年11月至2026年3月，排查矛盾纠纷XX起。",
+            "disputes.found@in=days.2025-11-01.2026-03-31",
+        ),
         (
             "2027年1月7日投票选举，选出新一届镇人大代表XX名。",
             "elections.elected@in=days.2027-01-07.2027-01-07",
@@ -257,3 +264,23 @@ def test_only_what_the_text_says_of_the_rows_narrows_them(text: str, wanted: str
 def test_other_years_are_offered_as_the_words_name_them(text: str, first_offer: str) -> None:
     binding = last_of(text)
     assert (binding.figure, binding.best) == (None, first_offer)
+
+
+@pytest.mark.parametrize(
+    ("text", "first_offer"),
+    [
+        ("今年两次人代会共收到XX件代表议案。", "bills.received"),
+        ("全镇XX名县人大代表分批回到选区，面对面向选民述职。", "deputy_reports.deputies"),
+        ("人代会开得圆满，XX名镇人大代表出席。", "sessions.present"),
+        (
+            "A类由2025年占办复总数的XX%变为2026年的XX%。",
+            "suggestions.class_a@against=share_of.suggestions.replied",
+        ),
+        (
+            "女代表占镇人大代表总数的XX%。",
+            "deputies.township@person__sex=female@against=share_of.deputies.township",
+        ),
+    ],
+)
+def test_the_words_behind_a_blank_and_those_of_a_share_decide(text: str, first_offer: str) -> None:
+    assert last_of(text).best == first_offer

@@ -32,7 +32,7 @@ MIN_REQUEST_CHARS, MAX_REQUEST_CHARS = 5_000, 20_000
 CHARS_PER_CHAR_OF_PAPER = 6
 MIN_FACT_SHARE = 0.4  # of the limit, however long the paper is
 REGISTERS_SHARE = 0.2
-TOTALS_PER_RECORD = 4  # a record's line is about as long as these
+TOTALS_PER_RECORD = 10  # a record with its news item is about as long as these
 MAX_LINE_CHARS = 200  # of nearly all facts
 MAX_CHARS_BESIDE_DAY = 5  # 今年 before it, 下午 after it
 BLANK_NUMBERS = range(20_000, 90_000)  # of the first blank; no fact has such a number
@@ -205,7 +205,7 @@ def numbered_facts(reader: PaperReader, sentences: Iterable[DraftSentence]) -> d
 def _register_lines(reader: PaperReader, subjects: PaperSubjects, room: float) -> list[str]:
     """Return the section on what a query can count; nothing if no register is in use.
 
-    It has the registers that the paper most likely means, as far as there is room, but at least one.
+    It has the registers that the paper most likely means while there is room, and at least one.
     """
     facts, lines = reader.period.book.facts, list[str]()
     offers = sorted(offers_of(facts), key=lambda one: -subjects.weight(one.register.register))

@@ -9,7 +9,7 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.tests.drafting import an_inspection
-from tests.support.builders import a_deputy, a_township, an_account
+from tests.support.builders import a_deputy, a_township, a_training, an_account
 from tests.support.county_forms import build_form, spare_rows
 from tests.support.paper_page import PaperPage
 
@@ -72,3 +72,17 @@ def test_a_lists_column_is_asked_for_by_its_name_or_as_a_count(page: PaperPage) 
     assert page.ask(blank, "mz").actions[0].label == "民族"
     take_first(page, blank, "建议")
     assert "suggestions.received" in str(page.report.lists)
+
+
+def test_a_lower_bound_is_offered_as_her_own_number(page: PaperPage) -> None:
+    town = page.report.township
+    assert town
+    a_training(town, date(2025, 3, 1), "代表法", deputies=30)
+    a_training(town, date(2025, 4, 1), "监督法", deputies=None)
+    page = PaperPage.start(page.client, "青山镇2025年人大工作总结\n全年培训代表XX人次。")
+    assert (
+        page.labels("XX人次")[0] == page.ask("XX人次", "培训代表").actions[0].label == "至少30人次"
+    )
+    assert 'aria-selected="true"' not in page.card("XX人次").text
+    page.take("XX人次")
+    assert page.text.endswith("培训代表30人次。")
