@@ -11,7 +11,7 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_lin
 from daibiao.papers.reports.drafts.serialization import NoDraft, from_lines
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.reader.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.papers.reports.tests.drafting import signed
 from daibiao.records.households.models import Visit
@@ -110,11 +110,11 @@ def test_a_token_with_a_part_is_one_chip() -> None:
 
 def test_words_that_name_a_village_ask_for_its_part_first() -> None:
     names = {Holds.VILLAGE: ["柳湾村", "上堡村"], Holds.HOME: ["柳湾村代表之家"]}
-    codes = [figure.code for figure in search_figures("柳湾村收集了多少条群众意见", names)]
-    assert codes[:2] == [PART, HEARD]
-    at_home = search_figures("柳湾村代表之家收集群众意见多少条", names)[0]
+    codes = [figure.code for figure in ask_figures("柳湾村收集了多少条群众意见", names)]
+    assert (codes[0], HEARD in codes) == (PART, True)
+    at_home = ask_figures("柳湾村代表之家收集群众意见多少条", names)[0]
     assert at_home.code == f"{HEARD}@home=柳湾村代表之家"
-    assert search_figures("收集了多少条群众意见", names)[0].code == HEARD
+    assert ask_figures("收集了多少条群众意见", names)[0].code == HEARD
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.evidence.proofs import SentenceGround, assess_sentences
 from daibiao.papers.reports.drafts.review import review
-from daibiao.papers.reports.reader.figure_search import search_figures
+from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
@@ -80,8 +80,8 @@ def test_the_figure_of_the_last_number(text: str, code: str | None) -> None:
 
 
 def test_the_insert_box_finds_bills_and_bulletins() -> None:
-    assert search_figures("议案多少件")[0].code == "bills.received"
-    assert search_figures("简报多少期")[0].code == "bulletins.issued"
+    assert ask_figures("议案多少件")[0].code == "bills.received"
+    assert ask_figures("简报多少期")[0].code == "bulletins.issued"
 
 
 def test_description_of_a_mechanism_binds_no_figures() -> None:

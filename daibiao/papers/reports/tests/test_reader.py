@@ -227,7 +227,7 @@ OF_A_SESSION = "七次会议上代表提出建议XX件。\n"
         ),
         ("代表们到柳湾村观摩了调解室。全年共排查矛盾纠纷XX起。", "?disputes.found"),
         ("柳湾村建了调解室。全年共排查矛盾纠纷XX起。", "?disputes.found@village=柳湾村"),
-        ("建成镇级中心联络站XX个、村联络站XX个。", "homes.village"),
+        ("建成镇级中心联络站XX个、村联络站XX个。", "?homes.village"),
         (OF_A_SESSION + "这XX件建议都已交办。", "?suggestions.in_session@of=session.7"),
         (
             OF_A_SESSION + "这18件建议中，正在解决的XX件。",

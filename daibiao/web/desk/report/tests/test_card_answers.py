@@ -9,6 +9,7 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.tests.drafting import an_inspection
+from daibiao.records.activities.models import Training
 from tests.support.builders import a_deputy, a_township, a_training, an_account
 from tests.support.county_forms import build_form, spare_rows
 from tests.support.paper_page import PaperPage
@@ -77,12 +78,12 @@ def test_a_lists_column_is_asked_for_by_its_name_or_as_a_count(page: PaperPage) 
 def test_a_lower_bound_is_offered_as_her_own_number(page: PaperPage) -> None:
     town = page.report.township
     assert town
-    a_training(town, date(2025, 3, 1), "代表法", deputies=30)
-    a_training(town, date(2025, 4, 1), "监督法", deputies=None)
+    a_training(town, date(2025, 3, 1), "代表法")
+    Training.objects.filter(pk=a_training(town).pk).update(deputies=None)
     page = PaperPage.start(page.client, "青山镇2025年人大工作总结\n全年培训代表XX人次。")
     assert (
-        page.labels("XX人次")[0] == page.ask("XX人次", "培训代表").actions[0].label == "至少30人次"
+        page.labels("XX人次")[0] == page.ask("XX人次", "培训代表").actions[0].label == "至少10人次"
     )
     assert 'aria-selected="true"' not in page.card("XX人次").text
     page.take("XX人次")
-    assert page.text.endswith("培训代表30人次。")
+    assert page.text.endswith("培训代表10人次。")

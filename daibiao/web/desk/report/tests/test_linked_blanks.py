@@ -93,7 +93,7 @@ def test_a_template_without_a_name_asks_whose_it_is_and_any_copy_can_be_read(
 ) -> None:
     sent = {
         "source": "file",
-        "text": "述职报告\n述职人：XXX，性别X。我家住XXX村，编在XXX代表小组。",
+        "text": "述职报告\n述职人：XXX，性别X。我家住XXX村，编在第XXX代表小组。",
     }
     asking = clerk.post("/report/new/?year=2025", sent)["Location"]
     page = PaperPage(clerk, Report.objects.get())
