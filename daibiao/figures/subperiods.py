@@ -9,6 +9,7 @@ beyond the period, and so does YEAR_TO_DATE, from 1 January to the period's last
 import re
 from calendar import monthrange
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import date
 from functools import lru_cache, partial
 from itertools import combinations
@@ -17,7 +18,6 @@ from django.db.models import Q, TextChoices
 
 from daibiao.core.registers.columns import Column, Kind
 from daibiao.figures.conditions import PeriodCondition
-from daibiao.figures.register_queries.columns import parse_iso_day
 from daibiao.lib.periods import Period
 from daibiao.text.prose.lexicon.times import format_months
 
@@ -58,6 +58,7 @@ THIS_YEAR = "this_year"
 YEAR_TO_DATE = "to_date"
 SINCE = "since."
 BETWEEN = "days."
+YEARS = range(1949, 2200)
 _LAST_DAY = 31
 _DAY = r"(?:[1-9]|1[0-2])\.(?:[1-9]|[12][0-9]|3[01])"
 _DAYS = re.compile(f"{_DAY}(?:-{_DAY})?")
@@ -79,6 +80,15 @@ def is_range_of_months(value: str) -> bool:
 def is_counted_apart(stretch: str) -> bool:
     """Whether it takes the place of the period, instead of choosing among the period's rows."""
     return stretch in {THIS_YEAR, YEAR_TO_DATE} or bool(_first_day(stretch) or _span(stretch))
+
+
+def parse_iso_day(text: str) -> date | None:
+    """Return the day of 2025-03-01, which is the only form that a code has."""
+    with suppress(ValueError):
+        day = date.fromisoformat(text)
+        if day.isoformat() == text and day.year in YEARS:
+            return day
+    return None
 
 
 def _first_day(stretch: str) -> date | None:

@@ -2,7 +2,6 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from functools import reduce
@@ -15,12 +14,12 @@ from daibiao.figures.conditions import PeriodCondition, by_cut_off, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.needs import Needs, Probe, column_in_use, no_row, none_blank, some_row
 from daibiao.figures.source import Source
+from daibiao.figures.subperiods import parse_iso_day
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 
 UNTIL = "~"
 SESSION = "session"  # the key of a `SessionColumn`
-YEARS = range(1949, 2200)
 _NO_ROW = has(pk__isnull=True)
 
 
@@ -184,15 +183,6 @@ class DayColumn(QueryColumn):
             new_year = {f"{self.path}__month": 1, f"{self.path}__day": 1}
             by_year = has(**{f"{prefix}year_only": True}, **new_year)
         return by_month, by_year
-
-
-def parse_iso_day(text: str) -> date | None:
-    """Return the day of 2025-03-01, which is the only form that a code has."""
-    with suppress(ValueError):
-        day = date.fromisoformat(text)
-        if day.isoformat() == text and day.year in YEARS:
-            return day
-    return None
 
 
 def _day_words(day: date) -> str:

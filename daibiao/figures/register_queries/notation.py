@@ -10,17 +10,11 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from daibiao.figures.measure import Aggregation
-from daibiao.figures.register_queries.columns import (
-    UNTIL,
-    YEARS,
-    ChoiceColumn,
-    DayColumn,
-    SessionColumn,
-    parse_iso_day,
-)
+from daibiao.figures.register_queries.columns import UNTIL, ChoiceColumn, DayColumn, SessionColumn
 from daibiao.figures.register_queries.offers import OfferedColumn, RegisterOffer
 from daibiao.figures.register_queries.query import ANY_BUT, EMPTY, Query, query_figure
 from daibiao.figures.register_queries.roster import AgeColumn, parse_age_range
+from daibiao.figures.subperiods import YEARS, parse_iso_day
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.dates import ParsedDates, read_text
 from daibiao.lib.lazy_regex import lazy_re

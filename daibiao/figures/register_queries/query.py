@@ -21,19 +21,14 @@ from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation, distinct, total
 from daibiao.figures.needs import Need, always_filled, classified, head_counts, kept, or_unknown
-from daibiao.figures.register_queries.columns import (
-    SESSION,
-    UNTIL,
-    QueryColumn,
-    Selection,
-    parse_iso_day,
-)
+from daibiao.figures.register_queries.columns import SESSION, UNTIL, QueryColumn, Selection
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.source import Source
 from daibiao.figures.subperiods import (
     TIME,
     days_of_stretch,
     is_counted_apart,
+    parse_iso_day,
     reaches_into,
     stretch_label,
 )

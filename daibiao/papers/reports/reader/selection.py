@@ -20,10 +20,17 @@ from daibiao.figures.codes import (
     without_subject,
 )
 from daibiao.figures.comparisons import AGAINST, SHARE_OF
-from daibiao.figures.register_queries.columns import UNTIL, parse_iso_day
+from daibiao.figures.register_queries.columns import UNTIL
 from daibiao.figures.register_queries.query import is_query, parse_code
 from daibiao.figures.subjects import Subject, SubjectKind
-from daibiao.figures.subperiods import BETWEEN, THIS_YEAR, TIME, days_of, is_counted_apart
+from daibiao.figures.subperiods import (
+    BETWEEN,
+    THIS_YEAR,
+    TIME,
+    days_of,
+    is_counted_apart,
+    parse_iso_day,
+)
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.text.prose.lexicon.vocabulary import Named

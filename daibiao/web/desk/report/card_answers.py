@@ -29,7 +29,7 @@ from daibiao.papers.reports.writing.facts.owner_codes import without_owner
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.quantities.amounts import find_amounts
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.cards import CardAction, PlaceCard
+from daibiao.web.desk.report.cards import CardAction, Fields, PlaceCard
 from daibiao.web.readers import current_reader
 
 MAX_FACT_CHARS = 60
@@ -141,7 +141,7 @@ def _column_card(words: str, shown: ShownList, column: int, facts: ReportFacts) 
     )
     counted = (FIGURE + without_owner(figure.code) for figure in find_totals(words, facts))
     links = [*dict.fromkeys((*named, *filter(shown.may_take, counted)))][:MAX_COLUMN_ANSWERS]
-    fields = {"index": shown.index, "change": "link", "column": column}
+    fields: Fields = {"index": shown.index, "change": "link", "column": column}
     actions = [
         CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
         for one in (shown.offer(link, column) for link in links)

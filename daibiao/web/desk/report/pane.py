@@ -29,11 +29,11 @@ from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.past_report import digest_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report
+from daibiao.web.desk.report.cards import CardAction
 from daibiao.web.desk.report.draft_html import chip_label
 from daibiao.web.desk.report.page import render_page
 from daibiao.web.desk.report.paper_scope import lacks_scope, needs_quarter
 from daibiao.web.desk.report.paragraphs import gaps_context
-from daibiao.web.desk.report.place_cards import CardAction
 from daibiao.web.desk.report_notices import request_notices
 from daibiao.web.office_wording import worded
 from daibiao.web.readers import current_reader
