@@ -97,7 +97,7 @@ def questions_of(paper: VerifiedPaper) -> set[str]:
             "true-one-day.txt",
             "16人次 2条 3条 46人次",
             "2022年5月 5月6日 林晓梅",
-            "104%",
+            "104% 102%",
         ),
         ("true-plain.txt", "25% 75% 12.5% 2项 14名 66人", "4.1亿元 7% 19600元 5公里", "85.7%"),
     ],

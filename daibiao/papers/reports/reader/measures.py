@@ -31,6 +31,7 @@ from daibiao.papers.reports.reader.wordings import (
     OCCASIONS,
     among_named,
     confirmed_figures,
+    figure_named,
     is_untaught,
     label_names,
     match_wordings,
@@ -95,7 +96,7 @@ class MeasureReader:
         guesses = [links_of_label(label, blank) for label, _ in self._labels]
         worded = self._worded()
         remembered = self._remembered(phrase, worded)
-        confirmed = remembered or confirmed_figures(clause.written)
+        confirmed = remembered or confirmed_figures(clause.written) or self._named(worded)
         links = self._in_order(confirmed[:1], worded, guesses)
         if not links:
             return replace(unread, why=selection.doubt)
@@ -136,10 +137,12 @@ class MeasureReader:
         )
 
     def _derived(self, unread: NumberBinding) -> NumberBinding | None:
-        """Return the binding of a share or a change, unless a figure of the catalogue is worded."""
+        """Return the binding of a share or a change, unless the catalogue has that rate."""
         derived = read_derived(unread, self._clause, self._labels, self._earlier)
         share = "" if derived and derived.offers else named_share(self._clause, self._earlier)
-        if not figure_of(share) or self._worded():
+        rate = BY_CODE.get(self._label)
+        is_that_rate = rate is not None and rate.numerator == base_of(share)
+        if not figure_of(share) or is_that_rate or self._worded():
             return derived
         selection = replace(unread.selection, part="")
         offer = link_to(selection.narrow(share, self._town)[0])
@@ -148,6 +151,11 @@ class MeasureReader:
     @property
     def _has_only_declared_words(self) -> bool:
         return all(map(is_declared, self._clause.own))
+
+    def _named(self, worded: Sequence[str]) -> list[str]:
+        """Return the figure whose name is the clause, unless that is wholly another's wording."""
+        is_of_another = worded and self._has_only_declared_words
+        return [] if is_of_another else figure_named(self._clause.written)
 
     def _is_not_denied(self, code: str) -> bool:
         """Whether the classifier names the figure, or was never taught it and so has no say."""

@@ -137,16 +137,6 @@ def parse_wording(figure: Figure, line: str) -> FigureWording:
     return wording
 
 
-def _confirmed_wordings() -> Iterator[tuple[re.Pattern[str], list[str]]]:
-    """Yield the lines of `confirmed.tsv`, and the own name of each figure without a wording."""
-    for pattern, *codes in _lines_of("confirmed.tsv"):
-        yield lazy_re(pattern), codes
-    for figure in FIGURES:
-        is_clear = len(figure.name) >= MIN_NAME_CHARS and figure_with_own_name(figure.name)
-        if is_clear and not figure.words.wordings:
-            yield lazy_re(f"^{re.escape(figure.name)}□{figure.unit}$"), [figure.code]
-
-
 WORDINGS = tuple(_load_wordings())
 FILLER = frozenset(word for words in _declared("filler") for word in words)
 SUBSETS = frozenset(code for codes in _declared("subset") for code in codes)
@@ -159,7 +149,7 @@ DEPENDENT_REGISTERS = frozenset(_declared("dependent")[0])
 CHOICES = frozenset(word for _, _, word in _declared("by"))
 TOPICS = CHOICES.union(*_declared("topic"))
 _AMONG = {name: lazy_re(pattern) for name, pattern in _declared("among")}
-CONFIRMED = [*_confirmed_wordings()]
+CONFIRMED = [(lazy_re(pattern), codes) for pattern, *codes in _lines_of("confirmed.tsv")]
 _FAMILIES = {label: lazy_re(codes) for label, codes in _lines_of("classifier_labels.tsv")}
 
 
@@ -280,6 +270,14 @@ def words_of_figure(code: str) -> tuple[Meanings, Meanings]:
 def confirmed_figures(clause: str) -> Sequence[str]:
     """Return what `confirmed.tsv` says of a clause that has □ for its number."""
     return next((codes for pattern, codes in CONFIRMED if pattern.search(clause)), ())
+
+
+def figure_named(clause: str) -> list[str]:
+    """Return the figure without wordings whose name and unit are the whole clause, if any."""
+    name, _, unit = clause.partition("□")
+    figure = figure_with_own_name(name) if len(name) >= MIN_NAME_CHARS else None
+    is_named = figure and (figure.name, figure.unit) == (name, unit) and not figure.words.wordings
+    return [figure.code] if figure and is_named else []
 
 
 def label_names(label: str, code: str) -> bool:

@@ -37,7 +37,11 @@ def test_a_figure_without_a_wording_is_filled_by_its_own_name() -> None:
         if len(figure.name) >= MIN_NAME_CHARS
     }
     assert len(settled) > 5
-    assert settled == {code: code for code in settled}
+    assert {code for code in settled if settled[code] != code} == {
+        "reception.items",  # its name is a wording of opinions.at_reception
+        "deputy_reports.in_term",  # its name has a time, 本届
+        "disputes.form_not_stated",  # its name is two clauses
+    }
 
 
 def test_the_figures_own_measure_word_fits() -> None:
