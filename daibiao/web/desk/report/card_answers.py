@@ -13,7 +13,7 @@ from daibiao.lib.dates import read_text
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
-from daibiao.lib.pinyin import spells
+from daibiao.lib.pinyin import initials, spells
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.filling.lists.choices import ShownList, open_place_at
 from daibiao.papers.reports.filling.lists.settings import FIGURE
@@ -132,15 +132,16 @@ def rows_url(code: str, report: Report) -> str:
 
 def _column_card(words: str, shown: ShownList, column: int, facts: ReportFacts) -> PlaceCard:
     """Return the columns whose names have the words, and the figures that each row can count."""
-    choices = [one for _, group in shown.link_choices for one in group]
-    named = (
-        link
-        for link, name in choices
-        if not link.startswith(FIGURE)
-        and (words in name or (words.isascii() and spells(words, name)))
-    )
+    named = {
+        link: name
+        for _, group in shown.link_choices
+        for link, name in group
+        if FIGURE not in link and (words in name or (words.isascii() and spells(words, name)))
+    }
+    exact = (link for link, name in named.items() if words in {name, initials(name)})
     counted = (FIGURE + without_owner(figure.code) for figure in find_totals(words, facts))
-    links = [*dict.fromkeys((*named, *filter(shown.may_take, counted)))][:MAX_COLUMN_ANSWERS]
+    best = [*filter(shown.may_take, counted)][: MAX_COLUMN_ANSWERS // 2]
+    links = [*dict.fromkeys((*exact, *best, *named))][:MAX_COLUMN_ANSWERS]
     fields: Fields = {"index": shown.index, "change": "link", "column": column}
     actions = [
         CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
