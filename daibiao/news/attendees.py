@@ -20,6 +20,8 @@ from daibiao.records.events.models import Presence
 _RESIDENT = re.compile(
     r"(?:村民|居民|群众|户主?|老人|联系人|负责人|通讯员|记者|慰问了?|看望了?)[：:]?$"
 )
+_QUOTED = re.compile(r"(?:传达|转达|宣读|引用|学习)了?\D{0,8}$")
+_POST_AND_WORDS = re.compile(r"\D{0,10}的?(?:发言|讲话|批示|来信|文章)")
 _NOT_THERE = re.compile(r"(?:代表|等人?)*(?:的|家|[^，。]{0,12}(?:提出|领衔|反映)的)")
 _AFTER_A_NAME = re.compile(r"\W|$|代表|同志|主[持席任]|带[队领]|请假|[和与及等在向到因就]|[两二三]")
 _AROUND_NAMES = re.compile(r"代表|同志|[和与及]|[^\w？?]")
@@ -96,8 +98,10 @@ def _is_plain_leave(clause: str, names: re.Pattern[str]) -> bool:
 
 
 def _is_attendee(match: re.Match[str]) -> bool:
-    """Rule out a resident of the same name, the author of a proposal, and 李平 within 李平安."""
+    """Rule out a resident of the same name, an author who is quoted, and 李平 within 李平安."""
     clause = match.string
     if _RESIDENT.search(clause, 0, match.start()) or _NOT_THERE.match(clause, match.end()):
+        return False
+    if _QUOTED.search(clause, 0, match.start()) and _POST_AND_WORDS.match(clause, match.end()):
         return False
     return len(match[0]) > len("李平") or bool(_AFTER_A_NAME.match(clause, match.end()))

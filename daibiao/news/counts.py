@@ -18,6 +18,7 @@ _PRESENT_BEFORE = re.compile(r"(?:实到|实际(?:到会|出席))\D{0,6}$")
 _DUE_BEFORE = re.compile(r"应[到出]\D{0,6}$")
 _WITH_OTHERS = re.compile(r"[及和与]|(?<![省市县区镇乡])、")  # 镇干部和代表40余人
 _ATTENDING = re.compile(r"参加|出席|到会|参训|参会")
+_STAYED_AWAY = re.compile(r"^\D{0,10}(?:请假|缺席|未能?(?:参加|到|出席))")
 _OPINIONS_BEFORE = re.compile(r"(?:意见|建议)$")
 _OPINIONS_AFTER = re.compile(r"意见|建议")
 # 收集意见17条 was done at the event; 听取了上次会议收到的17条意见的办理情况 was not.
@@ -66,6 +67,7 @@ def _value(quantity: Quantity, written: str) -> int | None:
 
 def _deputies(mentions: Sequence[_Mention], lead: str) -> list[Finding]:
     of_persons = [m for m in mentions if m.unit in _PERSONS and not _DUE_BEFORE.search(m.before)]
+    of_persons = [m for m in of_persons if not _STAYED_AWAY.search(m.after)]
     present = [m for m in of_persons if _PRESENT_BEFORE.search(m.before)]
     found = present or [
         m for m in of_persons if _DEPUTIES_AFTER.match(m.after) or _DEPUTIES_BEFORE.search(m.before)

@@ -61,6 +61,13 @@ class Description:
         return replace(self, type=key, subject=self.subject if EVENT_TYPES[key].has_subject else "")
 
 
+# A closed list, so that no resident's house is cut out of prose.
+_OFFICE_ROOM = (
+    r"(?<=在)(?:[镇乡]|街道)(?:政府|机关|人大|党委|办事处)?"
+    r"(?:[\d一二三四五]楼)?[大小]?(?:会议室|礼堂|党校)"
+)
+
+
 def describe(
     source: Source, dated_sentence: str, places: Sequence[str], file_name: str = ""
 ) -> Description:
@@ -121,7 +128,7 @@ def _find_places(source: Source, lead: str, places: Sequence[str]) -> list[Findi
     if not source.is_news and (labelled := _PLACE_LABEL.search(prose)):
         is_short = len(labelled[1]) <= MAX_PLACE_LENGTH
         return [Finding("place", labelled[1], labelled[1])] if is_short else []
-    pattern = "|".join(map(re.escape, sorted(places, key=len, reverse=True))) or "(?!)"
+    pattern = "|".join([*map(re.escape, sorted(places, key=len, reverse=True)), _OFFICE_ROOM])
     near = re.findall(pattern, _PURPOSE.sub("", lead if source.is_news else prose))
     named = [*dict.fromkeys(near or re.findall(pattern, prose))][:MAX_OFFERED_PLACES]
     is_sure = len(named) == 1 and bool(near)

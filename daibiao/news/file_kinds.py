@@ -15,6 +15,8 @@ TEXT_ENDINGS = (".txt", ".pdf", ".htm", ".html")
 MAX_MASTHEAD_ROWS = 3
 MIN_REPORT_LENGTH = 600
 TITLE_LINES = 3
+OPENING_LINES = 6
+_SALUTATION = re.compile(r"(?:尊敬的|各位|同志们).{0,20}[：:]")
 _LEFT_BY_PROGRAMS = re.compile(r"\.|~\$|Thumbs\.db$|desktop\.ini$")
 # A news item on a report is headed 听取…工作报告.
 _REPORT_TITLE = re.compile(
@@ -52,7 +54,8 @@ def identify(name: str, content: bytes) -> DroppedFile:
     if not lines:
         raise Refused("里面没有文字。")
     has_report_title = any(map(_is_report_title, lines[:TITLE_LINES]))
-    if has_report_title and len(document.text) >= MIN_REPORT_LENGTH:
+    is_speech = any(map(_SALUTATION.fullmatch, lines[:OPENING_LINES]))
+    if has_report_title and (is_speech or len(document.text) >= MIN_REPORT_LENGTH):
         return DroppedFile(Dropped.REPORT, document)
     if _is_mostly_prose(lines, is_word=lower.endswith(WORD_ENDINGS)):
         return DroppedFile(Dropped.NEWS, document)

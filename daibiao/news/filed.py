@@ -26,7 +26,7 @@ from daibiao.papers.reports.export.templates import save_town_template, without_
 from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.uploads.reader import read_uploaded_report
 
-IMPORTED = "已交给“导入 Excel”，在那里核对后写入。"
+IMPORTED = "已交给“导入 Excel”。"
 MAX_TEMPLATE_NAME = 90
 
 

@@ -2,6 +2,8 @@
 
 from daibiao.lib.event_titles import is_plain_topic
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.news.description import Description
+from daibiao.news.event_types import DISPUTE
 from daibiao.papers.reports.writing.facts import phrases
 from daibiao.records.activities.event_types import EVENT_TYPES, GROUP, OTHER, find_cues
 
@@ -67,3 +69,12 @@ def tells_of_dispute(headline: str) -> bool:
 def as_sentence(headline: str) -> str:
     """代表上门调解 邻里握手言和 → 代表上门调解，邻里握手言和."""
     return "，".join(part for part in _PARTS.split(headline) if part)
+
+
+def propose_from_headline(headline: str, described: Description) -> dict[str, str]:
+    """Return the "topic", or the "type" and "result", that a new item's headline gives a report."""
+    if not described.subject:  # it may expose somebody
+        return {"topic": care_of(headline, described.type)}
+    if not described.type and tells_of_dispute(described.subject):
+        return {"type": DISPUTE, "result": as_sentence(described.subject)}
+    return {"topic": topic_of(described.subject, described.type)}

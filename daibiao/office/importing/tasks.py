@@ -17,6 +17,7 @@ from daibiao.office.importing.detect.cache import DetectionCache
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.models.jobs import (
     FILE_ROUND,
+    IN_REVIEW,
     ImportJob,
     JobQuestion,
     JobRow,
@@ -29,6 +30,7 @@ from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.editor.related_files import files_to_preview
 from daibiao.office.importing.review.questions.preview_store import PreviewRecorder
 from daibiao.office.importing.review.questions.trial_run import previewed_values, record_figures
+from daibiao.office.importing.signals import job_written
 from daibiao.office.importing.write import job_files
 from daibiao.office.importing.write.commit import summarise_batch
 from daibiao.office.importing.write.evaluation import evaluate_import
@@ -52,7 +54,7 @@ def look(job: int) -> None:
     import_job = ImportJob.objects.get(pk=job)
     if import_job.state in (JobState.WAITING, JobState.READING):
         ImportJob.objects.filter(pk=job).update(state=JobState.READING)
-    elif not (import_job.state in (JobState.READY, JobState.ASKING) and import_job.is_stale):
+    elif not (import_job.state in IN_REVIEW and import_job.is_stale):
         return
     _run_guarded(import_job, _preview)
 
@@ -62,7 +64,7 @@ def preview_file(job: int, file: str) -> None:
     """Preview one corrected file for the grid; the whole upload stays to be checked."""
     import_job = ImportJob.objects.get(pk=job)
     done = job_files.read_correction(import_job.folder) == CorrectedFile(file, import_job.answered)
-    if import_job.state in SHOWN and import_job.is_stale and not done:
+    if import_job.state in IN_REVIEW and import_job.is_stale and not done:
         _run_guarded(import_job, partial(_preview_file, file=file))
 
 
@@ -144,10 +146,10 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
     reporter = ProgressReporter(job.folder)
     recorder = PreviewRecorder(job, reporter)
     request = wish_of(job, reporter, recorder)
-    cache = DetectionCache(load_plans(job_files.read_detected(job.folder)))
+    cache = DetectionCache(load_plans(job_files.read_list(job.folder, job_files.DETECTED)))
     with reduced_gc():
         evaluated = evaluate_import(request, list(request.files), cache.detect)
-    job_files.write_detected(job.folder, dump_plans(cache.used))
+    job_files.write_list(job.folder, job_files.DETECTED, dump_plans(cache.used))
     verdict = evaluated.verdict
     if not year_corrected and (year := _year_of_first_import(job, verdict, recorder.round)):
         ImportJob.objects.filter(pk=job.pk).update(year=year)
@@ -161,7 +163,7 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
     job_files.forget_correction(job.folder)
     forget_before(job, recorder.round)
     current = ImportJob.objects.get(pk=job.pk)
-    if current.is_stale and current.state in (JobState.READY, JobState.ASKING):
+    if current.is_stale and current.state in IN_REVIEW:
         look.enqueue(job.pk)
 
 
@@ -172,7 +174,7 @@ def _preview_file(job: ImportJob, file: str) -> None:
     request = wish_of(job, reporter, recorder)
     needed = files_to_preview(job, file)
     files = [(name, path) for name, path in request.files if name in needed]
-    cache = DetectionCache(load_plans(job_files.read_detected(job.folder)))
+    cache = DetectionCache(load_plans(job_files.read_list(job.folder, job_files.DETECTED)))
     with reduced_gc():
         evaluated = evaluate_import(request, files, cache.detect)
         recorder.finish(evaluated.verdict)
@@ -216,13 +218,8 @@ def forget_before(job: ImportJob, number: int) -> None:
 
 
 def _publish_round(job: ImportJob, number: int, verdict: ImportVerdict, total: int) -> None:
-    unsure = JobSheet.objects.filter(job=job, round=number, unsure=True)
-    left_out = {(file, sheet) for file, sheet in job.left_out}
-    asks = any((s.file, s.sheet) not in left_out for s in unsure)
-    # the user has already continued without them
-    asks = asks and job.state != JobState.READY and not job_files.is_deferred(job.folder)
-    ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *SHOWN)).update(
-        state=JobState.ASKING if asks else JobState.READY,
+    ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *IN_REVIEW)).update(
+        state=JobState.READY,
         round=number,
         counted=job.answered,
         done=JobRow.objects.filter(job=job, round=number).count(),
@@ -232,16 +229,17 @@ def _publish_round(job: ImportJob, number: int, verdict: ImportVerdict, total: i
     )
 
 
-SHOWN = (JobState.READY, JobState.ASKING)
-
-
 def _write(job: ImportJob) -> None:
     user = User.objects.filter(pk=job.confirmed_by or 0, is_active=True).first()
     if user is None:
         raise NotAllowed("写入的人账号已停用，没有写入。")
     user.acting_as = job.confirmed_as  # no session here says under which identity
 
+    by = author_of(user)
+
     def done(verdict: ImportVerdict) -> None:
+        batch = ImportBatch.objects.get(pk=verdict.batch or 0)
+        job_written.send(ImportJob, job=job, batch=batch, by=by)
         counts = summarise_batch(verdict)["counts"]
         written = counts.get("new", 0) + counts.get("changed", 0)
         ImportJob.objects.filter(pk=job.pk).update(
@@ -249,5 +247,5 @@ def _write(job: ImportJob) -> None:
         )
 
     # the rows and the job's state commit together
-    confirm(wish=wish_of(job, ProgressReporter(job.folder)), by=author_of(user), also=done)
+    confirm(wish=wish_of(job, ProgressReporter(job.folder)), by=by, also=done)
     clear(job)

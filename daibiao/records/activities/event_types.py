@@ -14,7 +14,9 @@ RECEPTION = "reception"
 # 述职报告 and 培训经费 name a paper or money, and 视察的建议 an earlier event.
 _NOT_AN_EVENT = r"(?!报告|材料|心得|计划|经费|资料|笔记|手册|的建议|中提出|时提出|发现的)"
 _CARRIED_OUT = re.compile("(?:开展|进行)了?(?:专题|专项|集中|实地)?$")
-_DELIBERATION = re.compile("，(?:商议|商量|讨论|部署)[^，。]*")
+_DELIBERATION = re.compile(
+    "(?:，(?:商议|商量|讨论|部署)|(?<=会议)[：:（(](?=研究|审议|听取|讨论|部署))[^，。]*"
+)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -149,19 +149,28 @@
     restore();
   }
 
-  /* the grid: a correction is read again before it is confirmed */
+  /* The page reloads when the answers are counted, but not while the next one is being typed. */
+  document.addEventListener("htmx:beforeRequest", function (e) {
+    var focused = document.activeElement;
+    if (e.target.id === "why" && focused && focused.matches("input, select")) e.preventDefault();
+  });
+
   var bar = document.getElementById("reread");
   if (bar) {
+    /* A changed choice counts only once it is read again, so nothing is written before that. */
     document.addEventListener("change", function (e) {
-      var accept = bar.querySelector(".imp-accept");
-      if (!accept || e.target.form !== accept.form || /^guess-/.test(e.target.name)) return;
-      accept.hidden = true;
-      bar.querySelector("[value=reading]").classList.add("btn-primary");
+      var main = document.querySelector("#dock .btn-primary"),
+        reread = document.querySelector("button[value=reading]");
+      if (e.target.form === reread.form && main !== reread) {
+        reread.classList.add("btn-primary");
+        main.replaceWith(reread);
+      }
     });
     document.addEventListener("click", function (e) {
       var link = e.target.closest("[data-fill]");
       if (!link) return;
       e.preventDefault();
+      document.getElementById("finer").open = true;
       document.getElementById("field").value = link.dataset.fill;
       document.getElementById("fill").scrollIntoView({ block: "center" });
       document.getElementById("constant").focus();
@@ -174,14 +183,14 @@
       at = JSON.parse(sessionStorage.getItem(key)),
       sheet = document.querySelector(".imp-sheet"),
       box = sheet ? sheet.parentNode : {};
-    if (at && document.querySelector(".imp, .imp-sheet")) {
+    if (at && document.querySelector(".imp-lines")) {
       window.scrollTo(0, at[0]);
       box.scrollTop = at[1];
       box.scrollLeft = at[2];
     }
     sessionStorage.removeItem(key);
     document.addEventListener("submit", function (e) {
-      if (e.target.closest(".imp, .imp-sheet")) {
+      if (e.target.closest(".imp, .imp-sheet, .imp-ask")) {
         sessionStorage.setItem(
           key,
           JSON.stringify([window.scrollY, box.scrollTop, box.scrollLeft]),

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.mixed_log import sort_by_kind
+from daibiao.office.importing.execute.mixed_matters import sort_matters
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.headcounts import headcount_page, is_only_attendance
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
@@ -41,7 +42,7 @@ def build_pages(builder: PageBuilder) -> list[ImportPage]:
     own, rules, name = builder.match(), builder.rules, builder.table.name
     if not builder.plan.related:
         page = apply_splitters(builder.page(own), own)
-        return [page, *sort_by_kind(builder, page, own)]
+        return [page, *_sorted_out(builder, page, own)]
     feeds = [feed for feed in builder.plan.feeds if rules.allows(f"related:{feed.register}")]
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
@@ -57,7 +58,12 @@ def build_pages(builder: PageBuilder) -> list[ImportPage]:
     pages += _derived_pages(builder, apply_splitters(page, own), own)
     pages += [budgets] if budgets and rules.use("budgets") else []
     pages += [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
-    return pages if moved else [*pages, *sort_by_kind(builder, page, own)]
+    return pages if moved else [*pages, *_sorted_out(builder, page, own)]
+
+
+def _sorted_out(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
+    """Return the pages of the rows whose own words name another register."""
+    return [*sort_by_kind(builder, page, own), *sort_matters(builder, page, own)]
 
 
 def _attendance_pages(

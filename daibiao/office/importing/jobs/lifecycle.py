@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db import transaction
 from django.db.models import F
@@ -13,7 +13,7 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing import tasks
-from daibiao.office.importing.models.jobs import OPEN, ImportJob, JobSheet, JobState
+from daibiao.office.importing.models.jobs import IN_REVIEW, ImportJob, JobSheet, JobState
 from daibiao.office.importing.write import job_files
 from daibiao.office.importing.write.zip_archives import expand_archives
 
@@ -37,6 +37,16 @@ class ImportUpload:
     chunks: Callable[[], Iterable[bytes]]
 
 
+class GivenChoices(NamedTuple):
+    """The plans and answers with which a job starts, in the form in which it stores them."""
+
+    plans: Sequence[Any] = ()
+    answers: Sequence[Sequence[Any]] = ()
+
+
+NO_CHOICES = GivenChoices()
+
+
 def start(
     *,
     township: Township,
@@ -44,17 +54,19 @@ def start(
     uploads: Sequence[ImportUpload],
     ticket: str,
     by: Author,
-    plans: Sequence[Any] = (),
+    given: GivenChoices = NO_CHOICES,
 ) -> ImportJob:
     """Store the files and queue their preview; the same ticket gives the same job.
 
-    Raises NotAllowed, NotUploaded.
+    A job that starts with answers needs no files. Raises NotAllowed, NotUploaded.
     """
     by.must_write(township.pk)
     if existing := ImportJob.objects.filter(ticket=ticket, township=township).first():
         return existing
-    check_upload_limits(uploads)
+    if uploads or not given.answers:
+        check_upload_limits(uploads)
     name = job_files.new_name()
+    job_files.folder(name).mkdir(mode=job_files.OWNER_ONLY_FOLDER, parents=True)
     job, created = ImportJob.objects.get_or_create(
         ticket=ticket,
         defaults={
@@ -62,7 +74,8 @@ def start(
             "year": year,
             "folder": name,
             "files": _store_uploads(name, uploads),
-            "plans": list(plans),
+            "plans": list(given.plans),
+            "answers": list(given.answers),
             "made_by": by.user,
             "made_by_name": by.name,
         },
@@ -129,7 +142,7 @@ def write(*, job: ImportJob, wrong: int = 0, by: Author) -> ImportJob:
     """
     by.must_write(job.township_id)
     job_files.forget_stop(job.folder)
-    begun = ImportJob.objects.filter(pk=job.pk, state=JobState.READY).update(
+    begun = ImportJob.objects.filter(pk=job.pk, state__in=IN_REVIEW).update(
         state=JobState.WRITING,
         confirmed_by=by.user,
         confirmed_as=by.identity,
@@ -144,7 +157,7 @@ def write(*, job: ImportJob, wrong: int = 0, by: Author) -> ImportJob:
 def stop(*, job: ImportJob, by: Author) -> ImportJob:
     """Give the job up, or stop what runs; nothing is written. Raises NotAllowed."""
     by.must_write(job.township_id)
-    resting = (JobState.WAITING, JobState.ASKING, JobState.READY)
+    resting = (JobState.WAITING, *IN_REVIEW)
     given_up = ImportJob.objects.filter(pk=job.pk, state__in=resting).update(
         state=JobState.CANCELLED, words="放弃了这次导入，什么也没有写入。"
     )
@@ -167,7 +180,7 @@ def save_answers(
     """
     by.must_write(job.township_id)
     locked = ImportJob.objects.select_for_update().get(pk=job.pk)
-    if locked.state not in (JobState.READY, JobState.ASKING):
+    if not locked.is_in_review:
         raise NotNow("这次导入已经不在核对了，答复没有记下。")
     earlier = {tuple(answer[:4]): answer[4] for answer in locked.answers}
     fresh = {tuple(answer[:4]): answer[4] for answer in answers}
@@ -189,35 +202,13 @@ def skip_sheet(*, sheet: JobSheet, by: Author) -> ImportJob:
     by.must_write(sheet.job.township_id)
     job = sheet.job
     job.left_out = [*job.left_out, [sheet.file, sheet.sheet]]
-    undecided = open_sheets(job)
-    state = JobState.ASKING if undecided else JobState.READY
-    ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(
-        left_out=job.left_out, state=state
-    )
+    ImportJob.objects.filter(pk=job.pk, state__in=IN_REVIEW).update(left_out=job.left_out)
     job.refresh_from_db()
     return job
 
 
-def defer_unknown_sheets(*, job: ImportJob, by: Author) -> None:
-    """Continue without the unrecognised sheets. Raises NotAllowed."""
-    by.must_write(job.township_id)
-    job_files.mark_deferred(job.folder)
-    ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(state=JobState.READY)
-
-
-def open_sheets(job: ImportJob) -> list[JobSheet]:
-    """Return the unrecognised sheets that await a user's decision."""
-    left_out = {(file, sheet) for file, sheet in job.left_out}
-    unsure = JobSheet.objects.filter(job=job, round=job.round, unsure=True)
-    return [sheet for sheet in unsure if (sheet.file, sheet.sheet) not in left_out]
-
-
 def _restart_preview(job: ImportJob, **changes: object) -> ImportJob:
-    editable = ImportJob.objects.filter(pk=job.pk, state__in=(JobState.ASKING, JobState.READY))
+    editable = ImportJob.objects.filter(pk=job.pk, state__in=IN_REVIEW)
     if not editable.update(state=JobState.WAITING, **changes):
         raise NotNow("这次导入已经不在核对了。")
     return enqueue(job, tasks.look)
-
-
-def is_open(job: ImportJob) -> bool:
-    return job.state in OPEN

@@ -13,10 +13,16 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.sheets import UnreadableFile, read
 from daibiao.office.importing import tasks
 from daibiao.office.importing.drafts.context import ImportContext
-from daibiao.office.importing.jobs.confirmation import general_answers, table_key
-from daibiao.office.importing.jobs.lifecycle import ImportUpload, NotNow, refresh_preview, start
+from daibiao.office.importing.jobs.confirmation import general_answers
+from daibiao.office.importing.jobs.lifecycle import (
+    GivenChoices,
+    ImportUpload,
+    NotNow,
+    refresh_preview,
+    start,
+)
 from daibiao.office.importing.layouts.legends.code_tables import expand_codes, may_define_codes
-from daibiao.office.importing.models import ImportJob, ImportSource, JobState
+from daibiao.office.importing.models import ImportJob, ImportSource
 from daibiao.office.importing.models.jobs import FILE_ROUND
 from daibiao.office.importing.pipeline import SheetReading, read_workbook
 from daibiao.office.importing.plan.files import dump_plans, load_plans
@@ -33,14 +39,13 @@ from daibiao.office.importing.write.retained_workbooks import digest_of, log_ope
 from daibiao.office.importing.write.saved_choices import plans_for
 from daibiao.office.importing.write.source_workbooks import content_of
 
-EDITABLE = (JobState.READY, JobState.ASKING)
 CLOSED = "这次导入现在不能修改读法。已经写入的，请在“导入 Excel”的“导入过的文件”里修改。"
 
 
 def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
     """Return one sheet as the job's present plans read it. Raises NotNow, UnreadableFile."""
     paths = {name: job_files.folder(job.folder) / stored for name, stored, _ in job.files}
-    if job.state not in EDITABLE or file not in paths:
+    if not job.is_in_review or file not in paths:
         raise NotNow(CLOSED)
     workbook_context = build_workbook_context(ImportContext(job.township, job.year))
     for name in filter(may_define_codes, paths.keys() - {file}):
@@ -80,15 +85,11 @@ def change_plan(
     plan = editor.result()
     with transaction.atomic():
         locked = ImportJob.objects.select_for_update().get(pk=job.pk)
-        if locked.state not in EDITABLE:
+        if not locked.is_in_review:
             raise NotNow(CLOSED)
         others = [p for p in locked.plans if (p["file"], p["sheet"]) != (plan.file, plan.sheet)]
         plans = [*dump_plans([plan]), *others]
-        unconfirmed = table_key(plan.file, plan.sheet, table)
-        answers = [answer for answer in locked.answers if answer[3] != unconfirmed]
-        ImportJob.objects.filter(pk=job.pk).update(
-            plans=plans, answers=answers, answered=F("answered") + 1
-        )
+        ImportJob.objects.filter(pk=job.pk).update(plans=plans, answered=F("answered") + 1)
     if only_its_file:
         preview_file(job=job, file=plan.file, by=by)
     else:
@@ -108,7 +109,7 @@ def preview_file(*, job: ImportJob, file: str, by: Author) -> None:
 
 def check_corrected_upload(*, job: ImportJob, by: Author, staying_in: str = "") -> None:
     """Queue the check of all files after corrections, unless the user stays in their file."""
-    if job.state not in EDITABLE or not job.is_stale:
+    if not (job.is_in_review and job.is_stale):
         return
     correction = job_files.read_correction(job.folder)
     if correction and correction.file != staying_in:
@@ -154,5 +155,5 @@ def reopen(*, source: ImportSource, by: Author) -> ImportJob:
         uploads=[ImportUpload(source.file, len(content), lambda: [content])],
         ticket=secrets.token_urlsafe(24),
         by=by,
-        plans=source.plans,
+        given=GivenChoices(plans=source.plans),
     )

@@ -14,7 +14,7 @@ from daibiao.records.catalogue import BY_CODE
 class JobState(TextChoices):
     WAITING = "waiting", "等待核对"
     READING = "reading", "正在核对"
-    ASKING = "asking", "要对列名"
+    ASKING = "asking", "要对列名"  # only stored by earlier releases; it behaves as READY
     READY = "ready", "待写入"
     WRITING = "writing", "正在写入"
     DONE = "done", "已写入"
@@ -52,7 +52,8 @@ MAIN_FIGURE_SUFFIXES = (
     ".assigned",
 )
 RUNNING = (JobState.WAITING, JobState.READING, JobState.WRITING)
-OPEN = (*RUNNING, JobState.ASKING, JobState.READY)
+IN_REVIEW = (JobState.READY, JobState.ASKING)
+OPEN = (*RUNNING, *IN_REVIEW)
 FILE_ROUND = 0  # the preview of one corrected file; those of the whole upload count from 1
 
 
@@ -120,6 +121,10 @@ class ImportJob(SealingModel):
     @property
     def is_open(self) -> bool:
         return self.state in OPEN
+
+    @property
+    def is_in_review(self) -> bool:
+        return self.state in IN_REVIEW
 
     @property
     def is_stale(self) -> bool:

@@ -21,7 +21,6 @@ OWNER_ONLY = 0o600
 OWNER_ONLY_FOLDER = 0o700
 PROGRESS = "progress"
 STOP = "stop"
-DEFERRED = "past"
 DETECTED = "detected"
 CORRECTION = "correction"
 PROGRESS_INTERVAL = 0.3  # seconds between two notes of progress
@@ -78,17 +77,18 @@ def remove(name: str) -> None:
     shutil.rmtree(folder(name), ignore_errors=True)
 
 
-def write_detected(name: str, plans: list[dict[str, Any]]) -> None:
-    path = folder(name) / DETECTED
-    with suppress(OSError):  # the job was given up meanwhile; without the file all is detected anew
+def write_list(name: str, file: str, entries: list[dict[str, Any]]) -> None:
+    """Store a JSON list in the job's folder, unless the job was given up meanwhile."""
+    path = folder(name) / file
+    with suppress(OSError):
         path.touch(mode=OWNER_ONLY)
-        path.write_text(json.dumps(plans), encoding="utf-8")
+        path.write_text(json.dumps(entries), encoding="utf-8")
 
 
-def read_detected(name: str) -> list[dict[str, Any]]:
-    """Return what `write_detected` stored; nothing if it is missing or incomplete."""
+def read_list(name: str, file: str) -> list[dict[str, Any]]:
+    """Return what `write_list` stored; nothing if it is missing or incomplete."""
     try:
-        return list(json.loads((folder(name) / DETECTED).read_text(encoding="utf-8")))
+        return list(json.loads((folder(name) / file).read_text(encoding="utf-8")))
     except OSError, ValueError:
         return []
 
@@ -120,16 +120,6 @@ def ask_to_stop(name: str) -> None:
 
 def forget_stop(name: str) -> None:
     (folder(name) / STOP).unlink(missing_ok=True)
-
-
-def mark_deferred(name: str) -> None:
-    """Record that the user continues without the unrecognised sheets."""
-    if folder(name).is_dir():
-        (folder(name) / DEFERRED).touch(mode=OWNER_ONLY)
-
-
-def is_deferred(name: str) -> bool:
-    return (folder(name) / DEFERRED).exists()
 
 
 def wants_to_stop(name: str) -> bool:

@@ -11,7 +11,6 @@ from daibiao.office.importing.models import ImportBatch, ImportJob
 from daibiao.records.catalogue import BY_CODE
 from daibiao.web.desk.access import Desk, get_desk
 
-LEADS_TO_GRID = "import_leads_to_grid"  # in the session: the ticket of a job
 READS_ONLY = "您的账号只能看这个乡镇的台账，不能导入。"
 LEFT_TO_THE_CLERK = (
     "文件里有{register}，要由本乡镇人大干事核对。文件已收下，请干事在“导入 Excel”里接着办。"
@@ -62,11 +61,6 @@ def get_job_status(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Auth
     if job is None:
         raise Http404
     return desk, job, by
-
-
-def lead_to_grid(request: HttpRequest, ticket: str) -> None:
-    """Have the page of the job with this ticket open its next unconfirmed table, once."""
-    request.session[LEADS_TO_GRID] = ticket
 
 
 def get_batch(request: HttpRequest, pk: int) -> tuple[Desk, ImportBatch, Author]:

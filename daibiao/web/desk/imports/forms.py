@@ -58,8 +58,15 @@ class SourcesForm(forms.Form):
     forget = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
 
 
-class ContinueForm(forms.Form):
-    year = PresenceField()
+class YearForm(forms.Form):
+    year = YearField(label="年度")
+
+
+class NewsAnswerForm(forms.Form):
+    """A reply about the news `item`; an empty one takes its replies back."""
+
+    item = KeyField()
+    pick = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
 
 
 class AnswerFileForm(forms.Form):
@@ -79,11 +86,11 @@ class BulkAnswerForm(forms.Form):
     """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them).
 
     With `guesses`, the guesses whose keys are in `guess` get the answer `pick`, or are confirmed.
-    `together` confirms the tables that have only their registers' own headings.
+    `results` confirms the result sentence of every news item.
     """
 
-    together = PresenceField()
     backed = PresenceField()
+    results = PresenceField()
     missing = forms.Field(required=False, widget=forms.HiddenInput)  # None if it was not sent
     void = PresenceField()
     guesses = PresenceField()

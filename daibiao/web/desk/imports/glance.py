@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from daibiao.office.importing.jobs.confirmation import LATER, general_answers, reply_to
+from daibiao.office.importing.jobs.confirmation import general_answers
 from daibiao.office.importing.models import ImportJob, JobSheet
 from daibiao.office.importing.plan.guesses import GuessKind, SettledBy
 from daibiao.office.parsing.formatting import format_yuan
@@ -18,7 +18,7 @@ ABOUT_ONE_COLUMN = (GuessKind.UNDECIDED_COLUMN, GuessKind.UNFIT_COLUMN, GuessKin
 
 @dataclass
 class GuessSelect:
-    """A guess as a select; `reply` is "" while a user must choose."""
+    """A guess as a select; `reply` is "" while it is unanswered."""
 
     name: str
     message: str
@@ -41,18 +41,13 @@ def list_choices(
         is_in_header = guess["code"] == GuessKind.COLUMN and bool(guess["answer"])
         if is_in_header or (is_settled and is_about_column):
             continue
-        may_wait = not guess["answer"] and guess["code"] != GuessKind.UNDECIDED_COLUMN
-        # An offer, such as that of a roster's districts, keeps nothing back and can wait.
-        is_offer = may_wait and not (guess["holds_rows"] or is_about_column)
-        reply = posted.get(guess["question"]) or reply_to(guess, given)
-        # That of homes must be chosen: left alone, it would leave their number blank.
-        if is_offer and not reply and guess["code"] != GuessKind.HOMES:
-            reply = guess["choices"][0] if guess["code"] == GuessKind.GROUPS else LATER
+        key = guess["question"]
+        reply = posted.get(key) or given.get(key) or guess["answer"] or ""
         choices[guess["question"]] = GuessSelect(
             name=REPLY_PREFIX + guess["question"],
             message=guess["message"],
             evidence=guess["evidence"] or "",
-            options=[*guess["choices"], *([LATER] if may_wait else [])],
+            options=guess["choices"],
             reply=reply,
             is_settled=is_settled,
             column=guess["subject"] if is_about_column else "",

@@ -14,14 +14,14 @@ from django.views.decorators.http import require_POST, require_safe
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.core.registers.author import Author
+from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.certainty import assess, unfilled_notes
 from daibiao.figures.count import count
 from daibiao.figures.figure import Figure
 from daibiao.lib.refusal import Refused
-from daibiao.office.importing.detect.contents_sheet import CONTENTS
+from daibiao.news.import_jobs import answer_item, confirm_results
 from daibiao.office.importing.detect.evidence import ANSWERS as TABLE_ANSWERS
-from daibiao.office.importing.detect.unknown_sheets import EMPTY
 from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.jobs.answers import (
     SKIPPED,
@@ -35,12 +35,7 @@ from daibiao.office.importing.jobs.answers import (
     take_suggestions,
     workbook_of,
 )
-from daibiao.office.importing.jobs.confirmation import (
-    confirm_table,
-    tables_with_own_headings,
-    unconfirmed_tables,
-)
-from daibiao.office.importing.layouts.legends.code_tables import EXPLAINED
+from daibiao.office.importing.jobs.confirmation import accept_preview
 from daibiao.office.importing.layouts.tables.election_tables import election_table_kind
 from daibiao.office.importing.models import (
     ImportBatch,
@@ -64,29 +59,27 @@ from daibiao.office.importing.write.job_files import (
 from daibiao.office.importing.write.retained_workbooks import digest_of
 from daibiao.office.importing.write.source_workbooks import superseded_digests
 from daibiao.records.elections.queries import elections_of
-from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.imports import overview
 from daibiao.web.desk.imports.access import (
-    LEADS_TO_GRID,
     get_job,
-    get_job_for_grid,
     get_job_status,
-    lead_to_grid,
 )
-from daibiao.web.desk.imports.cards import build_cards
 from daibiao.web.desk.imports.forms import (
     AnswerFileForm,
     BulkAnswerForm,
-    ContinueForm,
     ImportAnswerForm,
+    NewsAnswerForm,
     PreviewPositionForm,
     QuestionAnswerForm,
     RowAnswerForm,
+    YearForm,
 )
 from daibiao.web.desk.imports.news_files import find_listed_file
 from daibiao.web.desk.imports.photo_crops import find_crop
 from daibiao.web.desk.imports.preview import StateTally, build_tables, count_states, select_rows
 from daibiao.web.desk.imports.question_text import add_question_texts
-from daibiao.web.desk.imports.views import STEPS, summarise_batch
+from daibiao.web.desk.imports.views import summarise_batch
 from daibiao.web.desk.rejected_forms import render_rejected
 from daibiao.web.form_input import (
     cleaned_or_refused,
@@ -98,13 +91,10 @@ SILENT_SECONDS = 60
 QUESTIONS_SHOWN = 40
 
 
-# Figures of the imported registers that are 0 only because a column is empty.
-
-
 def find_uncountable_figures(
     town: Township, year: int, slugs: Collection[str]
 ) -> list[tuple[str, list[Figure]]]:
-    """Return (reason, figures) pairs, one per reason."""
+    """Return the figures of these registers that lack a column, grouped by the reason."""
     figures = [f for f in FIGURES if f.source.register and f.source.register.slug in slugs]
     towns, period = Township.objects.filter(pk=town.pk), period_of(town, year)
     by_reason: dict[str, list[Figure]] = {}
@@ -117,25 +107,15 @@ def find_uncountable_figures(
 @require_safe
 def show_job(request: HttpRequest, pk: int) -> HttpResponse:
     desk, job, _ = get_job(request, pk)
-    context = {"desk": desk, "job": job, "steps": STEPS, "names": names_of(job)}
+    context = {"desk": desk, "job": job, "names": names_of(job)}
     if job.is_running:
         return render(request, "desk/imports/running.html", context | _progress(job))
-    if job.state == JobState.ASKING:
-        open_sheets = lifecycle.open_sheets(job)
-        doubted = sum(bool(sheet.open_guesses) for sheet in open_sheets)
-        context |= {"sheets": open_sheets, "doubted": doubted, "table_answers": TABLE_ANSWERS}
-        context["may_be_news"] = [one.pk for one in open_sheets if find_listed_file(desk, one)]
-        return render(request, "desk/imports/identify_sheets.html", context)
-    if job.state == JobState.READY:
-        sheets = {sheet.pk: sheet for sheet in job.sheets.filter(round=job.round)}
-        # A wrong year would change every reading, so the overview asks about it first.
-        if request.session.get(LEADS_TO_GRID) == job.ticket and not job.likely_year:
-            del request.session[LEADS_TO_GRID]
-            waiting = unconfirmed_tables(job, sheets.values())
-            if waiting and not tables_with_own_headings(job, sheets.values()):
-                return redirect("import-grid", pk=pk, sheet=waiting[0].pk)
-        context |= _preview_context(request, job, sheets)
-        return render(request, "desk/imports/preview.html", context)
+    if job.is_in_review:
+        pages = [*job.sheets.filter(round=job.round)]
+        context |= describe_upload(desk, job, pages) | _questions_and_rows(
+            request, desk, job, pages
+        )
+        return render(request, "desk/imports/review.html", context)
     batch = ImportBatch.objects.filter(pk=job.batch or 0).first()
     context["done"] = done = summarise_batch(batch) if batch else None
     if done is not None:
@@ -157,7 +137,7 @@ def _switch_to_imported_year(request: HttpRequest, batch: ImportBatch | None) ->
 def names_of(job: ImportJob) -> str:
     names = [name for name, *_ in job.files]
     more = f"等 {len(names)} 个文件" if names[2:] else ""
-    return "、".join(f"《{name}》" for name in names[:2]) + more
+    return "、".join(f"《{name}》" for name in names[:2]) + more or "信息稿"
 
 
 def _progress(job: ImportJob) -> dict[str, object]:
@@ -172,42 +152,47 @@ def _old_versions(job: ImportJob) -> list[str]:
     return [name for name, path in paths.items() if path.exists() and digest_of(path) in superseded]
 
 
-def _preview_context(
-    request: HttpRequest, job: ImportJob, sheets: dict[int, JobSheet]
-) -> dict[str, object]:
-    is_picture = any(sheet.cuts for sheet in sheets.values())  # every value is compared
+def describe_upload(desk: Desk, job: ImportJob, pages: list[JobSheet]) -> dict[str, Any]:
+    """Return the context of the page's list of files and of its bar, with any sheet open."""
+    lines = overview.list_sheets(job, pages)
+    for line in lines:
+        line.elsewhere = _election_import_url(job, line.first)
+    news = overview.list_news(job) if desk.may_see(PersonalData.WORKBOOK) else {}
+    return {"lines": lines, "tally": count_states(job), "old_versions": _old_versions(job), **news}
+
+
+def _questions_and_rows(
+    request: HttpRequest, desk: Desk, job: ImportJob, pages: list[JobSheet]
+) -> dict[str, Any]:
+    """Return the context of what stands below the files."""
+    is_picture = any(page.cuts for page in pages)  # every value is compared
     rows, state, page = select_rows(request, job, "all" if is_picture else "")
-    recognised = [sheet for sheet in sheets.values() if sheet.register]
-    pending = _row_questions(job, sheets.values())
-    _add_cuts(pending, sheets.values())
+    pending = _row_questions(job, pages)
+    _add_cuts(pending, pages)
     add_question_texts(pending)
-    backed = [question for question in pending if question.is_backed]
+    lines = overview.list_sheets(job, pages)
+    unknown = [one for line in lines if not line.is_left_out for one in line.pages if one.unsure]
+    guesses = overview.list_open_guesses(job, pages)
     return {
-        "old_versions": _old_versions(job),
-        "tally": count_states(job),
         "state": state,
         "page": page,
-        "tables": build_tables(rows[page.bounds], sheets, job),
-        **build_cards(job, sheets.values()),
-        "sheets": recognised,
-        "listed": len(pending),
-        "records": sum(sheet.records for sheet in recognised),
-        "uncounted": [sheet for sheet in recognised if sheet.uncounted],
-        "unread": [
-            (sheet, _election_import_url(job, sheet))
-            for sheet in sheets.values()
-            if not sheet.register and sheet.why not in (EMPTY, EXPLAINED, CONTENTS)
-        ],
+        "tables": build_tables(rows[page.bounds], {one.pk: one for one in pages}, job),
+        "missing": [(one, record) for one in pages for record in one.missing],
+        "unknown": [one for one in unknown if not one.open_guesses],
+        "may_be_news": [one.pk for one in unknown if find_listed_file(desk, one)],
+        "guesses": guesses,
+        "doubted": [guess["question"] for one, guess in guesses if one.unsure],
+        "table_answers": TABLE_ANSWERS,
+        "assumptions": overview.list_assumptions(lines),
         "asked": pending[:QUESTIONS_SHOWN],
         "more_asked": len(pending[QUESTIONS_SHOWN:]),
-        "backed": len(backed),
-        "backed_rows": sum(question.rows for question in backed),
+        "backed": sum(question.is_backed for question in pending),
         "narrowed": request.GET.get("question", ""),
     }
 
 
 def _row_questions(job: ImportJob, sheets: Iterable[JobSheet]) -> list[JobQuestion]:
-    """Return the open questions about single cells; those about tables stand on the grid."""
+    """Return the open questions about single cells; those about tables are guesses."""
     on_grids = {guess["question"] for sheet in sheets for guess in sheet.guesses}
     return [question for question in open_questions(job) if question.mark not in on_grids]
 
@@ -240,22 +225,11 @@ def _election_import_url(job: ImportJob, sheet: JobSheet) -> str:
 def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
     """Render the fragment that the page polls every two seconds."""
     desk, job, _ = get_job_status(request, pk)
-    context = {"desk": desk, "job": job, "steps": STEPS}
+    context = {"desk": desk, "job": job}
     if job.is_running:
         return render(request, "desk/imports/progress.html", context | _progress(job))
     if "settled" in request.GET and job.is_stale and job.is_open:
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
-    if "counts" in request.GET and job.state == JobState.READY:
-        get_job_for_grid(request, pk)  # the cards quote records
-        sheets, listed = list(job.sheets.filter(round=job.round)), request.GET.get("listed", "")[:6]
-        # An answer may release rows that have questions of their own; only a new page lists them.
-        tally, asked = count_states(job), len(_row_questions(job, sheets))
-        has_new = listed.isdecimal() and asked > int(listed)
-        # The same goes for changed rows, which wait for the last answer so as not to interrupt.
-        has_new = has_new or (not asked and tally.of("changed") > 0)
-        if job.is_stale or not has_new:
-            context |= {"tally": tally, "part": True, "listed": listed}
-            return render(request, "desk/imports/tally.html", context | build_cards(job, sheets))
     response = HttpResponse(status=HTTPStatus.NO_CONTENT)
     response.headers["HX-Refresh"] = "true"
     return response
@@ -275,23 +249,25 @@ def stop_job(request: HttpRequest, pk: int) -> HttpResponse:
 def commit_job(request: HttpRequest, pk: int) -> HttpResponse:
     _, job, by = get_job(request, pk)
     counts: StateTally = count_states(job)
-    if job.state == JobState.READY and job.is_stale:
+    if job.is_in_review and job.is_stale:
         messages.info(request, "刚答复的还在重新核对，几秒钟后再按“写入”。")
-    elif job.state == JobState.READY and not counts.may_write:
+    elif job.is_in_review and not counts.may_write:
         messages.error(request, "没有要写入的行。")
-    else:
+    elif job.is_in_review:
+        accept_preview(job=job, by=by)
         lifecycle.write(job=job, wrong=counts.wrong, by=by)
     return redirect("import-job", pk=pk)
 
 
 @require_POST
-def continue_job(request: HttpRequest, pk: int) -> HttpResponse:
-    """Continue with unknown sheets deferred, or preview the workbooks again for the likely year."""
+def change_year(request: HttpRequest, pk: int) -> HttpResponse:
+    """Preview the files again as those of another year."""
     _, job, by = get_job(request, pk)
-    if cleaned_or_refused(ContinueForm(request.POST))["year"] and job.likely_year:
-        lifecycle.change_year(job=job, year=job.likely_year, by=by)
+    form = YearForm(request.POST)
+    if form.is_valid():
+        lifecycle.change_year(job=job, year=form.cleaned_data["year"], by=by)
     else:
-        lifecycle.defer_unknown_sheets(job=job, by=by)
+        messages.error(request, describe_errors(form))
     return redirect("import-job", pk=pk)
 
 
@@ -334,12 +310,16 @@ def _find_current_row(job: ImportJob, pk: int, form: RowAnswerForm) -> JobRow | 
 
 @require_POST
 def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
-    """Answer a question for all its rows, accept backed suggestions, or settle missing records."""
-    _, job, by = get_job(request, pk)
+    """Answer about a word, a table, a news item or missing records, or accept suggestions."""
+    desk, job, by = get_job(request, pk)
     bulk = BulkAnswerForm(request.POST)
     try:
-        if cleaned_or_refused(bulk)["together"]:
-            return _confirm_together(request, job, by)
+        if cleaned_or_refused(bulk)["results"]:
+            desk.must_see(PersonalData.WORKBOOK)
+            confirm_results(job=job, by=by)
+            return redirect("import-job", pk=pk)
+        if NewsAnswerForm(request.POST)["item"].data:
+            return _answer_about_news(request, desk, job)
         message = _answer_in_bulk(job, by, bulk)
     except Refused as error:
         messages.error(request, str(error))
@@ -360,12 +340,11 @@ def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
     return _reject_answer(request, form, form.return_url(pk), "", next(asked, ""))
 
 
-def _confirm_together(request: HttpRequest, job: ImportJob, by: Author) -> HttpResponse:
-    """Confirm the tables with our own headings, and go on to the others. Raises Refused."""
-    if tables := tables_with_own_headings(job, job.sheets.filter(round=job.round)):
-        confirm_table(job=job, pages=[page for pages in tables for page in pages], by=by)
-        messages.success(request, f"已确认 {len(tables)} 张表的读法。")
-    lead_to_grid(request, job.ticket)
+def _answer_about_news(request: HttpRequest, desk: Desk, job: ImportJob) -> HttpResponse:
+    """Store a reply about a news item. Raises Refused, PermissionDenied."""
+    desk.must_see(PersonalData.WORKBOOK)
+    data = cleaned_or_refused(NewsAnswerForm(request.POST))
+    answer_item(job=job, item=data["item"], reply=data["pick"], by=desk.author)
     return redirect("import-job", pk=job.pk)
 
 

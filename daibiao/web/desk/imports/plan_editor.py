@@ -1,4 +1,4 @@
-"""The grid: the original sheet overlaid with how it is read, to be confirmed or corrected."""
+"""The import's page with one sheet open: its cells, overlaid with how they are read."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -16,12 +16,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.office.importing.detect.column_doubts import KEEP_IN_REMARK, LEAVE_OUT
 from daibiao.office.importing.execute.choices import DONE_UNDATED
 from daibiao.office.importing.execute.operators import OPERATORS
-from daibiao.office.importing.jobs.confirmation import (
-    confirm_table,
-    save_replies,
-    unconfirmed_tables,
-)
-from daibiao.office.importing.jobs.lifecycle import refresh_preview
+from daibiao.office.importing.jobs.confirmation import save_replies
 from daibiao.office.importing.jobs.plan_changes import (
     change_plan,
     check_corrected_upload,
@@ -38,8 +33,9 @@ from daibiao.office.importing.review.editor.changes import PlanEditor
 from daibiao.office.importing.review.editor.overlay import PlanOverlay, RowView
 from daibiao.office.importing.review.questions.preview_store import open_problems
 from daibiao.records.catalogue import BY_CODE
-from daibiao.web.desk.imports.access import get_job_for_grid, lead_to_grid
+from daibiao.web.desk.imports.access import get_job_for_grid
 from daibiao.web.desk.imports.glance import ABOUT_ONE_COLUMN, describe_page, list_choices
+from daibiao.web.desk.imports.job import describe_upload
 from daibiao.web.desk.imports.plan_forms import (
     BLOCKS,
     FORMS,
@@ -56,7 +52,6 @@ from daibiao.web.form_input import describe_errors, posted_data, status_of
 from daibiao.web.paging import Page, requested_page
 
 ROWS_A_PAGE = 40
-STILL_COUNTING = "还在按新的读法计算，请看过结果再确认。"
 
 
 @never_cache
@@ -88,23 +83,25 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
         press = _Press(
             job, reading, table, [] if number is None else _results(job, number, reading, table), by
         )
-        if response := press.respond(request, form, action, page):
+        if response := press.respond(request, form, page):
             return response
     if wrong := "".join(map(describe_errors, [button, *rejected.values()])):
         messages.error(request, wrong)
     context = _context(job, number, reading, table, page)
-    context |= _glance(job, context["results"], rejected.get("accept") or rejected.get("reading"))
+    context |= _glance(job, context["results"], rejected.get("reading"))
     context |= {
         "desk": desk,
         "sheet": opened,
+        "opened": opened,
         "table": table,
         "chosen": request.GET.get("cell", ""),
     }
     if is_poll:
         return render(request, "desk/imports/grid_results.html", context)
     context |= _form_context(context["overlay"], rejected)
+    context |= describe_upload(desk, job, [*job.sheets.filter(round=job.round)])
     return render(
-        request, "desk/imports/grid.html", context, status=status_of(button, *rejected.values())
+        request, "desk/imports/review.html", context, status=status_of(button, *rejected.values())
     )
 
 
@@ -130,29 +127,25 @@ class _Press:
     table: int
     pages: list[JobSheet]
     by: Author
-    is_confirmed: bool = False
 
     def respond(
-        self, request: HttpRequest, form: PlanChangeForm, action: str, page: Page
+        self, request: HttpRequest, form: PlanChangeForm, page: Page
     ) -> HttpResponse | None:
         """Return where to go next, or None with the errors on the form."""
-        place = self._run(form, confirms=action == "accept")
+        place = self._run(form)
         if place is None:
             return None
-        if self.is_confirmed or form.cleaned_data["leave"]:
-            lead_to_grid(request, self.job.ticket)
+        if form.cleaned_data["leave"]:
             return redirect("import-job", pk=self.job.pk)
-        if action == "accept":
-            messages.info(request, "已按您的修改重读，请再看一遍后确认。")
-        return redirect(f"{request.path}?table={place}&page={page.number}")
+        return redirect(f"{request.path}?table={place}&page={page.number}#sheet")
 
-    def _run(self, form: PlanChangeForm, *, confirms: bool) -> int | None:
+    def _run(self, form: PlanChangeForm) -> int | None:
         """Return the table's new place in the plan, or None with the errors on the form."""
         if not form.is_valid():
             return None
         try:
             if isinstance(form, TableReadingForm):
-                return self._read_again(form, confirms=confirms)
+                return self._read_again(form)
             return self._change_plan(form)
         except Refused as error:
             form.add_error(None, str(error))
@@ -168,8 +161,8 @@ class _Press:
             only_its_file=True,
         )
 
-    def _read_again(self, form: TableReadingForm, *, confirms: bool) -> int:
-        """Store what the clerk changed. A table is confirmed only as it was seen read."""
+    def _read_again(self, form: TableReadingForm) -> int:
+        """Store the replies and the changes; return the table's new place in the plan."""
         job, by = self.job, self.by
         editor = PlanEditor(self.reading, self.table)
         guesses = (guess for page in self.pages for guess in page.guesses)
@@ -186,24 +179,9 @@ class _Press:
             by_column = _replies_by_column(self.pages, editor.table)
             save_replies(job=job, pages=self.pages, replies=by_column, by=by)
             return self._change_plan(form)
-        if confirms:
-            self._must_be_decided(form)
-        answered = save_replies(job=job, pages=self.pages, replies=form.replies, by=by)
-        if confirms and not any(map(_changes_columns, answered)):
-            confirm_table(job=job, pages=self.pages, by=by)
-            self.is_confirmed = True
-            if answered:
-                refresh_preview(job=job, by=by)
-        elif answered:
+        if save_replies(job=job, pages=self.pages, replies=form.replies, by=by):
             preview_file(job=job, file=self.reading.plan.file, by=by)
         return self.table
-
-    def _must_be_decided(self, form: TableReadingForm) -> None:
-        if not self.pages:
-            raise Refused(STILL_COUNTING)
-        choices = list_choices(self.job, self.pages, form.replies)
-        if missing := sum(not choice.reply for choice in choices):
-            raise Refused(f"还没有确认：页面上方有 {missing} 处要您选择。")
 
 
 def _replies_by_column(pages: list[JobSheet], plan: TablePlan) -> dict[str, str]:
@@ -220,22 +198,13 @@ def _replies_by_column(pages: list[JobSheet], plan: TablePlan) -> dict[str, str]
     return replies
 
 
-def _changes_columns(guess: dict[str, Any]) -> bool:
-    """Whether its answer gives other values, which the clerk has to see before she confirms."""
-    if guess["code"] == GuessKind.CHANGE_DAY:
-        return True  # it decides which earlier years move
-    return guess["code"] in ABOUT_ONE_COLUMN and guess["answer"] not in (KEEP_IN_REMARK, LEAVE_OUT)
-
-
 def _glance(
     job: ImportJob, results: list[JobSheet], posted: PlanChangeForm | None
 ) -> dict[str, Any]:
-    """Return what stands above the cells, and how many other tables wait to be confirmed."""
+    """Return the context of what stands above the cells."""
     choices = list_choices(
         job, results, posted.replies if isinstance(posted, TableReadingForm) else {}
     )
-    own = {(one.file, one.sheet, one.table) for one in results}
-    waiting = unconfirmed_tables(job, job.sheets.filter(round=job.round))
     summaries = [one.summary for one in results if one.summary]
     has_new_words = any(summary["new_marks"] for summary in summaries)
     return {
@@ -244,7 +213,6 @@ def _glance(
         "choices": choices,
         "undecided": [choice.column for choice in choices if not choice.reply],
         "only_new": has_new_words and not any(summary["is_new"] for summary in summaries),
-        "others": sum((one.file, one.sheet, one.table) not in own for one in waiting),
     }
 
 
@@ -292,7 +260,6 @@ def _context(
         "here": f"?{page.query}&page={page.number}",
         "units": UNITS,
         "fill_texts": ("是", "否", DONE_UNDATED),
-        "is_read": plan.status == "read",
         "blocks": BLOCKS,
         "operators": OPERATORS,
     }

@@ -430,7 +430,6 @@ class TableReadingForm(PlanChangeForm):
 
 FORMS: dict[str, type[PlanChangeForm]] = {
     "reading": TableReadingForm,
-    "accept": TableReadingForm,
     "confirm": ConfirmForm,
     "skip": SkipForm,
     "reset": PlanResetForm,

@@ -20,14 +20,12 @@ AnswerLabels = dict[tuple[Any, ...], str]
 ROWS_A_PAGE = 40
 COLUMNS_SHOWN = 7
 SHOWN_FIRST = ("changed",)  # problems are shown above the rows, as questions
-TILES = (
-    ("wrong", "有错", "fail", "is-late", "这次先不写"),
-    ("doubtful", "存疑", "help", "is-hand", "请您确认"),
-    ("changed", "有改动", "redo", "is-soon", "会改已有记录"),
-    ("new", "新增", "plus", "is-done", "直接写入"),
-    ("same", "相同", "check", "", "已有，不再写"),
-)
-STATE_LABELS = {state: (words, icon, cls) for state, words, icon, cls, _ in TILES} | {
+STATE_LABELS = {  # words, icon, class
+    "wrong": ("有错", "fail", "is-late"),
+    "doubtful": ("存疑", "help", "is-hand"),
+    "changed": ("有改动", "redo", "is-soon"),
+    "new": ("新增", "plus", "is-done"),
+    "same": ("相同", "check", ""),
     "answered": ("已答复", "check", "is-done"),
     "ignored": ("不登记", "void", ""),
 }
@@ -39,14 +37,10 @@ class StateTally:
 
     counts: dict[str, int]
     voids: int = 0
-    has_choices: bool = False  # plans or answers, which only writing remembers
+    has_choices: bool = False  # plans or answers, which only writing remembers, or news items
 
     def of(self, state: str) -> int:
         return self.counts.get(state, 0)
-
-    @property
-    def tiles(self) -> list[tuple[str, str, str, str, str, int]]:
-        return [(*tile, self.of(tile[0])) for tile in TILES]
 
     @property
     def wrong(self) -> int:

@@ -38,7 +38,7 @@ from daibiao.office.importing.write.unwritten_rows import close, files_of
 from daibiao.papers.reports.writing.totals.reporting_year import year_of_first_papers
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.imports.access import get_batch, get_writable_desk, lead_to_grid
+from daibiao.web.desk.imports.access import get_batch, get_writable_desk
 from daibiao.web.desk.imports.forms import (
     ImportUploadForm,
     OverwrittenForm,
@@ -56,7 +56,6 @@ TOO_LATE = f"已过 {UNDO_DAYS} 天，不能在这里撤销"
 
 BATCHES_A_PAGE = 20
 OVERWRITTEN_SHOWN = 20
-STEPS = ("选文件", "确认读法", "核对", "写入")
 SOURCES_A_PAGE = 20
 
 
@@ -83,6 +82,10 @@ class WrittenBatch:
     @property
     def same(self) -> int:
         return int(self.batch.told.get("counts", {}).get("same", 0))
+
+    @property
+    def news(self) -> int:
+        return len(self.batch.told.get("news", ()))
 
     @property
     def may_undo(self) -> bool:
@@ -141,7 +144,6 @@ def _render_list(request: HttpRequest, desk: Desk, form: ImportUploadForm) -> Ht
         "more_overwritten": len(overwritten) > OVERWRITTEN_SHOWN,
         "desk": desk,
         "interrupted": [*filter(None, map(describe_incomplete, incomplete))],
-        "steps": STEPS,
         "form": form,
         "limits": (
             lifecycle.MAX_FILES,
@@ -197,7 +199,6 @@ def _upload(request: HttpRequest) -> HttpResponse:
     if form.is_valid():
         data = form.cleaned_data
         files = [*data["files"], *data["folder"]]
-        lead_to_grid(request, data["ticket"])
         try:
             return take_folder(
                 request, desk, files, data["year"], has_news=data["has_news"], ticket=data["ticket"]

@@ -1,4 +1,4 @@
-"""Send the files of a dropped folder on: news items to their table, tables to the import."""
+"""Send the files of a dropped folder on: tables and news items go to the import's page."""
 
 import secrets
 from collections.abc import Sequence
@@ -26,6 +26,9 @@ from daibiao.news.drops import (
     take_documents,
 )
 from daibiao.news.file_kinds import TEXT_ENDINGS, WORD_ENDINGS
+from daibiao.news.import_jobs import including
+from daibiao.news.models import NewsItem
+from daibiao.news.news_items import waiting_items
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.jobs.lifecycle import ImportUpload
@@ -62,10 +65,10 @@ def table_address(year: int) -> str:
 def take_folder(
     request: HttpRequest, desk: Desk, files: Files, year: int, *, has_news: bool, ticket: str = ""
 ) -> HttpResponse:
-    """Take in the files, and lead to the import if it has work, else to the news items.
+    """Take in the files, and lead to the import if it has work, else to the list of files.
 
-    The import comes first because its roster tells who is named. `has_news` says that some were
-    sent ahead; the same `ticket` gives the same import. Raises Refused.
+    `has_news` says that news items were sent ahead; the same `ticket` gives the same import.
+    Raises Refused.
     """
     is_for_import = not any((file.name or "").lower().endswith(DOCUMENTS) for file in files)
     if is_for_import and not has_news:
@@ -91,9 +94,10 @@ def take_folder(
             drop.unread[at] = str(error)
     list_rest(drop, lazy, known, desk.author)
     _tell(request, drop)
-    if drop.tables:
-        messages.info(request, "信息稿已经收下。先核对表格，再核对信息稿。")
-        return _start_import(desk, [files[at] for at in drop.tables], year, ticket)
+    waiting = waiting_items(desk.town).filter(year=year, event=None, story=None)
+    items = [*waiting.only("pk")] if has_news else []
+    if drop.tables or items:
+        return _start_import(desk, [files[at] for at in drop.tables], year, ticket, items)
     if drop.reports and not (has_news or drop.photos):
         return redirect(reverse("report-new", query={"year": year}))
     return redirect(table_address(year))
@@ -143,17 +147,18 @@ def _tell(request: HttpRequest, drop: Drop) -> None:
     _tell_of_each(request, drop)
     if repeats := drop.repeats + request.session.pop(REPEATS, 0):
         messages.info(request, f"有{repeats}个文件和以前放进来的一样，没有再读。")
-    if drop.doubtful or drop.reports:
-        messages.info(request, "文件认错了的，请到“记一次活动 › 文件清单”里改正。")
 
 
-def _start_import(desk: Desk, files: Files, year: int, ticket: str) -> HttpResponse:
+def _start_import(
+    desk: Desk, files: Files, year: int, ticket: str, items: Sequence[NewsItem] = ()
+) -> HttpResponse:
     job = lifecycle.start(
         township=desk.town,
         year=year,
         uploads=_as_uploads(files),
         ticket=ticket or secrets.token_urlsafe(),
         by=desk.author,
+        given=lifecycle.GivenChoices(answers=including(items)),
     )
     return redirect("import-job", pk=job.pk)
 

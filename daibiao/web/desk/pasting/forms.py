@@ -21,7 +21,7 @@ from daibiao.news.days import VAGUE, Filing
 from daibiao.news.drops import MAX_FILES
 from daibiao.news.event_types import DISPUTE, STORY_TYPES
 from daibiao.news.findings import Finding
-from daibiao.news.headlines import as_sentence, care_of, tells_of_dispute, topic_of
+from daibiao.news.headlines import propose_from_headline
 from daibiao.news.own_news import (
     MAX_PASSAGE_LENGTH,
     OwnNews,
@@ -248,6 +248,7 @@ class TextForm(forms.Form):
             return {"same": NEW if self.proposal.alike else ""}
         proposal = self.proposal
         is_own = bool(self.pasted.name) and proposal.is_news
+        from_headline = propose_from_headline(proposal.source.headline, proposal.description)
         return {
             "type": proposal.description.type,
             "is_plan": self._is_still_to_begin,
@@ -256,19 +257,8 @@ class TextForm(forms.Form):
             "photos": [*map(sign_photo, self.pasted.photos)],
             "is_counted": is_own,
             "is_for_volume": is_own and may_be_bound(self.pasted.text, self._facts),
-            **self._from_headline(),
+            **(from_headline if proposal.is_news and not proposal.same else {}),
         }
-
-    def _from_headline(self) -> dict[str, str]:
-        """Return what the headline gives a report; it has none that may expose somebody."""
-        described = self.proposal.description
-        if not self.proposal.is_news or self.proposal.same:
-            return {}
-        if not described.subject:
-            return {"topic": care_of(self.proposal.source.headline, described.type)}
-        if not described.type and tells_of_dispute(described.subject):
-            return {"type": DISPUTE, "result": as_sentence(described.subject)}
-        return {"topic": topic_of(described.subject, described.type)}
 
     @property
     def _is_still_to_begin(self) -> bool:

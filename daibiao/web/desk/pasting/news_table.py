@@ -20,6 +20,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.news import filed, news_items
 from daibiao.news.event_types import DISPUTE
+from daibiao.news.intake import ItemIntake
 from daibiao.news.models import ItemState, NewsItem, TakenFor
 from daibiao.news.queries import RecordedEvent, recorded_events
 from daibiao.office.entries.attendance_counts import NOT_HELD
@@ -40,7 +41,6 @@ from daibiao.web.form_input import PresenceField, describe_errors, status_of
 
 STATES = (ItemState.WAITING, ItemState.SET_ASIDE, ItemState.RECORDED)
 MAX_REASONS_SHOWN = 3  # the table has them all
-INCOMPLETE = "登记表里有要补填或者确认的。"
 
 
 class TableForm(forms.Form):
@@ -146,22 +146,15 @@ def _change_table(request: HttpRequest, desk: Desk, year: int, table: TableForm)
 
 def _take_all(request: HttpRequest, desk: Desk, year: int) -> HttpResponse:
     """Record the office's own items that state their kind and day; keep the others as texts."""
-    recorded, waiting, disputes = 0, [], []
+    known, outcomes = TownLookups(desk.town, year), []
     for item in news_items.waiting_items(desk.town).filter(year=year, event=None, story=None):
-        pasted = _propose(request, desk, item)
+        intake = ItemIntake(item, known)
         with transaction.atomic():
-            why = pasted.why_it_waits
-            if not why and (entry := record_pasted(pasted.unread(), desk.author)):
-                event = entry.shared or entry.row
-                news_items.mark_recorded(item=item, event=event, has_more=False, by=desk.author)
-                recorded += 1
-                disputes += [f"“{event.title}”"] if pasted.kind == DISPUTE else []
-            else:
-                news_items.hold_back(item=item, why=why or INCOMPLETE, by=desk.author)
-                waiting.append(f"“{item.name}”：{why or INCOMPLETE}")
+            intake.record(desk.author)
+        outcomes.append(intake.outcome)
+    waiting = [f"“{one.name}”：{one.doubt}" for one in outcomes if one.doubt]
+    recorded = len(outcomes) - len(waiting)
     done = [f"{recorded}份照文中写明的种类和日期登记了。"] if recorded else []
-    if disputes:
-        done.append(f"{'、'.join(disputes)}记为事例；要计入纠纷统计，请在那一条里接着登记。")
     if waiting:
         done.append(
             f"{len(waiting)}份还要您核对，先作写稿的材料，不计入统计，以后在“核对信息稿”里补全。"

@@ -21,7 +21,6 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import expand_shorthand
 from daibiao.news.actions import likely_home
 from daibiao.news.event_types import STORY_TYPES, columns_of, register_of
-from daibiao.news.own_work import tells_of_own_work
 from daibiao.news.prefill import additions_to, defaults_of_kind, texts_for, values_in
 from daibiao.news.queries import RecordedEvent, events_beside, recorded_events
 from daibiao.office.entries.actions import load
@@ -32,7 +31,7 @@ from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.roll import presences
 from daibiao.office.entries.sign_up_chains import ChainMatch
 from daibiao.office.parsing.values import first_of
-from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, REPORT, SESSION
+from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, SESSION
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Presence
 from daibiao.web.desk.access import Desk
@@ -118,39 +117,6 @@ class PastedEvent:
             is_malformed=not row.is_valid(),
         )
         return cls(form, sent)
-
-    @property
-    def why_it_waits(self) -> str:
-        """Why the clerk must look at the text before it is recorded; "" if she need not."""
-        proposal, day = self.proposal, self.proposal.found.day
-        if not proposal.is_news:
-            return "不像是信息稿。"
-        if day is None or proposal.found.doubt:
-            return proposal.found.doubt or "没有写明是哪一天。"
-        is_own = tells_of_own_work(proposal.source, proposal.found.sentence, self.known)
-        reasons = {
-            f"文中写的是{proposal.other_town}人大。": bool(proposal.other_town),
-            f"{proposal.excess}。": bool(proposal.excess),
-            f"文中写的是{day.year}年。": day.year != self.form.pasted.year,
-            "这一天已有别的记录，可能是同一件事。": bool(proposal.alike),
-            "标题没有写明是哪一类活动。": not self.kind,
-            "要选是哪几位代表述职。": self.kind == REPORT,
-            "写日期的那一句没有说是本单位或者代表办的。": not is_own,
-        }
-        return next(filter(reasons.get, reasons), "")
-
-    def unread(self) -> PastedEvent:
-        """Return it as if sent unread.
-
-        What takes a person's look is left out: the people named, and that its text may be used.
-        """
-        form = self.form
-        data = QueryDict(mutable=True)
-        for name, value in form.initial.items():
-            if value and name not in {"excused", "is_for_volume"}:
-                values = value if isinstance(value, list) else [value]
-                data.setlist(form.add_prefix(name), [*map(str, values)])
-        return PastedEvent(TextForm(data, prefix="e0", known=self.known), Sent({"roll": ""}))
 
     # Choosing and filling the register's form.
 

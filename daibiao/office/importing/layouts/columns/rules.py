@@ -44,6 +44,7 @@ RULE_LABELS = {
     "counts_in_words": "数字栏、结果栏里的叙述读作数量或结果",
     "progress": "办理进展参考备注和带日期的说明",
     "dated_steps": "从答复、反馈等情况里读出已办和日期",
+    "matter_kinds": "各行按事由分为群众意见和矛盾纠纷，登记到各自的台账",
     "event_kinds": "各行按名称认定活动类型，登记到各自的台账",
     "participants": "参加人员里的代表记为到场",
     "place_in_title": "地点取自活动名称",

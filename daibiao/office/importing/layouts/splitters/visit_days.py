@@ -22,6 +22,7 @@ from daibiao.office.parsing.lines import ITEM_INDEX_FACT, ImportLine, ImportPage
 HOUSEHOLDS = "G24"
 VISITS = "G23"
 _VISITED = re.compile(r"走访|入户|上门|看望|联系(?:记录|时间|日期|情况)")
+_IN_PERSON = re.compile("走访|入户|上门")
 _DAY = re.compile(
     r"\s*((?:20\d\d\s*[年./-]\s*)?\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?)[\s，,（(]*(.*?)[)）]?\s*"
 )
@@ -77,6 +78,9 @@ def build_visits_page(
         return None
     households.unmapped.read_elsewhere(days)
     spots, rows = _collect_visits(households, days, meaning)
+    if all(_IN_PERSON.search(heading.text) for heading in days) and not any(r[1] for r in rows):
+        # As in a table of visits that has no column for the form, its heading says it.
+        rows = [[day, preferred_label("VisitForm", "home"), *rest] for day, _, *rest in rows]
     year = {name: value for name, value in households.context.items() if name == "_year"}
     table = build_table(VISITS, _HEADINGS, rows, households.sheet.name, workbook, year)
     match = table.match

@@ -16,7 +16,6 @@ from daibiao.lib import dates
 from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.models import Did, ImportJob, JobQuestion, JobRow, JobSheet
 from daibiao.office.importing.models.jobs import FILE_ROUND
-from daibiao.office.importing.plan.guesses import GuessKind
 from daibiao.office.importing.resolve.decisions import NO_VALUE
 from daibiao.office.importing.resolve.effect import PRECISION_MARKS
 from daibiao.office.importing.resolve.line import ExaminedLine
@@ -124,9 +123,7 @@ class PreviewRecorder:
                 )
                 sheet.missing = [asdict(record) for record in sheet_verdict.missing]
                 sheet.guesses = [guess.as_json() for guess in sheet_verdict.guesses]
-                days = (g for g in sheet_verdict.guesses if g.kind is GuessKind.CHANGE_DAY)
-                sheet.notes = [f"{g.sentence}{g.answer}。要改请点“看原表、改读法”" for g in days]
-                sheet.notes += [*sheet_verdict.all_notes, *sheet_verdict.notices]
+                sheet.notes = [*sheet_verdict.all_notes, *sheet_verdict.notices]
                 sheet.summary = asdict(sheet_verdict.summary) if sheet_verdict.summary else {}
                 if sheet.summary:
                     sheet.summary["effect"] = asdict(sheet_verdict.effect)
@@ -260,7 +257,7 @@ def serialize_problem(register: str, problem: LineProblem, *, answered: bool) ->
         "message": problem.message,
         "suggestion": words,
         "evidence": problem.evidence or "",
-        "choices": [choice for choice in choices if choice != words],
+        "choices": [choice for choice in dict.fromkeys(choices) if choice != words],
         "written": as_written,
         "of_word": bool(problem.written) and problem.kind is ProblemSeverity.DOUBTFUL,
         "no_value": problem.code in NO_VALUE or bool(problem.key),

@@ -1,4 +1,4 @@
-"""The grid is the page on which a clerk sees, corrects and confirms how a table is read."""
+"""An opened sheet is where a clerk sees and corrects how a table is read."""
 
 import io
 from datetime import date
@@ -30,7 +30,6 @@ from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import an_account
 from tests.support.forms import PageForm, open_form
-from tests.support.import_pages import confirm_readings, unconfirmed_grids
 from tests.support.shared_samples import SAMPLES
 from tools.evaluate import workbooks
 
@@ -72,6 +71,11 @@ class Office:
                     option.drop_tree()
         return "".join(panel.text_content().split())
 
+    @property
+    def assumptions(self) -> str:
+        page = html.fromstring(self.client.get(f"/import/{self.job.pk}/").text)
+        return "".join(page.xpath("//section[@aria-labelledby='assumed']//li//p/text()"))
+
     def use(self, column: str, field: str) -> None:
         self.use_all([column], field)
 
@@ -82,8 +86,8 @@ class Office:
         form.send(self.client, do="reading", use=[*uses.values()])
 
     def write(self, *codes: str) -> list[Any]:
-        """Confirm what is left, write, and return these figures."""
-        confirm_readings(self.client, self.job)
+        """Write, and return these figures."""
+        self.client.get(f"/import/{self.job.pk}/")
         self.client.post(f"/import/{self.job.pk}/write/")
         here = Township.objects.filter(pk=self.town.pk)
         counted = count(here, period_of(self.town, 2025), [BY_CODE[code] for code in codes])
@@ -96,37 +100,34 @@ def office(settings: Settings, tmp_path: Path) -> Office:
     return Office()
 
 
-def test_only_new_headings_and_words_lead_to_the_grid(office: Office) -> None:
-    first = office.upload("三月.csv", OPINIONS.encode())
-    assert first.redirect_chain[-1][0] == office.grid
-    assert "正在办理1行→正在办理" in office.glance
-    assert "确认后才能写入" in office.client.get(f"/import/{office.job.pk}/").text
-    assert confirm_readings(office.client, office.job) == 1
-    assert (office.job.plans, office.job.is_stale) == ([], False)
+def test_only_new_headings_and_words_are_listed_as_assumptions(office: Office) -> None:
+    march = OPINIONS.replace("正在办理", "在办")
+    office.upload("三月.csv", march.encode())
+    assert "“在办”算正在办理（1行）" in office.assumptions
     office.write()
 
-    april = OPINIONS + "2025.4.4,孙二,路灯不亮,正在办理\n"
+    april = march + "2025.4.4,孙二,路灯不亮,在办\n"
     assert "写入 1 行" in office.upload("四月.csv", april.encode()).text
+    assert office.assumptions == ""
     office.upload("五月.csv", (april + "2025.5.4,孙三,井盖丢了,已办结\n").encode())
-    assert unconfirmed_grids(office.job) == [office.grid]
+    assert office.assumptions == "“已办结”算办结（1行）"
     assert "新已办结1行→办结" in office.glance
-    assert "新正在办理" not in office.glance
 
 
-def test_our_own_export_needs_no_confirming(office: Office) -> None:
+def test_our_own_export_needs_no_assumption(office: Office) -> None:
     office.upload("三月.csv", OPINIONS.encode())
     office.write()
     export = office.client.post("/registers/opinions/export/?year=2025")
     office.upload("导出.xlsx", export.getvalue())
     assert office.job.sheets.get().counts["same"] == 1
-    assert unconfirmed_grids(office.job) == []
+    assert office.assumptions == ""
 
 
 def test_a_scaled_amount_is_shown_and_its_unit_can_be_changed(office: Office) -> None:
     office.upload_sample(300)
     assert "共113万元" in office.glance
     (name,) = (name for name in office.form.values if name.startswith("guess-"))
-    answer = office.form.send(office.client, do="accept", **{name: "万元"})
+    answer = office.form.send(office.client, do="reading", **{name: "万元"})
     assert answer["Location"].startswith(office.grid)  # she has not seen that reading yet
     assert "35亿元，对乡镇来说过大" in office.client.get(office.grid).text
     office.form.send(office.client, do="reading", unit="元")
@@ -135,7 +136,10 @@ def test_a_scaled_amount_is_shown_and_its_unit_can_be_changed(office: Office) ->
 
 def test_an_unread_amount_has_no_default_and_two_columns_are_added(office: Office) -> None:
     office.upload_sample(304)
-    assert "1 处要您选择" in office.form.send(office.client, do="accept").text
+    assert (
+        "转账支出"
+        in office.client.get(f"/import/{office.job.pk}/").context["guesses"][0][1]["message"]
+    )
     office.use("转账支出", "expense")
     assert "取自“现金支出”＋“转账支出”（3行），共3050元" in office.glance
     assert office.write("funds.spent") == [3050]
@@ -147,17 +151,16 @@ def test_a_missing_decisive_field_is_named_and_filled_in_some_rows(office: Offic
         assert words in office.glance
     fill = {"fill-field": "chosen", "fill-text": "是", "fill-rows": "4-7"}
     assert (
-        "行号" in office.form.send(office.client, do="accept", **fill | {"fill-rows": "前四"}).text
+        "行号" in office.form.send(office.client, do="reading", **fill | {"fill-rows": "前四"}).text
     )
-    office.form.send(office.client, do="accept", **fill)
-    assert unconfirmed_grids(office.job)
+    office.form.send(office.client, do="reading", **fill)
     assert office.write("livelihood.chosen", "livelihood.budget") == [4, 1_530_000]
 
 
 @pytest.mark.today("2025-12-28")
 def test_the_register_is_changed_at_the_top(office: Office) -> None:
     office.upload_sample(331)
-    office.form.send(office.client, do="accept", register="G20")
+    office.form.send(office.client, do="reading", register="G20")
     assert office.write("deputy_reports.reports", "deputy_reports.voters") == [3, 123]
 
 
@@ -247,7 +250,7 @@ def test_two_replies_that_name_one_head_count_are_added(office: Office) -> None:
     rows = "视察时间,视察内容,方式,甲片,乙片\n2025.3.4,春耕,集中视察,2,3"
     office.upload("视察.csv", f"代表视察调研登记簿\n{rows}".encode())
     replies = {name: "参加人数" for name in office.form.values if name.startswith("guess-")}
-    office.form.send(office.client, do="accept", **replies)
+    office.form.send(office.client, do="reading", **replies)
     assert "参加视察调研代表0→5人次" in office.glance
     assert "取自“甲片”＋“乙片”" in office.glance
 
@@ -299,7 +302,8 @@ def test_the_page_opens_with_what_is_known_and_what_is_replaced(office: Office) 
 
 
 def test_a_column_that_is_not_stored_says_so_until_it_is_kept(office: Office) -> None:
-    page = office.upload_sample(424).text
+    office.upload_sample(424)
+    page = office.client.get(office.grid).text
     assert page.count("selected>不保存，只供核对<") == 2
     assert "78%" in page
     office.use("累计完成投资（万元）", "@remark")
@@ -315,7 +319,10 @@ def test_a_heading_is_asked_about_once_in_an_upload(office: Office) -> None:
     }
     files = [SimpleUploadedFile(f"{month}.csv", text.encode()) for month, text in texts.items()]
     office.client.post("/import/", {"year": 2025, "files": files})
-    office.grid, second = unconfirmed_grids(ImportJob.objects.get())
+    job = ImportJob.objects.get()
+    office.grid, second = (
+        reverse("import-grid", args=[job.pk, one.pk]) for one in job.sheets.all()
+    )
     assert "这一列是什么" in office.client.get(second).text
     office.use("缓急色标", "@ignore")
     office.client.get(second)  # leaving the corrected file checks the whole upload
@@ -328,9 +335,9 @@ def test_the_day_of_a_change_is_chosen_beside_the_years_that_move(office: Office
     office.upload("名册.csv", "镇人大代表名册\n姓名,性别,政治面貌\n钱守义,男,中共党员".encode())
     assert "从2025年1月1日起" in office.glance
     [name] = [name for name in office.form.values if name.startswith("guess-")]
-    office.form.send(office.client, do="accept", **{name: WAS_WRONG})
+    office.form.send(office.client, do="reading", **{name: WAS_WRONG})
     assert "2024年的数字随之变动" in office.glance
-    office.form.send(office.client, do="accept", **{name: "情况有变化，从2025年7月1日起"})
+    office.form.send(office.client, do="reading", **{name: "情况有变化，从2025年7月1日起"})
     assert "2024年的数字" not in office.glance
     assert office.write("deputies.party_members") == [4]
     assert str(FormerWord.objects.get()) == "2025-07-01 mass"
@@ -360,7 +367,7 @@ def test_an_unknown_word_table_may_be_a_news_item(office: Office) -> None:
 def test_the_titles_day_of_a_change_is_proposed_and_shown_on_the_review(office: Office) -> None:
     rows = "镇人大代表名册（截至6月25日）\n姓名,性别,政治面貌\n钱守义,男,中共党员"
     office.upload("名册.csv", rows.encode())
-    office.form.send(office.client, do="accept")
+    office.form.send(office.client, do="reading")
     review = office.client.get(reverse("import-job", args=[ImportJob.objects.get().pk]))
     assert "从2025年6月25日起" in review.text
     office.write("deputies.party_members")
@@ -386,11 +393,11 @@ def test_the_deciding_facts_are_selects_that_a_title_only_preselects(office: Off
     assert paper.handed_over_on != date(2025, 3, 10)
 
 
-def test_another_title_over_known_headings_leads_to_the_grid(office: Office) -> None:
+def test_another_title_over_known_headings_is_listed(office: Office) -> None:
     office.upload("镇.csv", "镇人大代表名册\n姓名,性别\n赵有田,男\n".encode())
     office.write()
     office.upload("县.csv", "县人大代表名册\n姓名,性别\n赵有田,男\n".encode())
-    assert unconfirmed_grids(office.job) == [office.grid]
+    assert "代表层级：县" in office.assumptions
     office.form.send(office.client, do="reading", fact_choice="不填")
     assert "代表层级不填" in office.glance
 
@@ -401,7 +408,6 @@ def test_the_remark_means_only_the_remark_and_does_not_block(office: Office) -> 
     shown = [option.text for option in page.xpath("//select[@name='use']/option[@selected]")]
     assert shown[-2:] == ["记入备注", "参考内容，并记入备注"]
     office.use("最新动态", "@remark")
-    assert office.form.send(office.client, do="accept")["Location"] == f"/import/{office.job.pk}/"
     assert office.write("suggestions.withdrawn") == [0]
 
 

@@ -16,7 +16,6 @@ from daibiao.office.importing.models import ImportJob, JobState
 from daibiao.records.matters.models.opinions import Opinion
 from tests.support import desk
 from tests.support.builders import a_township, an_account
-from tests.support.import_pages import confirm_readings
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -69,8 +68,6 @@ def send(client: Client, *files: tuple[str, bytes]) -> str:
     sent = [SimpleUploadedFile(name, content) for name, content in files]
     form = {"year": "2025", "ticket": "t", "files": sent}
     answer = client.post("/import/", form)
-    if job := ImportJob.objects.first():
-        confirm_readings(client, job)
     return str((client.get(answer["Location"]) if answer.status_code == 302 else answer).text)
 
 

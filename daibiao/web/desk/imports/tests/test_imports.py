@@ -26,7 +26,6 @@ from daibiao.records.matters.models.opinions import Opinion
 from tests.support import desk
 from tests.support.builders import a_report, a_township, an_account
 from tests.support.forms import form_having, open_form
-from tests.support.import_pages import confirm_readings, unconfirmed_grids
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -59,9 +58,7 @@ def upload(
     files = SimpleUploadedFile("意见.xlsx", content)
     answer = client.post("/import/", {"year": str(year), "ticket": ticket, "files": [files]})
     assert answer.status_code == 302
-    job = ImportJob.objects.get(ticket=ticket)
-    confirm_readings(client, job)
-    return job
+    return ImportJob.objects.get(ticket=ticket)
 
 
 def test_from_upload_to_undo(clerk: Client, tmp_path: Path) -> None:
@@ -128,7 +125,7 @@ def test_first_import_takes_its_year_from_the_workbook(
     )
     job = upload(clerk, tmp_path, GOOD, year=2026)
     assert (job.year, job.likely_year, job.state) == (2025, None, JobState.READY)
-    assert "2025年 · " in clerk.get(f"/import/{job.pk}/").content.decode()
+    assert "记到2025年" in clerk.get(f"/import/{job.pk}/").content.decode()
 
 
 def test_workbook_of_another_year_can_be_imported_for_that_year(
@@ -320,9 +317,7 @@ def test_a_clerk_settles_an_overwritten_record(
     assert Opinion.objects.count() == records
 
 
-def test_a_register_has_one_card_with_the_years_figures_below_the_questions(
-    clerk: Client, tmp_path: Path
-) -> None:
+def test_each_sheet_has_a_line_with_the_years_figures(clerk: Client, tmp_path: Path) -> None:
     clerk.post(f"/import/{upload(clerk, tmp_path, GOOD).pk}/write/")
     quoted = (*BAD[:4], "“路灯”不亮", *BAD[5:])
     books = {
@@ -334,19 +329,10 @@ def test_a_register_has_one_card_with_the_years_figures_below_the_questions(
         for name, rows in books.items()
     ]
     page = clerk.post("/import/", {"year": "2025", "ticket": "two", "files": files}, follow=True)
-    (card,) = page.context["cards"]
-    assert (len(card.tables), card.waiting, card.figures[0]["value"]) == (2, 1, "3")
-    assert page.text.index("：“路灯”不亮") < page.text.index('id="cards"')
+    east, west = page.context["lines"]
+    assert (east.waiting, west.waiting, west.figures[0]["value"]) == (0, 1, "3")
+    assert "：“路灯”不亮" in page.text
     assert "反映人：孙二" in page.text
-
-
-@pytest.mark.parametrize(("listed", "is_reloaded"), [(0, True), (1, False)])
-def test_the_review_is_reloaded_for_a_question_that_it_does_not_list(
-    clerk: Client, tmp_path: Path, listed: int, *, is_reloaded: bool
-) -> None:
-    address = reverse("import-progress", args=[upload(clerk, tmp_path, BAD).pk])
-    answer = clerk.get(address, {"counts": 1, "listed": listed})
-    assert ("HX-Refresh" in answer.headers) is is_reloaded
 
 
 def grid_of(job: ImportJob) -> str:
@@ -396,7 +382,6 @@ def test_a_correction_previews_its_file_and_leaving_the_grid_checks_all(
     clerk.post(grid, {"do": "skip_row", "row": 3})
     if opens_the_preview:
         clerk.get(f"/import/{job.pk}/", follow=True)
-        confirm_readings(clerk, job)
         assert "写入 4 行" in clerk.get(f"/import/{job.pk}/").text
     clerk.post(f"/import/{job.pk}/write/")
     days = sorted(Opinion.objects.values_list("received_on", flat=True))
@@ -527,7 +512,6 @@ def test_an_older_version_of_a_workbook_is_named_as_such(clerk: Client, tmp_path
     for ticket, content in enumerate((old, new, new, old)):
         form = {"year": 2025, "ticket": ticket, "files": [SimpleUploadedFile("意见.xlsx", content)]}
         address = clerk.post("/import/", form)["Location"]
-        confirm_readings(clerk, ImportJob.objects.get(ticket=ticket))
         warned.append("是旧版本" in clerk.get(address).text)
         clerk.post(f"/import/{ImportJob.objects.get(ticket=ticket).pk}/write/")
     assert warned == [False, False, False, True]
@@ -551,33 +535,20 @@ def test_one_press_confirms_many_tables(clerk: Client) -> None:
     assert "都是人大的台账，导入" in clerk.get(address).content.decode()
     form = {"guesses": "1", "guess": open_guesses(), "pick": "是人大的台账，导入"}
     clerk.post(reverse("import-reply-all", args=[ImportJob.objects.get().pk]), form)
-    confirm_readings(clerk, ImportJob.objects.get())
     assert "写入 2 行" in clerk.get(address).content.decode()
 
 
-def test_a_guess_stands_on_the_grid_until_it_is_confirmed(clerk: Client) -> None:
+def test_a_guess_holds_its_rows_until_it_is_answered(clerk: Client) -> None:
     table = "代表培训计划\n培训时间,培训主题,培训类别,代表人数\n2025.3.10,代表法,法律法规,45"
     address = upload_tables(clerk, table)
-    job = ImportJob.objects.get()
-    assert clerk.get(address, follow=True).text.count("这些活动已经举行了吗") == 1
-    form = open_form(clerk, unconfirmed_grids(job)[0], "first_row")
-    (name,) = (f"guess-{key}" for key in open_guesses())
-    assert "请从列出的答复里选" in form.send(clerk, do="accept", **{name: "也许"}).text
-    form.send(clerk, do="accept", **{name: "暂不答复"})
     page = clerk.get(address).text
-    assert "未答复" in page
-    assert "1 行存疑" in page
-    answer = reverse("import-reply-all", args=[job.pk])
-    clerk.post(answer, {"guesses": "1", "guess": open_guesses(), "pick": "已经举行"})
+    assert (page.count("这些活动已经举行了吗"), "1 行存疑" in page) == (1, True)
+
+    form = open_form(clerk, address, "guess")
+    assert "请点列出的一个答复" in clerk.get(form.send(clerk, pick="也许")["Location"]).text
+    form.send(clerk, pick="已经举行")
+
     assert "写入 1 行" in clerk.get(address).text
-
-
-def test_the_review_is_reloaded_to_list_its_changed_rows(clerk: Client, tmp_path: Path) -> None:
-    first = upload(clerk, tmp_path, GOOD)
-    desk.imported(first.township, tmp_path / "意见.xlsx")
-    job = upload(clerk, tmp_path, (*GOOD[:-2], "上报县级", GOOD[-1]), ticket="u")
-    answer = clerk.get(reverse("import-progress", args=[job.pk]), {"counts": 1, "listed": 0})
-    assert "HX-Refresh" in answer.headers
 
 
 def test_deadlines_do_not_suggest_another_year(clerk: Client) -> None:

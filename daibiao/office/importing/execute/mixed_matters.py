@@ -1,0 +1,74 @@
+"""Send each row of a table that is titled as both opinions and disputes to its own register."""
+
+import re
+from collections.abc import Iterator
+
+from daibiao.lib.rows import word_at
+from daibiao.office.importing.execute.pages import PageBuilder
+from daibiao.office.importing.layouts.columns.match import RegisterMatch
+from daibiao.office.importing.layouts.splitters.selection import SelectedLines
+from daibiao.office.parsing.lines import ImportLine, ImportPage, RowKind
+from daibiao.office.parsing.schemas import register_schema
+from daibiao.records.catalogue import BY_SLUG
+
+RULE = "matter_kinds"
+OPINIONS, DISPUTES = "opinions", "disputes"
+# The fields of an opinion that a dispute has under another name.
+_AS_DISPUTE = {
+    "received_on": "found_on",
+    "speaker": "parties",
+    "content": "facts",
+    "deputy": "deputies",
+    "result": "outcome",
+}
+_AS_OPINION = {dispute: opinion for opinion, dispute in _AS_DISPUTE.items()}
+_COMMON_FIELDS = ("village", "remark")
+_NAMES_OPINIONS = re.compile("意见|反映|诉求|来访")
+_NAMES_DISPUTES = re.compile("纠纷|矛盾|调解")
+_IS_DISPUTE = re.compile("纠纷|矛盾|争[议执吵]|调[解处]|和[好解]")
+
+
+def sort_matters(
+    builder: PageBuilder, page: ImportPage, own: RegisterMatch
+) -> Iterator[ImportPage]:
+    """Yield the page of the rows that belong to the other register, and take them off `page`."""
+    slug, title = own.kind.slug, builder.table.name
+    is_mixed = _NAMES_OPINIONS.search(title) and _NAMES_DISPUTES.search(title)
+    if not (is_mixed and slug in {OPINIONS, DISPUTES} and builder.rules.allows(RULE)):
+        return
+    other = DISPUTES if slug == OPINIONS else OPINIONS
+    telling = [
+        own.columns[n] for n in ("content", "result", "facts", "outcome") if n in own.columns
+    ]
+    leaving = set()
+    for number in range(builder.place.header.row + 1, builder.place.end + 1):
+        text = " ".join(word_at(builder.place.sheet.rows[number - 1], at) for at in telling).strip()
+        is_data = page.kinds.get(number, RowKind.DATA) is RowKind.DATA
+        if text and is_data and bool(_IS_DISPUTE.search(text)) == (other == DISPUTES):
+            leaving.add(number)
+    if not leaving or len(builder.parts) > 1 or own.matrix:
+        return
+
+    def leaves(line: ImportLine) -> bool:
+        return line.row in leaving
+
+    builder.rules.use(RULE)
+    moved = builder.page(_match_for(other, own))
+    moved.source, moved.unread = SelectedLines(moved.source, leaves), []
+    moved.why = f"写的是{BY_SLUG[other].label}的行，登记到“{BY_SLUG[other].name}”"
+    page.source = SelectedLines(page.source, leaves, wanted=False)
+    yield moved
+
+
+def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
+    """Return the table's columns as the other register's; those that it lacks go to the remark."""
+    match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=[*own.rest], rules=own.rules)
+    names = {name: name for name in _COMMON_FIELDS} | (
+        _AS_DISPUTE if slug == DISPUTES else _AS_OPINION
+    )
+    for name, heading in own.headings.items():
+        if field := match.kind.field(names.get(name, "")):
+            match.assign(field, heading, 0.0)
+        else:
+            match.rest.append(heading)
+    return match
