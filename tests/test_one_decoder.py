@@ -28,3 +28,7 @@ def test_a_document_in_another_encoding_is_refused_and_not_garbled() -> None:
     assert plain_text(text.encode()) == text
     with pytest.raises(UnreadableDocument, match="认不出文字的编码"):
         plain_text(text.encode("big5"))
+
+
+def test_a_text_that_is_padded_with_nuls_is_read() -> None:
+    assert plain_text(TEXTS[1].encode("gbk").ljust(512, b"\0")) == TEXTS[1]

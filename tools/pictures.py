@@ -220,13 +220,13 @@ def draft_report(page: Page, address: str) -> str:
 
 
 def preview_import(page: Page, address: str, book: Path) -> None:
-    """Open the grid of a workbook with an impossible date."""
+    """Open the review of a workbook with an impossible date."""
     book.write_text("\n".join(DOUBTFUL), encoding="utf-8")
     page.goto(f"{address}/import/")
     page.get_by_label("选文件（可以一次选多个）").set_input_files(book)
     page.get_by_label("台账的年度").fill("2025")
     page.get_by_role("button", name="上传并核对").click()
-    page.get_by_role("button", name="确认读法").wait_for()
+    page.get_by_role("heading", name="请您确认").wait_for()
 
 
 def cropped(page: Page, selector: str) -> bytes:

@@ -7,6 +7,7 @@ from daibiao.lib.lazy_regex import lazy_re
 
 _NO_TOPIC = lazy_re(
     r"[等”\"]$"  # an open list, or a motto
+    r"|怎么|怎样|如何|[吗呢？?！!]|[一-鿿]\s+[一-鿿]"  # a headline's question, or its two halves
     r"|第.{1,3}[次期轮批]|暨|情况.|开展|进行"
     r"|^(?:[省市县区镇乡两三级、]|街道|人大|代表|主席团|常委会)+$"  # who went, not what they saw
 )

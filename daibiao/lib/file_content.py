@@ -28,6 +28,8 @@ def decode_text(data: bytes, errors: str = "strict") -> str:
     """Return the text without a byte order mark. Raises UnicodeDecodeError, as `errors` says."""
     import chardet  # noqa: PLC0415 - as above
 
+    if data.endswith(b"\0\0") and b"\0" not in data.rstrip(b"\0"):  # padding, and no UTF-16
+        data = data.rstrip(b"\0")
     found = chardet.detect(
         data, max_bytes=len(data) or 1, include_encodings=ENCODINGS, no_match_encoding="gb18030"
     )

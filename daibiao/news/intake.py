@@ -24,6 +24,7 @@ from daibiao.news.queries import RecordedEvent
 from daibiao.news.results import find_result
 from daibiao.office.entries.actions import InvalidForm
 from daibiao.office.entries.lookups import TownLookups
+from daibiao.office.entries.twins import tell_apart
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, REPORT
@@ -140,6 +141,9 @@ class ItemIntake:
                 self.hold(INCOMPLETE)
             else:
                 outcome.act = act
+                if SEPARATE in self._replies and entry.shared and not self._same:
+                    for twin in self._twins.values():
+                        tell_apart(one=twin.event, other=entry.shared, by=by)
                 mark_recorded(
                     item=self._item, event=entry.shared or entry.row, has_more=False, by=by
                 )

@@ -281,6 +281,9 @@ WHO: dict[str, Who] = {
     "registers/<slug:slug>/<int:pk>/kind/": replace(
         WRITTEN, examples={"<slug:slug>": "trainings", "<int:pk>": of_town(a_training)}
     ),
+    "registers/<slug:slug>/<int:pk>/twin/": replace(
+        WRITTEN, examples={"<slug:slug>": "trainings", "<int:pk>": of_town(a_training)}
+    ),
     "registers/deputies/<int:pk>/namesake/": replace(
         WRITTEN, examples={"<int:pk>": of_town(a_second_seat)}
     ),

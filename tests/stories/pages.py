@@ -127,7 +127,7 @@ class StoryOffice:
             held = BY_SLUG[slug].model._default_manager.filter(event__standing="confirmed")
             event = f"/registers/{slug}/{held.filter(event__township=self.town)[0].pk}"
             yield f"{event}/roll/"
-        yield from (f"{event}/platform/", f"{event}/kind/")
+        yield from (f"{event}/platform/", f"{event}/kind/", f"{event}/twin/")
         joined = Mandate.objects.filter(person__township=self.town).order_by("pk")
         yield f"/registers/deputies/{next(filter(find_first_seat, joined)).pk}/namesake/"
         yield from self.reports()

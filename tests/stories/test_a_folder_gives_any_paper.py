@@ -52,7 +52,7 @@ def test_a_folder_gives_the_speechs_request_and_a_described_paper(
     desk.open("/import/")
     desk.log_in("ganshi", PASSWORD)
     drop_and_import(desk, a_folder(tmp_path))
-    desk.submit("全部收下，先写稿")
+    page.get_by_role("link", name="写2026年的报告").click()
     desk.submit("请大模型起草", exact=True)
     request = page.locator("#outgoing")
     assert "消毒设备已停用" not in request.input_value()

@@ -55,10 +55,8 @@ def drop_and_import(desk: Desk, files: list[Path]) -> None:
     expect(page.get_by_label("台账的年度")).to_have_value("2026")
     page.get_by_label("选文件").set_input_files(files)
     desk.submit("上传并核对")
-    desk.submit("确认读法")
     desk.submit("写入")
-    page.get_by_role("link", name="核对信息稿").click()
-    expect(page.get_by_role("heading", name="2026年的信息稿")).to_be_visible()
+    expect(page.get_by_role("link", name="写2026年的报告")).to_be_visible()
 
 
 def select_words(source: Locator, words: str) -> None:
@@ -122,7 +120,14 @@ def test_from_a_roster_and_twenty_news_items_to_the_speech_and_the_volume(
     page = desk.page
     desk.open("/import/")
     desk.log_in("ganshi", PASSWORD)
-    drop_and_import(desk, a_folder(tmp_path))
+    roster, *items = a_folder(tmp_path)
+    drop_and_import(desk, [roster])
+    desk.open("/import/")
+    page.get_by_label("选文件").set_input_files(items)
+    desk.submit("上传并核对")
+    page.get_by_text("看各篇").click()
+    page.get_by_role("link", name="信息01.docx").click()  # she goes through them one by one
+    expect(page.get_by_role("heading", name="2026年的信息稿")).to_be_visible()
     window = page.viewport_size
     page.set_viewport_size(PHONE)
     assert not desk.is_wider_than_the_window()

@@ -22,6 +22,8 @@ def upload(desk: Desk, file: Path) -> None:
 
 def correct_the_reading(desk: Desk) -> None:
     page = desk.page
+    page.get_by_role("link", name="看原表").click()
+    page.wait_for_url("**/grid/*")
     page.get_by_label("“丙栏”读作").select_option(label="答复内容")
     desk.submit("2025年9月30日")
     expect(page.get_by_label("“丙栏”读作")).to_have_value("answer")
@@ -33,7 +35,7 @@ def correct_the_reading(desk: Desk) -> None:
     page.get_by_label("B3 改为").fill("高天")
     desk.submit("改这一格")
     assert not desk.is_wider_than_the_window()
-    desk.submit("确认读法")
+    page.get_by_role("link", name="收起").click()
     expect(page.get_by_role("button", name="写入 3 行")).to_be_visible()
 
 
@@ -61,7 +63,7 @@ def test_a_corrected_reading_holds_next_month(
     rows.insert(0, ("2025.10.8", "马兰", village, "垃圾无人清运", "已答复", "换了车辆"))
     desk.open("/import/")
     upload(desk, write_workbook(tmp_path / "十月.xlsx", "群众意见登记簿", HEADING, *rows))
-    expect(desk.page.get_by_text("要您认一下")).to_have_count(0)
+    expect(desk.page.get_by_text("请您确认")).to_have_count(0)
     desk.submit("写入 2 行")
     written = Opinion.objects.filter(answer__in=[row[5] for row in rows]).order_by("pk")
     assert [(o.speaker, o.get_result_display()) for o in written] == [

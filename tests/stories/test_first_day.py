@@ -92,8 +92,6 @@ def import_workbook(desk: Desk, file: Path, rows: int) -> None:
     page.get_by_label("选文件（可以一次选多个）").set_input_files(file)
     page.get_by_label("台账的年度").fill("2025")
     page.get_by_role("button", name="上传并核对").click()
-    heading(desk, "确认读法")
-    desk.submit("确认读法")
     heading(desk, "核对后写入")
     page.get_by_role("button", name=f"写入 {rows} 行").click()
     heading(desk, f"写入了 {rows} 行")

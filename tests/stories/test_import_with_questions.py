@@ -35,8 +35,6 @@ def test_a_doubtful_import_is_fixed_and_undone(
     page.get_by_label("选文件（可以一次选多个）").set_input_files(doubtful(tmp_path))
     page.get_by_label("台账的年度").fill("2025")
     desk.submit("上传并核对")
-    assert not desk.is_wider_than_the_window()
-    desk.submit("确认读法")
     expect(page.get_by_role("heading", level=1)).to_have_text("核对后写入")
     assert not desk.is_wider_than_the_window()
     expect(page.get_by_role("button", name="写入 1 行")).to_be_visible()

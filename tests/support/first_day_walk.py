@@ -77,11 +77,6 @@ def bring_in(hand: Hand, workbook_folder: Path) -> None:
     hand.choose(page.get_by_label("选整个文件夹"), workbook_folder)
     hand.press(page.get_by_role("button", name="上传并核对"), "upload")
     write = page.get_by_role("button", name=re.compile(r"^写入 \d+ 行"))
-    later = page.get_by_role("button", name="先核对别的表，这些以后再认")
-    expect(later.or_(page.locator("#figures, #dock")).first).to_be_visible(timeout=PATIENCE)
-    if later.is_visible():
-        hand.press(later, "later")
-    confirm_tables(hand)
     answer(hand, write)
     expect(page.get_by_role("heading", level=1)).to_have_text(
         re.compile(r"^写入了 \d+ 行"), timeout=PATIENCE
@@ -90,25 +85,6 @@ def bring_in(hand: Hand, workbook_folder: Path) -> None:
     standard = page.get_by_role("button", name="就按这些算")
     if standard.is_visible():
         hand.press(standard, "standard")
-
-
-def confirm_tables(hand: Hand) -> None:
-    """Confirm each new table, with the first answer where one must be chosen."""
-    page = hand.page
-    while True:
-        expect(page.locator("#figures:not([hx-get]), #dock")).to_be_visible(timeout=PATIENCE)
-        together = page.get_by_role("button", name="一起确认")
-        if together.count():
-            with page.expect_navigation(timeout=PATIENCE):
-                hand.press(together, "confirm")
-            continue
-        if not page.locator("#figures").count():
-            return
-        for select in page.locator(".imp-choice.is-open select").all():
-            select.select_option(index=1)
-            hand.presses += 1
-        with page.expect_navigation(timeout=PATIENCE):
-            hand.press(page.locator(".imp-accept"), "confirm")
 
 
 def answer(hand: Hand, write: Locator) -> None:

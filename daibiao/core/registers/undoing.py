@@ -87,7 +87,7 @@ def with_parts(places: Iterable[RowRef], *, and_users: bool = False) -> set[RowR
         keys.setdefault(table, set()).add(key)
     found = {(table, key) for table, own in keys.items() for key in own}
     for table, own in keys.items():
-        for link in _links_to(apps.get_model(table)):
+        for link in links_to(apps.get_model(table)):
             if and_users or link.on_delete is CASCADE:
                 rows = link.related_model._default_manager.filter(**{f"{link.field.name}__in": own})
                 label = link.related_model._meta.label
@@ -95,7 +95,7 @@ def with_parts(places: Iterable[RowRef], *, and_users: bool = False) -> set[RowR
     return found
 
 
-def _links_to(table: type[Model]) -> Iterator[Any]:
+def links_to(table: type[Model]) -> Iterator[Any]:
     """Yield the foreign keys that point at the table, also those of its many-to-many tables."""
     for link in table._meta.get_fields(include_hidden=True):
         if link.auto_created and not link.concrete and (link.one_to_many or link.one_to_one):

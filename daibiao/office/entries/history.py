@@ -60,6 +60,7 @@ VERBS = {
     "income": "登记收入",
     "rate": "代表评价",
     "merge": "并入同一件事",
+    "distinct": "确认不是同一件事",
     "summarise": "写摘要",
     "tell": "反馈本人",
     "link": "关联后续记录",

@@ -61,7 +61,9 @@ def ask_before_leaving(notes: list[str], by: Author) -> None:
         require_confirmation([Question("leaves_register", message, "kind")], by)
 
 
-def move_references(old: RegisterRowRef, new: RegisterRowRef, township: int, by: Author) -> None:
+def move_references(
+    old: RegisterRowRef, new: RegisterRowRef, township: int, by: Author, why: str = MOVED
+) -> None:
     """Point every row at `new` that names `old`.
 
     A model takes part by naming in `REGISTER_FIELD` the field that goes with its `row`. One that
@@ -81,7 +83,7 @@ def move_references(old: RegisterRowRef, new: RegisterRowRef, township: int, by:
                     delete(rows=[earlier], township=township, by=by)
             setattr(row, name, new[0])
             row.row = new[1]
-            save(row=row, township=township, by=by, why=MOVED)
+            save(row=row, township=township, by=by, why=why)
 
 
 def remove_row(row: Any, township: int, by: Author, verb: str = MOVE_AWAY) -> None:

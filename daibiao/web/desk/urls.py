@@ -85,6 +85,7 @@ from daibiao.web.desk.rows import (
 from daibiao.web.desk.rows.cleared_news import edit_cleared_news
 from daibiao.web.desk.rows.doubts import confirm_doubts
 from daibiao.web.desk.rows.event_kind import edit_kind
+from daibiao.web.desk.rows.merging import merge_rows
 from daibiao.web.desk.rows.namesake import separate_namesakes
 from daibiao.web.desk.rows.next_record import add_next_record
 from daibiao.web.desk.rows.undo import show_last_act, undo_last_act
@@ -221,6 +222,7 @@ urlpatterns = [
     path("registers/deputies/<int:pk>/namesake/", separate_namesakes, name="row-namesake"),
     path("registers/<slug:slug>/<int:pk>/public/", publicity.edit_consent, name="row-public"),
     path("registers/<slug:slug>/<int:pk>/void/", edit.void_or_restore_row, name="row-void"),
+    path("registers/<slug:slug>/<int:pk>/twin/", merge_rows, name="row-merge"),
     path("registers/<slug:slug>/<int:pk>/last/", show_last_act, name="row-undo"),
     path("registers/<slug:slug>/<int:pk>/undo/", undo_last_act, name="row-undo-do"),
     path("registers/<slug:slug>/<int:pk>/same/", similar_rows.list_similar_rows, name="row-same"),

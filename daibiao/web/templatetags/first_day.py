@@ -71,10 +71,10 @@ def last_years_report(context: Context) -> dict[str, Any]:
 
 
 @register.inclusion_tag("desk/pasting/waiting_note.html", takes_context=True)
-def waiting_news(context: Context) -> dict[str, int]:
+def waiting_news(context: Context, *, only_waiting: bool = False) -> dict[str, int]:
     """Lead back to the news items that were uploaded and not yet recorded, or to the files."""
     desk = context["desk"]
     is_hers = desk.may_write and desk.may_see(PersonalData.WORKBOOK)
     states = NewsItem.objects.filter(township=desk.town).values_list("state", flat=True)
     listed = [*states] if is_hers else []
-    return {"count": listed.count(ItemState.WAITING), "files": len(listed)}
+    return {"count": listed.count(ItemState.WAITING), "files": 0 if only_waiting else len(listed)}

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from django.db.models import Model
 
+from daibiao.core.people.models import GroupRole
 from daibiao.core.registers.register import Register
 from daibiao.lib.date_ranges import is_coarser
 from daibiao.office.importing.drafts.draft import RowDraft
@@ -97,8 +98,13 @@ def list_changes(drafts: Sequence[RowDraft]) -> Iterator[ValueChange]:
         row, record = draft.source.line, str(drafts[0].target)[:MAX_SHOWN]
         for label, old, new in draft.other_changes:
             yield ValueChange(row, record, label, old, new, replaces=bool(old))
-        for change in _column_changes(draft):
-            yield ValueChange(row, record, *change)
+        if not _only_makes_way(draft):
+            yield from (ValueChange(row, record, *change) for change in _column_changes(draft))
+
+
+def _only_makes_way(draft: RowDraft) -> bool:
+    """Return whether a membership ends because its deputy moves, which is said in words."""
+    return isinstance(draft.row, GroupRole) and bool(draft.other_changes)
 
 
 def _column_changes(draft: RowDraft) -> Iterator[tuple[str, str, str, bool]]:

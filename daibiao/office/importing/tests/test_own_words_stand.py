@@ -9,7 +9,7 @@ from daibiao.office.entries.event_length import KnownLength, length_of
 from daibiao.office.importing.actions import preview, undo
 from daibiao.office.importing.tests.clerk import Clerk, questions
 from daibiao.records.events.models import Attendance, Event, Length, Presence
-from daibiao.records.matters.models import Opinion, Suggestion
+from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from tests.support import desk
 
 pytestmark = pytest.mark.slow
@@ -165,3 +165,35 @@ def test_a_month_that_a_spreadsheet_saved_with_its_year_is_asked_about(clerk: Cl
     asked = [one.problem for one in questions(clerk.load(file, accept=True))]
     assert [one.suggestion for one in asked] == [Month(2024, 11), Month(2025, 3)]
     assert not Event.objects.exclude(held_on=None).exists()
+
+
+@pytest.mark.parametrize(
+    "people", ["反映人,事由,经办代表,处理结果", "当事人,纠纷事由,参与调解代表,调解结果"]
+)
+def test_a_sheet_of_opinions_and_disputes_is_read_row_by_row(clerk: Clerk, people: str) -> None:
+    rows = (
+        f"2025.3.5,吴老栓,与邻居地界纠纷,{FIRST},已调解",
+        f"2025.5.11,白玉芳,反映村口垃圾清运不及时,{SECOND},已解决",
+        f"2025.10.19,段有才,土地流转租金争议,{SECOND},正在调解",
+    )
+    clerk.load(clerk.file("群众反映问题及纠纷调解", f"时间,{people}", *rows), accept=True)
+
+    assert [*Opinion.objects.values_list("speaker", "deputy__name")] == [("白玉芳", SECOND)]
+    assert sorted(Dispute.objects.values_list("deputies__name", flat=True)) == sorted(
+        [FIRST, SECOND]
+    )
+    assert clerk.figures("disputes")["settled"] == 1
+
+
+def test_a_change_of_group_is_shown_as_such(clerk: Clerk) -> None:
+    def roster(group: str) -> Path:
+        rows = (f"{FIRST},{group}", f"{SECOND},第一小组", f"{THIRD},第二小组")
+        return clerk.file("镇人大代表名册", "姓名,代表小组", *rows)
+
+    clerk.load(roster("第一小组"), accept=True)
+    shown = preview(wish=desk.import_request(clerk.town, roster("第二小组")))
+
+    changes = shown.files[0].sheets[0].effect.replacements
+    assert [(one.label, one.old, one.new) for one in changes] == [
+        ("所在小组", "第一小组", "第二小组")
+    ]

@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import partial
+from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
@@ -23,6 +25,8 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.measure import Number
 from daibiao.figures.series import MonthValue, by_months
 from daibiao.lib.periods import Period
+from daibiao.office.entries.attendance_counts import event_register_rows, main_register_slug
+from daibiao.office.entries.twins import find_twins
 from daibiao.office.importing.review.recovery.published_replies import published_by_tick
 from daibiao.office.reminders.models import Urging
 from daibiao.office.reminders.queries import Clock, dues_of, urged_lately
@@ -35,6 +39,11 @@ from daibiao.records.plans.queries import Planned, Progress, year_plan
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.figures.comparison import FigureComparison, compare_figures
 from daibiao.web.desk.home.decisions import pending_decisions
+from daibiao.web.desk.home.deliverables import (
+    describe_inspection,
+    list_deliverables,
+    year_to_deliver,
+)
 from daibiao.web.desk.home.due_items import group_of
 from daibiao.web.desk.home.week import (
     PLANNED_EVENT,
@@ -67,6 +76,7 @@ PROGRESS = (
 Points = Sequence[MonthValue]
 QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
+MAX_TWINS = 3
 OFFICE_FLAG = "office"  # the parameter by which the chairperson opens the clerk's desk
 QUICK_ENTRY_LINKS = (("opinions", "chat"), ("receptions", "calendar"), ("visits", "visit"))
 
@@ -153,6 +163,17 @@ class DeskRecords:
     plan: PlanProgress
     no_holidays_of: int | None
     published: Sequence[Suggestion]
+    twins: Sequence[tuple[str, Any, Any]]  # a register's slug, and the two rows in it
+
+
+def _list_twins(town: Township, period: Period) -> list[tuple[str, Any, Any]]:
+    twins = []
+    for first, second in find_twins(town, period)[:MAX_TWINS]:
+        slug = main_register_slug(first)
+        rows = [event_register_rows(event).get(slug) for event in (first, second)]
+        if all(rows):
+            twins.append((slug, rows[0], rows[1]))
+    return twins
 
 
 def _load_records(desk: Desk, reported: Desk, today: date) -> DeskRecords:
@@ -166,6 +187,7 @@ def _load_records(desk: Desk, reported: Desk, today: date) -> DeskRecords:
             plan=plan_progress(plan),
             no_holidays_of=year_without_holidays(today),
             published=[*published_by_tick(desk.town)],
+            twins=_list_twins(desk.town, reported.period),
         )
 
     return cached_until_write(desk.town.pk, ("desk", desk.period, reported.period, today), load)
@@ -176,6 +198,11 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
     """Show the clerk her desk, and the chairperson a shorter page that links to it."""
     desk, today = get_desk(request), timezone.localdate()
     reported = desk.for_reporting()
+    due_year = year_to_deliver(desk.town, today) if desk.may_write else None
+    if due_year and "inspection" in request.GET:  # asked for after the page, since it is slow
+        describe = partial(describe_inspection, desk.town, due_year, today)
+        needs = cached_until_write(desk.town.pk, ("inspection", today), describe)
+        return render(request, "desk/home/deliverables.html#inspection", {"needs": needs})
     records = _load_records(desk, reported, today)
     decides = desk.decides and desk.may_write
     decisions = pending_decisions(desk, records.dues, today) if decides else []
@@ -204,6 +231,8 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
         "from_county": unread_by(desk.town) if desk.may_write else (),
         "no_holidays_of": records.no_holidays_of if desk.may_write else None,
         "published": records.published if desk.may_write else (),
+        "deliverables": list_deliverables(desk.town, due_year) if due_year else (),
+        "twins": records.twins if desk.may_write else (),
         "week": week,
         "parts": (
             ("今天", "calendar", week.today),

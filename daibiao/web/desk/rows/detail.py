@@ -33,6 +33,7 @@ from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.namesakes import find_first_seat
 from daibiao.office.entries.prefill import follow_up_registers
 from daibiao.office.entries.queries import describe_row, standing_of
+from daibiao.office.entries.record_merges import may_be_merged
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.office.entries.sealed_numbers import numbers_of, unsealed_texts
 from daibiao.office.importing.queries import find_source_lines
@@ -106,6 +107,7 @@ def row_context(request: HttpRequest, desk: Desk, entry: RegisterRow) -> dict[st
         "filled": [cell for cell in cells if cell.words],
         "added": additions_for(entry.row, current_reader()) if slug == "opinions" else [],
         "is_movable": slug in MOVABLE,
+        "may_be_merged": may_be_merged(entry.register),
         "is_joined": slug == "deputies" and desk.may_write and bool(find_first_seat(entry.row)),
         "may_be_public": has_public_side(entry) and desk.may_unmask(entry.register),
         "masked": is_hidden and desk.may_unmask(entry.register),

@@ -107,7 +107,7 @@ def test_a_bulletin_has_its_activitys_title_and_is_not_the_years_report(
     activity = record(row=Activity(event=event), by=builders.OPERATOR)
     bulletin = drafted(town, "bulletin", 2026, book="activities", row=activity.pk)
     assert draft_of_report(bulletin).title == "小组召开冬季防火会"
-    assert "去年的报告还没有写" in clerk.get("/").text
+    assert "还没有写" in clerk.get("/").text
 
 
 @pytest.mark.slow

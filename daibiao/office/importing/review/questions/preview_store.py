@@ -11,6 +11,7 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import ForeignKey, Model, Q
 
+from daibiao.core.people.models import GroupRole
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
 from daibiao.office.importing.drafts.draft import RowDraft
@@ -311,9 +312,12 @@ def describe_changes(
 ) -> tuple[dict[str, str], list[tuple[str, str, str]]]:
     """Return the old values of the shown columns, and (label, old, new) for other changes."""
     before: dict[str, str] = {}
-    other_changes = []
+    other_changes: list[tuple[str, str, str]] = []
     for draft in drafts:
         if draft.did is not Did.CHANGED or draft.known is None:
+            continue
+        if isinstance(draft.row, GroupRole) and draft.other_changes:  # the deputy only moves
+            other_changes += draft.other_changes
             continue
         for attname, old in draft.before.items():
             field = next(f for f in draft.known._meta.concrete_fields if f.attname == attname)

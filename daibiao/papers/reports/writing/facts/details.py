@@ -297,4 +297,4 @@ def planned_task(row: Any, scope: ReportScope) -> str:
     if not content:
         return content
     year = f"{row.year}年" if scope.is_several_years else ""
-    return year + month_of_plan(row.due) + content
+    return year + month_of_plan(row.due) + phrases.with_verb(content)

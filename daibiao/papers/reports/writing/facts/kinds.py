@@ -162,6 +162,7 @@ SESSION = event_kind(
         "resolutions": listing("resolutions", lambda row: phrases.resolution_topic(row.title)),
         "decided": value("resolutions", resolution_forms),
         **follow_up_details("sessions"),
+        "accomplished": story("result", phrases.accomplished),
         "elected": listing(
             "elected", lambda row: f"{row.name}为{row.post}" if row.post else "", is_person=True
         ),

@@ -245,6 +245,15 @@ def event_name(title: str) -> str:
     return re.sub("^(?:组织)?(?:举办|开展|召开)了?", "", clean(title))
 
 
+def with_verb(task: str) -> str:
+    """果树管理培训 → 开展果树管理培训; a task that may have a verb stays as it is."""
+    is_name = re.search("..(?:培训班?|讲座|活动|调研|视察|检查)$", task)
+    has_verb = re.search(
+        "开展|组织|举[办行]|召开|参加|进行|安排|[做办抓搞][好实]|^(?:视察|调研|检查|学习)", task
+    )
+    return f"开展{task}" if is_name and not has_verb else task
+
+
 def whole_name(title: str) -> str:
     """Return a title that can follow 开展 as it stands; nothing for any other."""
     name = event_name(title)
