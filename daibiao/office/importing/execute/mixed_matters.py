@@ -71,4 +71,11 @@ def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
             match.assign(field, heading, 0.0)
         else:
             match.rest.append(heading)
+    # 反映人 is no column of a dispute, but it is an opinion's own.
+    by_heading = {column.heading: column.field for column in BY_SLUG[slug].columns}
+    for heading in [*match.rest]:
+        field = match.kind.field(by_heading.get(heading.spellings[-1], ""))
+        if field and field.name not in match.columns:
+            match.rest.remove(heading)
+            match.assign(field, heading, 0.0)
     return match
