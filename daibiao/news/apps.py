@@ -1,13 +1,8 @@
 """The Django app of pasted texts and uploaded news items."""
 
-from importlib import import_module
-
 from django.apps import AppConfig
 
 
 class Config(AppConfig):
     name = "daibiao.news"
     label = "pasting"  # tables, backups and the audit log are stored under it
-
-    def ready(self) -> None:
-        import_module("daibiao.news.receivers")

@@ -1,7 +1,7 @@
 """Preview, write and undo the news items of an upload together with its tables.
 
 The job's answers name its items, and hold the user's replies about them. An item is read after the
-tables are written, so that it finds its event there.
+tables are written, so that it finds its event there. This is the import's `Companion`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -11,7 +11,6 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
-from daibiao.core.audit.queries import newest_entry
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.undoing import find_later_writes, is_taken_back, load_act, restore
 from daibiao.lib.refusal import Refused
@@ -106,8 +105,6 @@ def write_items(job: ImportJob, batch: ImportBatch, by: Author) -> None:
     if outcomes:
         batch.told[NEWS] = [[one.item, one.act] for one in outcomes if one.act]
         batch.told["files"] += [one.name for one in outcomes]
-        batch.last_entry = newest_entry()
-        batch.save(update_fields=["told", "last_entry"])
 
 
 def undo_items(batch: ImportBatch, by: Author) -> None:

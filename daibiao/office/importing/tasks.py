@@ -7,12 +7,14 @@ from pathlib import Path
 
 from django.tasks import task
 
+from daibiao.core.audit.queries import newest_entry
 from daibiao.core.people.models import User
 from daibiao.core.people.queries import author_of
 from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.gc_tuning import reduced_gc
 from daibiao.lib.refusal import Refused
 from daibiao.office.importing.actions import ImportRequest, confirm
+from daibiao.office.importing.companion import load_companion
 from daibiao.office.importing.detect.cache import DetectionCache
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.models.jobs import (
@@ -30,7 +32,6 @@ from daibiao.office.importing.resolve.verdicts import ImportVerdict
 from daibiao.office.importing.review.editor.related_files import files_to_preview
 from daibiao.office.importing.review.questions.preview_store import PreviewRecorder
 from daibiao.office.importing.review.questions.trial_run import previewed_values, record_figures
-from daibiao.office.importing.signals import job_written
 from daibiao.office.importing.write import job_files
 from daibiao.office.importing.write.commit import summarise_batch
 from daibiao.office.importing.write.evaluation import evaluate_import
@@ -239,7 +240,8 @@ def _write(job: ImportJob) -> None:
 
     def done(verdict: ImportVerdict) -> None:
         batch = ImportBatch.objects.get(pk=verdict.batch or 0)
-        job_written.send(ImportJob, job=job, batch=batch, by=by)
+        load_companion().write_items(job, batch, by)
+        ImportBatch.objects.filter(pk=batch.pk).update(told=batch.told, last_entry=newest_entry())
         counts = summarise_batch(verdict)["counts"]
         written = counts.get("new", 0) + counts.get("changed", 0)
         ImportJob.objects.filter(pk=job.pk).update(

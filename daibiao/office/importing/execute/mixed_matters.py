@@ -7,6 +7,8 @@ from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.splitters.selection import SelectedLines
+from daibiao.office.importing.plan.model import REMARK
+from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import ImportLine, ImportPage, RowKind
 from daibiao.office.parsing.schemas import register_schema
 from daibiao.records.catalogue import BY_SLUG
@@ -53,16 +55,17 @@ def sort_matters(
         return line.row in leaving
 
     builder.rules.use(RULE)
-    moved = builder.page(_match_for(other, own))
+    remarks = [builder.columns[one.name] for one in builder.plan.columns if one.use == REMARK]
+    moved = builder.page(_match_for(other, own, [*own.rest, *remarks]))
     moved.source, moved.unread = SelectedLines(moved.source, leaves), []
     moved.why = f"写的是{BY_SLUG[other].label}的行，登记到“{BY_SLUG[other].name}”"
     page.source = SelectedLines(page.source, leaves, wanted=False)
     yield moved
 
 
-def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
+def _match_for(slug: str, own: RegisterMatch, rest: list[ColumnHeading]) -> RegisterMatch:
     """Return the table's columns as the other register's; those that it lacks go to the remark."""
-    match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=[*own.rest], rules=own.rules)
+    match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=rest, rules=own.rules)
     names = {name: name for name in _COMMON_FIELDS} | (
         _AS_DISPUTE if slug == DISPUTES else _AS_OPINION
     )

@@ -14,8 +14,8 @@ from daibiao.core.audit.queries import changed_since
 from daibiao.core.registers.actions import StillUsed, delete, save
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.companion import load_companion
 from daibiao.office.importing.models import Did, ImportBatch, ImportedRow
-from daibiao.office.importing.signals import batch_undoing
 from daibiao.office.importing.write.retained_workbooks import release_batch, written_later
 
 EDITED = "edited"  # key in a batch's summary: its rows were edited before it finished
@@ -41,7 +41,7 @@ def undo(*, batch: int, by: Author) -> ImportBatch:
     check_untouched(import_batch)
     if later := written_later(import_batch):
         raise LaterEdits(f"第{batch}批导入里等着的行后来由第{later}批写入了，请先撤销第{later}批。")
-    batch_undoing.send(ImportBatch, batch=import_batch, by=by)
+    load_companion().undo_items(import_batch, by)
     try:
         notes = import_batch.rows.order_by("-pk").iterator(chunk_size=2000)
         revert_rows(notes, import_batch.township_id, by)

@@ -75,8 +75,8 @@ def take_folder(
         lifecycle.check_upload_limits(_as_uploads(files))
     known, lazy = TownLookups(desk.town, year), [*map(_lazy, files)]
     drop = _take_documents(desk, lazy, known)
-    has_news = has_news or bool(drop.items)
-    has_news = has_news or names_an_item([lazy[at].name for at in drop.photos], known)
+    has_items = has_news or bool(drop.items)
+    has_news = has_items or names_an_item([lazy[at].name for at in drop.photos], known)
     if not has_news and (drop.tables or not (drop.reports or drop.warnings or drop.repeats)):
         # No news: the import reads photographs of tables, and names what it cannot open.
         for at in drop.doubtful:
@@ -95,7 +95,7 @@ def take_folder(
     list_rest(drop, lazy, known, desk.author)
     _tell(request, drop)
     waiting = waiting_items(desk.town).filter(year=year, event=None, story=None)
-    items = [*waiting.only("pk")] if has_news else []
+    items = [*waiting.only("pk")] if has_items else []
     if drop.tables or items:
         return _start_import(desk, [files[at] for at in drop.tables], year, ticket, items)
     if drop.reports and not (has_news or drop.photos):

@@ -17,9 +17,9 @@ from daibiao.figures.measure import normalize_number
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.office.importing.companion import load_companion
 from daibiao.office.importing.models import ImportBatch, ImportJob, JobSheet
 from daibiao.office.importing.models.jobs import FILE_ROUND
-from daibiao.office.importing.signals import job_tried
 from daibiao.office.importing.write.evaluation import EvaluatedImport
 from daibiao.office.importing.write.rows.writer import BatchWriter
 
@@ -58,7 +58,7 @@ def record_figures(
                 _write(evaluated, key=-job.pk)
             after = _count(context.township, context.period, codes)
             if number != FILE_ROUND:
-                job_tried.send(ImportJob, job=job)
+                load_companion().preview_items(job)
             transaction.set_rollback(True)
     except ValidationError, Refused, DatabaseError:
         return  # somebody wrote meanwhile; the real write evaluates again

@@ -126,8 +126,9 @@ def outcomes() -> dict[str, tuple[str, str]]:
 
 
 def test_read_and_typed_days_lie_in_the_folders_year(clerk: Client) -> None:
-    page = drop(clerk, upload("市场.docx", MARKET), upload("3.18春耕.docx", SOWING))
-    assert list(complaints(page)) == []
+    review = drop(clerk, upload("市场.docx", MARKET), upload("3.18春耕.docx", SOWING))
+    page = clerk.get(TABLE).text
+    assert [*complaints(review), *complaints(page)] == []
     offers = re.findall(r'data-offer-for="b-event__held_on" value="([^"]*)"', page)
     assert offers == ["2025年3月18日", "2025年3月"]  # the doubtful row is the open one
     refused = open_row(clerk).send(clerk, **{"event__held_on": "3月18日", "e0-told": "近日调研。"})
@@ -272,7 +273,10 @@ def test_an_item_is_recorded_once_however_often_it_is_dropped_or_sent(clerk: Cli
 def test_a_portion_says_which_files_are_left(clerk: Client) -> None:
     files = [SimpleUploadedFile("名册.txt", "姓名,性别\n甲,男".encode()), upload("甲.docx", MARKET)]
     assert clerk.post(f"{TABLE}read/", {"files": files}).json() == {"rest": [0]}
-    assert clerk.post("/paste/", {"has_news": "1"})["Location"] == f"{TABLE}?year=2025"
+    assert (
+        clerk.post("/paste/", {"has_news": "1"})["Location"]
+        == f"/import/{ImportJob.objects.get().pk}/"
+    )
 
 
 def test_too_many_files_are_refused_before_any_is_read(clerk: Client) -> None:
@@ -410,7 +414,10 @@ def test_a_photograph_goes_only_to_the_item_that_it_is_named_after(clerk: Client
     assert open_row(clerk).value("e0-photos") == ""
     open_row(clerk).send(clerk)
     drop(clerk, photo("信息1-1.jpg", "blue"), photo("信息1-1.jpg", "green"))
-    assert (len(files_of(Event.objects.get())), ImportJob.objects.count()) == (2, 0)
+    assert (len(files_of(Event.objects.get())), ImportJob.objects.exclude(files=[]).count()) == (
+        2,
+        0,
+    )
     assert open_row(clerk).value("e0-photos") == ""
     stray = NewsItem.objects.get(name="信息12-1.jpg")
     open_form(clerk, TABLE, "target").send(clerk, place=stray.pk)

@@ -1,0 +1,28 @@
+"""What an upload brings beside its tables: news items, which a higher layer reads.
+
+They must be recorded after the tables and in the same transaction, so the import calls that layer
+through this interface. The setting IMPORT_COMPANION names the module that implements it.
+"""
+
+from importlib import import_module
+from typing import Protocol, cast
+
+from django.conf import settings
+
+from daibiao.core.registers.author import Author
+from daibiao.office.importing.models import ImportBatch, ImportJob
+
+
+class Companion(Protocol):
+    def preview_items(self, job: ImportJob) -> None:
+        """Try the job's items after the preview's trial write; all of it is rolled back."""
+
+    def write_items(self, job: ImportJob, batch: ImportBatch, by: Author) -> None:
+        """Record the job's items, and note them in `batch.told`, which the caller saves."""
+
+    def undo_items(self, batch: ImportBatch, by: Author) -> None:
+        """Take the batch's items back, before its rows are. Raises Refused."""
+
+
+def load_companion() -> Companion:
+    return cast(Companion, import_module(settings.IMPORT_COMPANION))
