@@ -120,6 +120,16 @@ class PlanChoices:
                 row[index] = "" if _is_withheld(column) else column.words.get(word, row[index])
         return replace(place, sheet=replace(place.sheet, rows=rows))
 
+    def withheld_remarks(self, line: ImportLine) -> dict[str, str]:
+        """Return by heading the line's cells that go to the remark and that no parser sees."""
+        row = self._table.place.sheet.rows[line.row - 1]
+        remarks = ((at, column) for at, column in self._columns.items() if column.use == REMARK)
+        return {column.name: word for at, column in remarks if (word := cell_text(row, at))}
+
+    def keep_remarks(self, line: ImportLine, _columns: dict[str, int]) -> None:
+        """Take the place of `enforce` for a row that moves to another register."""
+        line.unmapped_cells += tuple(map("：".join, self.withheld_remarks(line).items()))
+
     def enforce(self, apart: Collection[int], line: ImportLine, columns: dict[str, int]) -> None:
         """Overrule whatever the parsers made of the line. `apart` are other blocks' columns."""
         row = self._table.place.sheet.rows[line.row - 1]

@@ -104,7 +104,9 @@ def sort_by_kind(
     others = sorted({*registers.values(), *([REPORTS] if reports else [])} - {own.kind.slug})
     for slug in others:
         its_rows = [rows[number - 1] for number in registers if registers[number] == slug]
-        moved = builder.page(_match_for(slug, own, its_rows))
+        match = _match_for(slug, own, its_rows)
+        match.enforce = builder.choices.keep_remarks
+        moved = builder.page(match)
         moved.source = (
             ReportLines(moved.source, reports)  # a row in doubt stays an activity too
             if slug == REPORTS

@@ -2,14 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from functools import partial
 
 from daibiao.lib.rows import word_at
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.splitters.selection import SelectedLines
-from daibiao.office.importing.plan.model import REMARK
-from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.lines import ImportLine, ImportPage, RowKind
+from daibiao.office.parsing.origins import WHOLE_CELL
 from daibiao.office.parsing.schemas import register_schema
 from daibiao.records.catalogue import BY_SLUG
 
@@ -55,17 +55,20 @@ def sort_matters(
         return line.row in leaving
 
     builder.rules.use(RULE)
-    remarks = [builder.columns[one.name] for one in builder.plan.columns if one.use == REMARK]
-    moved = builder.page(_match_for(other, own, [*own.rest, *remarks]))
+    match = _match_for(other, own)
+    match.enforce = (
+        partial(_keep_speaker, builder) if other == OPINIONS else builder.choices.keep_remarks
+    )
+    moved = builder.page(match)
     moved.source, moved.unread = SelectedLines(moved.source, leaves), []
     moved.why = f"写的是{BY_SLUG[other].label}的行，登记到“{BY_SLUG[other].name}”"
     page.source = SelectedLines(page.source, leaves, wanted=False)
     yield moved
 
 
-def _match_for(slug: str, own: RegisterMatch, rest: list[ColumnHeading]) -> RegisterMatch:
+def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
     """Return the table's columns as the other register's; those that it lacks go to the remark."""
-    match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=rest, rules=own.rules)
+    match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=[*own.rest], rules=own.rules)
     names = {name: name for name in _COMMON_FIELDS} | (
         _AS_DISPUTE if slug == DISPUTES else _AS_OPINION
     )
@@ -82,3 +85,12 @@ def _match_for(slug: str, own: RegisterMatch, rest: list[ColumnHeading]) -> Regi
             match.rest.remove(heading)
             match.assign(field, heading, 0.0)
     return match
+
+
+def _keep_speaker(builder: PageBuilder, line: ImportLine, columns: dict[str, int]) -> None:
+    """Keep the withheld cells. A table of disputes withholds 反映人, which an opinion must mask."""
+    builder.choices.keep_remarks(line, columns)
+    heading = BY_SLUG[OPINIONS].column("speaker").heading
+    if "speaker" not in columns and (name := builder.choices.withheld_remarks(line).get(heading)):
+        line.values.set("speaker", name, WHOLE_CELL)
+        line.unmapped_cells = tuple(c for c in line.unmapped_cells if c != f"{heading}：{name}")

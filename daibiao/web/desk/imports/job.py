@@ -121,7 +121,7 @@ def show_job(request: HttpRequest, pk: int) -> HttpResponse:
     if done is not None:
         slugs = {slug for slug, *_ in done.registers}
         context["uncountable"] = find_uncountable_figures(job.township, job.year, slugs)
-        if not slugs <= {"deputies", "groups", "homes", "districts"}:  # these have no year
+        if done.news or not slugs <= {"deputies", "groups", "homes", "districts"}:  # no year
             _switch_to_imported_year(request, batch)
     context["desk"] = get_desk(request)  # the year may just have changed
     return render(request, "desk/imports/result.html", context)
