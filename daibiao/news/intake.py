@@ -117,7 +117,7 @@ class ItemIntake:
             return "和已有的记录是同一次活动吗？", [*self._twins, SEPARATE]
         if not self._described.type:
             return "标题没有写明是哪一类活动。", [*self._kinds]
-        is_vouched_for = OWN_WORK in self._replies or self._chosen(self._kinds)
+        is_vouched_for = not {OWN_WORK, *self._kinds}.isdisjoint(self._replies)
         if not (
             is_vouched_for
             or tells_of_own_work(proposal.source, proposal.found.sentence, self._known)

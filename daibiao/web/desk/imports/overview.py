@@ -115,7 +115,8 @@ def list_open_guesses(
     job: ImportJob, pages: Iterable[JobSheet]
 ) -> list[tuple[JobSheet, dict[str, Any]]]:
     """Return each unanswered guess about a table once, with the first page that has it."""
-    given, guesses = general_answers(job), {}
+    given = general_answers(job)
+    guesses: dict[str, tuple[JobSheet, dict[str, Any]]] = {}
     for page in pages:
         if [page.file, page.sheet] not in job.left_out:
             for guess in (
