@@ -59,7 +59,11 @@ class EventKindRule:
         word, title = self._word(row), word_at(row, self._match.columns[ACTIVITIES.title])
         codes = match_choice_codes("ActivityKind", word)
         # 会议, 接待 and 调解 are no kinds of activity: the title may name their own register.
-        if any(codes == (kind,) and word != kind.label for kind in _VAGUE_KINDS):
+        # But a mediation that has an organiser is an activity, since a dispute has none.
+        organiser = self._match.columns.get("organiser")
+        is_organised = organiser is not None and bool(word_at(row, organiser))
+        vague = (ActivityKind.OTHER,) if is_organised else _VAGUE_KINDS
+        if any(codes == (kind,) and word != kind.label for kind in vague):
             named = {kind.register for kind in types_of_title(title)}
             codes = () if named and named <= _OWN_REGISTERS else codes
         return "" if _KIND in self._match.constants or codes else title

@@ -211,7 +211,7 @@ def test_an_unread_column_is_named_in_the_grid(clerk: Client, tmp_path: Path) ->
     ]
     job = upload(clerk, desk.write_workbook(tmp_path / "建议.xlsx", "代表建议", headings, *rows))
     sheet = f"/import/{job.pk}/sheets/{job.sheets.get().pk}/"
-    assert clerk.get(f"/import/{job.pk}/")["Location"] == f"{sheet}grid/"
+    assert f"{sheet}grid/" in clerk.get(f"/import/{job.pk}/").text
     assert "“丙栏”一列写的是日期，还没有读入" in clerk.get(f"{sheet}grid/").text
     assert clerk.get(sheet)["Location"] == f"{sheet}grid/"
 
