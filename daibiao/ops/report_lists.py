@@ -12,6 +12,7 @@ from daibiao.ops.output import print_line, progress
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.list_rows import split_cells
 from daibiao.papers.reports.filling.lists.choices import ShownColumn, ShownList
+from daibiao.papers.reports.filling.lists.notes import note_on
 from daibiao.papers.reports.filling.lists.reading import FoundList, heading_reader
 from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import ListSettings
@@ -134,7 +135,7 @@ class FilledLists:
                 name, is_written = f"“{column.heading}”一列", one.is_written(column.index)
                 why = (
                     f"表上写着：{note}"
-                    if (note := shown.settings.note.rstrip("。"))
+                    if (note := note_on(shown.settings, column.index).rstrip("。"))
                     else _NO_COLUMN
                 )
                 place = _open_json(name, why, offers, is_written=is_written)

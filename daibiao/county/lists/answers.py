@@ -1,16 +1,22 @@
 """Read the rows of a list from the file that a township sent back, however it was changed."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import takewhile
 
+from daibiao.county.cell_values import normalize
+from daibiao.county.lists.amounts import NIL, TICKS, amount_in, as_written, column_total, money_unit
 from daibiao.county.lists.form import ListForm, Row, names_serial, names_town
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.lib.sheets.formats import displayed_text
+from daibiao.papers.reports.filling.lists.layout import money_unit_above
 from daibiao.papers.reports.reader.tables.form_cells import bare_label
 from daibiao.text.documents.blanks import is_example_row, is_spare_row
-from daibiao.text.documents.reader_xlsx import plain_text
+from daibiao.text.documents.reader import read
+from daibiao.text.documents.reader_xlsx import is_workbook, plain_text
 
 MAX_ROWS, MAX_COLUMNS = 5000, 100  # of one file
 MAX_HEADING_ROWS = 3
@@ -36,20 +42,31 @@ class ListAnswer:
     senders: list[str] = field(default_factory=list)
     towns_in_rows: set[str] = field(default_factory=set)
     notes: list[str] = field(default_factory=list)
+    says_none: bool = False
 
 
 def read_answer(form: ListForm, name: str, content: bytes) -> ListAnswer:
     """Return the rows of each visible sheet that has the form's headings. Raises Refused."""
-    answer, has_table = ListAnswer(), False
+    answer, has_table, head = ListAnswer(), False, _head_of_word_file(content)
     for sheet in (one for one in read_bytes(content, name=name) if not one.hidden):
         if len(sheet.rows) > MAX_ROWS or any(any(row[MAX_COLUMNS:]) for row in sheet.rows):
             raise Refused(f"超过{MAX_ROWS}行或{MAX_COLUMNS}列，请拆开再报。")
-        has_table |= _SheetReader(form, sheet).read_into(answer)
+        has_table |= _SheetReader(form, sheet).read_into(answer, head)
     if not has_table:
         raise Refused("找不到下发的表头，请核对是不是这张表。")
+    if not (answer.rows or answer.says_none):
+        answer.notes.append("一行也没有填，也没有写“无”")
     answer.senders += [*sorted(answer.towns_in_rows), name]
     answer.notes = [*dict.fromkeys(answer.notes)]
     return answer
+
+
+def _head_of_word_file(content: bytes) -> list[str]:
+    """Return the lines above a Word file's first table, which its sheets do not have."""
+    with suppress(Refused):
+        if content.startswith(b"PK") and not is_workbook(content):
+            return [*takewhile(lambda line: "\t" not in line, read(content).split("\n"))]
+    return []
 
 
 class _SheetReader:
@@ -66,12 +83,16 @@ class _SheetReader:
             for row in self.rows[top : bottom + 1]:
                 row[left : right + 1] = [words] * len(row[left : right + 1])
 
-    def read_into(self, answer: ListAnswer) -> bool:
-        """Add the sheet's rows to the answer, and return whether it has the form's headings."""
+    def read_into(self, answer: ListAnswer, head: Sequence[str]) -> bool:
+        """Add the sheet's rows to the answer, and return whether it has the form's headings.
+
+        `head` are lines above the sheet's own.
+        """
         header, columns = self._find_header()
         if not columns:
             return False
-        above = ("".join(row) for row in self.own[:header])
+        above = [*head, *(" ".join(row) for row in self.own[:header])]
+        columns |= self._renamed_columns(header, columns, answer)
         answer.senders += [found[1] for line in above if (found := _SENDER.search(line))]
         heads = [*map(self._bare_row, range(header + 1))]
         records = [at for at in range(header + 1, len(self.rows)) if self._is_record(at, heads)]
@@ -80,7 +101,17 @@ class _SheetReader:
             answer.notes.append(f"有{hidden}行被隐藏或筛选掉了，没有计入")
         answer.notes += self._column_notes(header, columns, shown)
         rows = [self._in_form_order(number, columns) for number in shown]
+        unit_above = money_unit_above(above[::-1])
+        units = {
+            index: self._unit_of(header, columns[index], unit_above)
+            for index in self.form.summed_columns
+            if index in columns
+        }
+        answer.notes += self._read_amounts(rows, units)
+        answer.notes += self._total_notes(rows, header, columns, units)
         answer.rows += rows
+        below = (cell for row in self.own[header + 1 :] for cell in row)
+        answer.says_none |= any(map(_NONE.fullmatch, below))
         towns = (
             at for at in range(len(self.rows[header])) if names_town(self._labels(header, at, 1))
         )
@@ -154,6 +185,60 @@ class _SheetReader:
         words = self._cell(row, column)
         is_repeated = words != "".join(self.own[row][column : column + 1])
         return "" if is_repeated and words.replace(".", "", 1).isdecimal() else words
+
+    def _renamed_columns(
+        self, header: int, columns: dict[int, int], answer: ListAnswer
+    ) -> dict[int, int]:
+        """Return each column with another heading that stands where the form has a missing one."""
+        renamed = {}
+        for index in (at for at, own in enumerate(self.wanted) if _is_for_town(own)):
+            column = columns[index - 1] + 1 if index - 1 in columns else index
+            is_between = columns.get(index + 1, column + 1) == column + 1
+            labels = self._labels(header, column, 1)
+            is_free = column not in columns.values() and _is_for_town(labels)
+            is_alike = labels and not {*labels[-1]}.isdisjoint(self.wanted[index][-1])
+            if index not in columns and is_between and is_free and is_alike:
+                renamed[index] = column
+                answer.notes.append(f"“{labels[-1]}”一列当作“{self.wanted[index][-1]}”汇总，请核对")
+        return renamed
+
+    def _unit_of(self, header: int, column: int, unit_above: str) -> str:
+        rows = range(max(0, header - max(map(len, self.wanted)) + 1), header + 1)
+        return money_unit([self._cell(row, column) for row in rows], unit_above)
+
+    def _read_amounts(self, rows: Sequence[list[str]], units: dict[int, str]) -> list[str]:
+        """Write each count and amount in the rows as a plain number in the form's unit.
+
+        `units` has the sheet's own unit of money for each such column. Return the notes.
+        """
+        notes = []
+        for index, unit in units.items():
+            name, wanted = self.wanted[index][-1], self.form.money_units[index]
+            if unit and wanted and unit != wanted:
+                notes.append(f"“{name}”是按{unit}填的，已换成{wanted}")
+            filled = [row for row in rows if normalize(row[index]) not in NIL | TICKS]
+            amounts = [amount_in(row[index], unit, wanted) for row in filled]
+            is_of_numbers = wanted or any(amount is not None for amount in amounts)
+            for row, amount in zip(filled, amounts, strict=True):
+                if amount is not None:
+                    row[index] = as_written(amount)
+                elif is_of_numbers and self.form.shape.total:
+                    notes.append(f"“{name}”里的“{row[index]}”不是一个数，合计不全")
+        return notes
+
+    def _total_notes(
+        self, rows: Sequence[Row], header: int, columns: dict[int, int], units: dict[int, str]
+    ) -> Iterator[str]:
+        """Yield a note for each column whose rows do not add up to the township's own total."""
+        firsts = ("".join("".join(row[:2]).split()) for row in self.own[header + 1 :])
+        totals = [at for at, words in enumerate(firsts, header + 1) if _TOTAL.fullmatch(words)]
+        for index, unit in units.items() if len(totals) == 1 else ():
+            written = self._value(totals[0], columns[index])
+            stated = amount_in(written, unit, self.form.money_units[index])
+            added = column_total([row[index] for row in rows])
+            if stated and added is not None and stated != added:
+                name = self.wanted[index][-1]
+                yield f"“{name}”的合计写的是{as_written(stated)}，各行加起来是{as_written(added)}"
 
     def _column_notes(
         self, header: int, columns: dict[int, int], records: Sequence[int]

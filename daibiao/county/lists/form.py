@@ -2,16 +2,17 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
+from functools import cached_property
+from itertools import accumulate
 
-from daibiao.county.cell_values import normalize, parse_number
+from daibiao.county.lists.amounts import as_written, column_total, money_unit
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.filling.lists.layout import money_unit_above
 from daibiao.papers.reports.reader.tables.column_sums import adds_up
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, find_list_shapes
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
-from daibiao.papers.reports.values import format_number
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.documents.file_changes import (
     AddedLine,
@@ -70,6 +71,22 @@ class ListForm:
     def town_column(self) -> int | None:
         return next((at for at, own in enumerate(self.labels) if names_town(own)), None)
 
+    @cached_property
+    def summed_columns(self) -> list[int]:
+        """The columns whose headings may stand over counts or money."""
+        return [
+            at
+            for at, headings in enumerate(self.shape.headings)
+            if headings and kind_of(headings[-1]) is CellKind.NUMBER and adds_up(headings)
+            if at not in {self.serial_column, self.town_column}
+        ]
+
+    @cached_property
+    def money_units(self) -> list[str]:
+        """元 or 万元 for each column of money, and "" for any other."""
+        above = money_unit_above(self.shape.above)
+        return [money_unit(headings, above) for headings in self.shape.headings]
+
     @property
     def lists_records(self) -> bool:
         """Whether it asks for words in each row, and not for one row of figures from each town."""
@@ -83,9 +100,12 @@ class ListForm:
             kind_of(one) is not CellKind.NUMBER for one in asked
         )
 
-    def joined(self, answers: Sequence[TownRows], missing: Sequence[str] = ()) -> bytes:
-        """Return the form with the rows numbered through and totalled, and `missing` named below.
+    def joined(
+        self, answers: Sequence[TownRows], missing: Sequence[str] = (), refused: Sequence[str] = ()
+    ) -> bytes:
+        """Return the form with the rows numbered through and totalled.
 
+        The `missing` townships and the `refused` files are named below.
         Raises Refused if the file cannot hold them.
         """
         rows, ending = [*self._numbered_rows(answers)], self.upload.ending
@@ -98,7 +118,9 @@ class ListForm:
             text.count("\n", 0, self.shape.end),
         )
         lists = [ListRows(first, rows)] if rows else []
-        notes = [AddedLine(last, header, f"未报：{'、'.join(missing)}")] if missing else []
+        lacking = (("未报", missing), ("没有汇总的文件", refused))
+        lines = [f"{label}：{'、'.join(names)}" for label, names in lacking if names]
+        notes = [AddedLine(last, header, line) for line in (*self._remarks(answers), *lines)]
         changes = [*self._totals(rows)], lists, notes
         try:
             write = fill_workbook if ending == "xlsx" else replace_words
@@ -121,19 +143,25 @@ class ListForm:
     def _totals(self, rows: Sequence[Row]) -> Iterator[Replacement]:
         """Yield the sum of each column of counts for the 合计 row; a formula there stays."""
         total, covered = self.shape.total, {one.at for one in self.upload.carried.held if one.joins}
-        for column, headings in enumerate(self.shape.headings if total else ()):
+        for column in self.summed_columns if total else ():
             cell = total[min(column, len(total) - 1)]
-            is_count = bool(headings) and kind_of(headings[-1]) is CellKind.NUMBER
-            is_free = column >= len(total) or cell.text == BLANK or not cell.text
-            words = _sum_of([row[column] for row in rows])
-            is_summed = is_count and adds_up(headings) and column != self.serial_column
-            if (
-                words
-                and is_summed
-                and is_free
-                and (column >= len(total) or cell.start not in covered)
-            ):
-                yield Replacement(cell.start, cell.start, words, column=column)
+            is_empty = cell.text in {"", BLANK} and cell.start not in covered
+            number = column_total([row[column] for row in rows])
+            if number is not None and (is_empty or column >= len(total)):
+                yield Replacement(cell.start, cell.start, as_written(number), column=column)
+
+    def _remarks(self, answers: Sequence[TownRows]) -> Iterator[str]:
+        """Yield a line that says whose the rows are, where the form has no column for that."""
+        ends = accumulate(len(answer.rows) for answer in answers)
+        spans = [
+            f"第{end - len(one.rows) + 1}至{end}行为{one.town}"
+            if one.rows[1:]
+            else f"第{end}行为{one.town}"
+            for one, end in zip(answers, ends, strict=True)
+            if one.rows
+        ]
+        if self.town_column is None and spans:
+            yield f"注：{'，'.join(spans)}。"
 
 
 def _has_empty_cell(shape: ListShape) -> bool:
@@ -146,12 +174,3 @@ def names_serial(labels: Sequence[str]) -> bool:
 
 def names_town(labels: Sequence[str]) -> bool:
     return bool(labels) and bool(_TOWN.fullmatch(labels[-1]))
-
-
-def _sum_of(texts: Sequence[str]) -> str:
-    """Return "" unless each cell is empty or a number; a lone 无 or dash is none."""
-    numbers = [
-        parse_number(text) for text in texts if normalize(text) not in {"", "无", "/", "-", "—"}
-    ]
-    known = [number for number in numbers if number is not None]
-    return format_number(sum(known, Decimal())) if known and known == numbers else ""

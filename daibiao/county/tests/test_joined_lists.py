@@ -61,6 +61,49 @@ def test_like_headings_are_told_apart_by_those_above_them(ending: str) -> None:
     assert answer.rows == [["周林", "3", "4", "1", "2"]]
 
 
+PROJECTS = "项目表\n单位：万元\n序号|项目名称|责任单位|总投资|已完工\n||||\n||||\n合计|<|<||"
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+@pytest.mark.parametrize(
+    ("above", "heading", "cells", "amounts", "notes"),
+    [
+        ("单位：万元", "总投资", "12.50 1,200 30万元 8000元", "12.5 1200 30 0.8", []),
+        ("单位：元", "总投资", "150000 3万", "15 3", ["“总投资”是按元填的，已换成万元"]),
+        ("单位：万元", "总投资（元）", "80000", "8", ["“总投资”是按元填的，已换成万元"]),
+        ("表", "总投资", "7 约30", "7 约30", ["“总投资”里的“约30”不是一个数，合计不全"]),
+        ("表", "投资额", "7", "7", ["“投资额”一列当作“总投资”汇总，请核对"]),
+        ("表", "总投资", "10 20 合计47", "10 20", ["“总投资”的合计写的是47，各行加起来是30"]),
+        ("表", "总投资", "", "", ["一行也没有填，也没有写“无”"]),
+    ],
+)
+def test_amounts_are_read_in_the_forms_unit(
+    ending: str, above: str, heading: str, cells: str, amounts: str, notes: list[str]
+) -> None:
+    rows = [
+        f"合计|||{cell[2:]}|" if cell.startswith("合计") else f"1|修路|水利站|{cell}|"
+        for cell in cells.split()
+    ]
+    sketch = "\n".join([above, f"序号|项目名称|责任单位|{heading}|已完工", *rows, "||||"])
+    answer = answer_of(sketch, ending, ListForm.read(build_form(PROJECTS, "xlsx")))
+    assert ([row[3] for row in answer.rows], answer.notes) == (amounts.split(), notes)
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_ticks_are_counted_and_the_table_says_whose_its_rows_are(ending: str) -> None:
+    done, begun = ["", "修路", "", "1.5", "√"], ["", "打井", "", "2", ""]
+    answers = [TownRows("青山镇", [done, begun]), TownRows("柳溪乡", [done])]
+    joined = ListForm.read(build_form(PROJECTS, ending)).joined(answers, refused=["表2.docx"])
+    assert rows_in(joined, ending)[-1][3:] == ["5", "2"]
+    remarks = "注：第1至2行为青山镇，第3行为柳溪乡。\n没有汇总的文件：表2.docx\n"
+    assert read_template(joined).text.endswith(remarks)
+
+
+def test_a_word_file_names_its_township_above_its_table() -> None:
+    answer = answer_of(f"表\n填报单位（盖章）：柳溪乡人大主席团\n{HEADINGS}\n||修路|12", "docx")
+    assert find_sender(answer, TOWNS) == "柳溪乡"
+
+
 def test_hidden_rows_are_named_and_a_foreign_table_is_refused() -> None:
     book = openpyxl.load_workbook(
         io.BytesIO(build_form(f"{HEADINGS}\n||修路|12\n||修桥|1", "xlsx"))

@@ -55,7 +55,9 @@ def run(args: argparse.Namespace) -> int:
     order = [town for town in args.towns or taken if town in taken]
     missing = [town for town in args.towns if town not in taken]
     rows = [TownRows(town, taken[town].answer.rows) for town in order]
-    write_atomically(args.out, form.joined(rows, missing))
+    write_atomically(
+        args.out, form.joined(rows, missing, [Path(one["file"]).name for one in refused])
+    )
     towns = [_town_json(town, taken[town]) for town in order]
     total = sum(len(one.rows) for one in rows)
     if args.json:
