@@ -14,6 +14,7 @@ _VALUE = re.compile(r"[\d.]+|[xX×]+")
 _EXAMPLE = re.compile(r"[（(]?(?:填[写表]|[示样举范])*例如?(?:[\d：:）)]|$)")
 _SERIAL = re.compile(r"[0-9]{1,4}[.．、]?")
 _TOTAL = re.compile(r"(?:本页)?[合总小]\s*计[：:]?")
+_HEADING = re.compile(r"[\u4e00-\u9fff]\D*")
 _UNFILLED = re.compile(r"[_＿…⋯.\s]*|[xX×]{2,}")
 Cells = Sequence[str | None]  # None stands for a place that a merged cell covers
 
@@ -71,8 +72,9 @@ def is_example_row(cells: Cells) -> bool:
 
 
 def is_total_row(cells: Cells) -> bool:
-    """Whether a row begins with 合计, 总计 or 小计."""
-    return bool(_TOTAL.fullmatch(next((cell.strip() for cell in cells if cell), "")))
+    """Whether a row has 合计, 总计 or 小计 and is no row of headings: 小计, 男, 女."""
+    label, *others = [cell.strip() for cell in cells if cell] or [""]
+    return bool(_TOTAL.fullmatch(label)) and not (others and all(map(_HEADING.fullmatch, others)))
 
 
 def find_blank_cells(rows: Sequence[Cells]) -> Iterator[tuple[int, int]]:

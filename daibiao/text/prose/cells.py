@@ -28,6 +28,7 @@ _LABELLED = lazy_re(
 _GAP = lazy_re(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
 _NO_ROW = lazy_re("[。，；：\t]|电话|传真|邮编")
 _NUMBER = lazy_re(rf"(?:{PLAIN_NUMBER.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
+_FORM_LABEL = lazy_re(r"(?:填[报表]|制表|单位|日期|负责人|联系|审核)\w{0,3}(?:[（(]\w+[）)])?[：:]")
 _MAX_CAPTION_LENGTH = 40
 
 
@@ -108,8 +109,9 @@ def words_in(cells: Sequence[Cell]) -> list[str]:
 
 
 def caption_of(text: str, rows: Sequence[Sequence[Cell]]) -> str:
-    """Return the short line above a table, or "" if a paragraph is there."""
-    over = text[: rows[0][0].start].rstrip().rpartition("\n")[2]
+    """Return the short line above a table and its 填报单位：, or "" if a paragraph is there."""
+    lines = (line.strip() for line in reversed(text[: rows[0][0].start].split("\n")))
+    over = next((line for line in lines if line and not _FORM_LABEL.match(line)), "")
     return "" if len(over) > _MAX_CAPTION_LENGTH or over.endswith(("。", "；")) else over
 
 

@@ -32,7 +32,7 @@ def wrong_totals(draft: Draft) -> Iterator[Finding]:
             continue
         place = (cell.start, cell.end)
         if adds_up(cell.above) and Decimal(written) != Decimal(total):
-            message = f"合计不符：{'这一列' if cell.is_total else '同一行的各项'}加起来是{total}"
+            message = f"合计不符：{'这一列' if cell.is_total else '它的各项'}加起来是{total}"
             yield Finding(*place, WRONG_TOTAL, "R019", "error", cell.text, message, total, total)
         elif not adds_up(cell.above) and _differs_as_rate(written, total):
             # Its whole may be another number than the one that the table shows.

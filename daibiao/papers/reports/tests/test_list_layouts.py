@@ -174,3 +174,9 @@ def test_the_page_gets_the_result_of_each_formula(town: Township) -> None:
     follow_records(report)
     cells = formula_cells(report, draft_of_report(report))
     assert cells == [(2, 2, "10"), (3, 2, "5"), (4, 2, "5"), (5, 2, "20")]
+
+
+def test_a_row_of_headings_that_begins_with_a_subtotal_is_no_total(town: Township) -> None:
+    sketch = "第十八届人民代表大会代表花名册\n姓名|建议|<\n^|小计|领衔\n||"
+    rows = filled_lines(town, sketch, "xlsx")
+    assert (rows[1], rows[2].split("|")[::2]) == ("|小计|领衔", ["周林", "2"])

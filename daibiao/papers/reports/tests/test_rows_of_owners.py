@@ -111,9 +111,10 @@ def test_a_code_is_narrowed_to_a_village_and_back(code: str, of_village: str) ->
 
 def test_a_groups_row_is_offered_its_own_numbers_alone(town: Township) -> None:
     form = "统计表/小组|代表人数||/|小计|男|女/第一代表小组|__|__|__/第二代表小组|__|__|__"
-    rows = table_of(by_hand(started(ReportScope(town, YEAR), form))).rows
-    firsts = ["".join(offer.words for offer in row.offers[:1]) for row in rows]
-    assert firsts[:4] == ["2", "1", "1", "1"]
+    report = by_hand(started(ReportScope(town, YEAR), form))
+    assert text_of(report).endswith(tabbed("第一代表小组|2|__|__/第二代表小组|1|__|__"))
+    rows = table_of(report).rows
+    assert [row.offers[0].words for row in rows[:2]] == ["1", "1"]
     assert all("@of=group." in one.link.operands[0].key for row in rows for one in row.offers)
 
 

@@ -210,7 +210,11 @@ def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
     counts = (
         [FIGURE + one.code for one in figures_countable_for(owner)] if listed.has_counts else []
     )
-    ticks = [f"{TICK}{name}={one}" for name in columns for one in columns[name].choices]
+    ticks = [
+        f"{TICK}{name}={one}"
+        for name, column in columns.items()
+        for one in (*column.choices, *column.answers.values())
+    ]
     groups = {
         "其他": [NOTHING, BY_HAND, SERIAL, TOWN],
         listed.name: [COLUMN + name for name in columns],

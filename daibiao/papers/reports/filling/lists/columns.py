@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cache, cached_property, partial
@@ -16,7 +16,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.core.registers.register import Register
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell
-from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter
+from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter, yes_or_no
 from daibiao.office.exports.cells import follow_path, make_text_reader, shown_columns
 from daibiao.papers.reports.filling.lists.records import ListedRecord, selected_rows
 from daibiao.papers.reports.filling.lists.registers import (
@@ -65,6 +65,7 @@ class ListColumn:
     """`labels` are the headings under which a form asks for it, its own first.
 
     Only who may see its `personal_data` can link it. `choices` are the words that it can hold.
+    One of yes or no has its `answers` by "yes" and "no".
     """
 
     labels: tuple[str, ...]
@@ -73,6 +74,7 @@ class ListColumn:
     unit: str = ""
     choices: tuple[str, ...] = ()
     personal_data: PersonalData | None = None
+    answers: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def is_number(self) -> bool:
@@ -166,6 +168,7 @@ def _register_columns(
         others += _VILLAGE_LABELS if [column] == villages and listed.slug != "homes" else ()
         if ending := _NAME_ENDINGS.get(column.kind):
             others += tuple(label + ending for label in (column.heading, *others))
+        both = {"yes": True, "no": False} if column.kind is Kind.YES_NO else {}
         yield (
             column.field,
             ListColumn(
@@ -175,6 +178,7 @@ def _register_columns(
                 unit=column.unit or ("元" if column.kind is Kind.MONEY else ""),
                 choices=tuple(map(str, column.choices.labels)) if column.choices else (),
                 personal_data=register.personal_data if column.restricted else None,
+                answers={key: yes_or_no(column, answer=answer) for key, answer in both.items()},
             ),
         )
 
@@ -200,7 +204,9 @@ def _count_of(persons: ListColumn) -> ListColumn:
         return len(names.split("、")) if names else None
 
     labels = (label for label in persons.labels if not label.endswith("姓名"))
-    return ListColumn(tuple(f"{label}人数" for label in labels), count, Kind.NUMBER, "名")
+    return ListColumn(
+        tuple(f"{label.removesuffix('人')}人数" for label in labels), count, Kind.NUMBER, "名"
+    )
 
 
 def _own_name(record: ListedRecord, _: CellWording) -> Cell:
@@ -232,15 +238,15 @@ def _cosponsored(record: ListedRecord, showing: CellWording) -> Cell:
     return showing.cosponsored[record.row.person_id] if showing.cosponsored else None
 
 
-def _has_day(field: str, record: ListedRecord, _: CellWording) -> Cell:
+def _has_day(name: str, record: ListedRecord, _: CellWording) -> Cell:
     """Without the day it may have happened unrecorded, if a later step is there."""
     row = record.row
-    is_unclear = field != "concluded_on" and (row.result_class or row.concluded_on)
-    return "是" if getattr(row, field) else None if is_unclear else "否"
+    is_unclear = name != "concluded_on" and (row.result_class or row.concluded_on)
+    return "是" if getattr(row, name) else None if is_unclear else "否"
 
 
-def _of_lead(field: str, record: ListedRecord, _: CellWording) -> Cell:
-    value: Any = follow_path(record.row, ["lead", field])
+def _of_lead(name: str, record: ListedRecord, _: CellWording) -> Cell:
+    value: Any = follow_path(record.row, ["lead", name])
     return str(value) if value else None
 
 

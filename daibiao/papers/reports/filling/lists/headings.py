@@ -20,7 +20,7 @@ from daibiao.papers.reports.filling.lists.settings import (
     TOWN,
     WHETHER,
 )
-from daibiao.papers.reports.filling.lists.titles import measure_in_title
+from daibiao.papers.reports.filling.lists.titles import measure_in_title, wordings_of_conditions
 from daibiao.papers.reports.reader.label_counts import (
     LIKELY_PROBABILITY,
     BlankContext,
@@ -52,6 +52,8 @@ _HARMLESS = lazy_re(
     '|年月日?|.*[/／、填].*|[A-D]{3,4}类?|[家站室点]|请?[打划画]?[“"]?[√✓✔勾][”"]?'
 )
 _WHETHER = "是否"
+_SUMS = frozenset({"小计", "合计"})
+_GROUP_OF_COUNTS = lazy_re(".*(?:情况|信息)|(?:参加)?(?:闭会期间|代表|履职)?活动")
 _HOLDS = lazy_re("^(?:召开|举办|开展|组织)")
 _GROUP_OF_COLUMNS = lazy_re(".*(?:情况|信息)")
 _WITH_UNIT = lazy_re(
@@ -78,9 +80,11 @@ class HeadingReader:
         is_grouped = all(map(_GROUP_OF_COLUMNS.fullmatch, upper))
         name = self._column_called("".join((*upper, last)))
         name = name or (self._column_called(last) if is_grouped else "")
+        name = name or self._column_under("".join(upper[-1:]), last)
         if name and (self.columns[name].is_number or not _COUNTS.search(headings[-1])):
             return COLUMN + name
-        return self._tick(self._column_called("".join(upper[-1:])), last, is_grouped=is_grouped)
+        tick = self._tick(self._column_called("".join(upper[-1:])), last, is_grouped=is_grouped)
+        return tick or self._tick_as_in_a_title(last)
 
     def link(self, headings: Sequence[str]) -> str:
         """Return the link that the headings settle, or OPEN."""
@@ -102,7 +106,11 @@ class HeadingReader:
         """Return the links that the heading may mean, the likeliest first."""
         words = "".join(map(bare_label, headings)).replace("是否", "")
         scores = {name: _likeness(words, one.labels) for name, one in self.columns.items()}
-        ranked = sorted(scores, key=lambda name: -scores[name])
+        is_question = "".join(headings[-1:]).startswith(_WHETHER)
+        asking = {name for name, one in self.columns.items() if one.labels[0].startswith(_WHETHER)}
+        ranked = sorted(
+            scores, key=lambda name: (is_question and name not in asking, -scores[name])
+        )
         columns = [COLUMN + name for name in ranked if scores[name] >= MIN_SHARED_CHARS]
         is_count = kind_of(headings[-1]) is CellKind.NUMBER if headings else False
         counts = [*self._likely_counts(headings)] if is_count else []
@@ -120,11 +128,29 @@ class HeadingReader:
     def _column_called(self, words: str) -> str:
         """建议类别 is the 类别 of a list of suggestions."""
         bare = (words.removeprefix(noun) for noun in self.listed.nouns)
-        for wording in filter(None, dict.fromkeys([words, *bare])):
+        days = (words.replace("时间", "日期"), words.replace("日期", "时间"))
+        for wording in filter(None, dict.fromkeys([words, *bare, *days])):
             for name, column in self.columns.items():
                 if wording in column.labels:
                     return name
         return ""
+
+    def _column_under(self, upper: str, words: str) -> str:
+        """Return 代表人数 for 代表 under 参训人数, and that heading's own column for its 小计."""
+        if words in _SUMS:
+            name = self._column_called(upper)
+            return name if name and self.columns[name].is_number else ""
+        names = {self._column_called(words + pair) for pair in character_pairs(upper)} - {""}
+        numbers = [name for name in names if self.columns[name].is_number]
+        return numbers[0] if len(numbers) == 1 else ""
+
+    def _tick_as_in_a_title(self, words: str) -> str:
+        """Return the tick of a yes or no for the words by which a title chooses those rows."""
+        for pattern, key, values in wordings_of_conditions(self.listed):
+            answers = self.columns[key].answers if key in self.columns else {}
+            if values[0] in answers and lazy_re(pattern).fullmatch(words):
+                return f"{TICK}{key}={answers[values[0]]}"
+        return OPEN
 
     def _tick(self, upper: str, words: str, *, is_grouped: bool) -> str:
         """Return the link of a column that is ticked for one choice: A类 under 办理结果."""
@@ -160,7 +186,11 @@ class HeadingReader:
         labels, time = split_time([*map(without_item_mark, headings)], self.frame)
         # Where the columns are only periods, the title says what is counted.
         labels = [label.replace("万元", "元") for label in labels or [self._measure_in_title]]
-        readings = [labels, labels[-1:]] if _GROUP_OF_COLUMNS.fullmatch(labels[0]) else [labels]
+        readings = [labels]
+        if _GROUP_OF_COUNTS.fullmatch(bare_label(labels[0])):
+            readings.append(labels[-1:])
+        if labels[1:] and labels[-1].removesuffix("次数") in labels[0]:  # 出席次数 of 出席人代会
+            readings.append(labels[:1])
         for reading in readings:
             # 出席 under 人代会 is 出席人代会.
             codes = self._worded("".join(reading)) or self._worded("".join(reversed(reading)))

@@ -25,6 +25,7 @@ _CHOOSES_ROWS = lazy_re(
     "[只仅](?:需|要)?(?:填|报|列|统计)|不(?:含|包括|填报|列入|统计)|(?:填报|统计)范围"
 )
 _DEFINES = lazy_re("[填写为指按分含]")
+_DAYS_ALIKE = lazy_re(r"(?:^|[^\u4e00-\u9fff]|[各有中的])(?:时间|日期)")
 _ANY_DAY = lazy_re("时间|日期")
 
 
@@ -50,9 +51,15 @@ def with_note(settings: ListSettings, note: str) -> ListSettings:
     return settings if links == settings.links else settings.changed(links=links, note=note)
 
 
+def note_on(settings: ListSettings, column: int) -> str:
+    """Return the form's note if it speaks of this column; else ""."""
+    is_meant = _is_defined(settings.headings[column], _CLAUSE_END.split(settings.note))
+    return settings.note if settings.note and is_meant else ""
+
+
 def _is_defined(headings: Sequence[str], clauses: Sequence[str]) -> bool:
     """Return whether a clause says how the column is filled; 时间 there is any column of days."""
     label = bare_label("".join(headings[-1:]))
     day = _ANY_DAY.search(label)
-    named = (one for one in clauses if label in one or (day and day[0] in one))
+    named = (one for one in clauses if label in one or (day and _DAYS_ALIKE.search(one)))
     return any(_DEFINES.search(_NOTE.sub("", clause).replace(label, "")) for clause in named)

@@ -84,7 +84,7 @@ def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> Titl
             conditions[key] = (*conditions.get(key, ()), *values)
     if names[-1]:  # the paper is on that session, if it names one
         words = lazy_re(SESSION).sub("", words)
-    for word in listed.title_words:
+    for word in ("人民代表大会", *listed.title_words):  # before 代表 is taken out of it
         words = words.replace(word, "　")
     time = read_period(title)
     unclear = time.words if time.is_unclear and listed.source.day else ""

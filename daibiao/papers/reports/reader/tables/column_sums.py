@@ -21,7 +21,7 @@ _NUMBER = lazy_re(r"[0-9]{1,12}(?:\.[0-9]{1,4})?")
 _NOT_ADDED_UP = lazy_re(
     "[率比均%％‰]|排名|名次|得票|年龄(?!.*[0-9]周?岁)|年[度份]$|增[长幅]|标准|单价"
 )
-_SUBTOTAL = "小计"
+SUBTOTAL = "小计"
 _HAS_TOTAL_OR_RATE = lazy_re("[计率比]")
 _PART_OF_A_ROW = lazy_re("^其中|小计")
 
@@ -34,7 +34,7 @@ def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tup
     """
     for cells in form_cells(text) if _HAS_TOTAL_OR_RATE.search(text) else ():
         known, results = dict(now or {}), dict[FormSlot, str]()
-        for step in (_subtotals_in, _sums_in, _rates_in):
+        for step in (_subtotals_in, _group_sums_in, _sums_in, _rates_in):
             results |= step(cells, known)
             known |= {cell.start: words for cell, words in results.items()}
         yield from sorted(results.items(), key=lambda pair: pair[0].start)
@@ -49,11 +49,24 @@ def _subtotals_in(
     """
     for (_, upper), group in groupby(cells, key=lambda cell: (cell.line, cell.above[:-1])):
         first, *others = group
-        subtotals = [cell for cell in others if cell.above[-1:] == (_SUBTOTAL,)]
+        subtotals = [cell for cell in others if cell.above[-1:] == (SUBTOTAL,)]
         addends = [cell for cell in (first, *others) if cell not in subtotals]
         is_plain = all(is_addend(one.above) and adds_up(one.above) for one in addends)
         if upper and len(subtotals) == 1 and addends[1:] and is_plain:
             yield subtotals[0], _sum_of([now.get(cell.start, cell.text) for cell in addends])
+
+
+def _group_sums_in(
+    cells: Sequence[FormSlot], now: Mapping[int, str]
+) -> Iterator[tuple[FormSlot, str]]:
+    """Yield each 小计 that ends the rows beside one label, with their sum in its column."""
+    for total in (cell for cell in cells if cell.beside[1:2] == (SUBTOTAL,)):
+        label, _, *unit = total.beside
+        group = [one for one in cells if one.column == total.column and one.beside[:1] == (label,)]
+        addends = [cell for cell in group[:-1] if is_addend(cell.beside) and adds_up(cell.beside)]
+        has_one_unit = all([*cell.beside[2:]] == unit for cell in addends)
+        if group[-1] is total and addends[1:] and has_one_unit and adds_up(total.above):
+            yield total, _sum_of([now.get(cell.start, cell.text) for cell in addends])
 
 
 def _sums_in(cells: Sequence[FormSlot], now: Mapping[int, str]) -> Iterator[tuple[FormSlot, str]]:

@@ -89,7 +89,7 @@ def is_row_of_list(cells: Sequence[str]) -> bool:
     is_short = len(words[0]) <= MAX_LABEL_CHARS and words[0].isalpha()
     is_label = is_short and kind_of(words[0]) is not CellKind.NUMBER
     is_note = any(colon in words[0][: MAX_LABEL_CHARS * 2] for colon in "：:")
-    return not (is_label or is_note or is_total_row(words))
+    return not (is_label or is_note or is_total_row(words[:1]))
 
 
 def _texts(row: Row) -> list[str]:

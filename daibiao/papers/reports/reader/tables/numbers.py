@@ -24,6 +24,7 @@ from daibiao.papers.reports.reader.label_counts import (
 from daibiao.papers.reports.reader.paragraphs import ScopedParagraph
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
+from daibiao.papers.reports.reader.tables.column_sums import SUBTOTAL, adds_up, column_sums
 from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
 from daibiao.papers.reports.reader.tables.form_cells import (
     CellKind,
@@ -93,6 +94,7 @@ _STEPS_OF_MATTERS = frozenset(
     }
 )
 _OF_ANOTHER_REGISTER = "这一格的标题几本台账里都有，请看数的是哪一本"
+_A_SUM = "上面各行填好以后，这一格自动加出"
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
@@ -231,7 +233,8 @@ def _compared_cells(
     with its measure word.
     """
     tabbed = with_tabs(text)
-    bindings = [*_cell_bindings(tabbed, slots, paragraphs, town)] if "\t" in tabbed else []
+    cells = _without_guessed_sums(_cell_bindings(tabbed, slots, paragraphs, town), tabbed)
+    bindings = [*cells] if "\t" in tabbed else []
     slots_by_row = {
         (text.count("\n", 0, binding.slot.start), binding.figure): binding.slot
         for binding in bindings
@@ -288,6 +291,18 @@ def _cell_bindings(
                 if cell.start in measured
                 else apply_money_scale(binding, labels, text_above)
             )
+
+
+def _without_guessed_sums(bindings: Iterable[NumberBinding], text: str) -> Iterator[NumberBinding]:
+    """Yield the bindings; a blank that adds up the rows above it gets no offer but that sum."""
+    sums = {
+        cell.start
+        for cell, _ in column_sums(text)
+        if cell.is_blank and adds_up(cell.above) and (cell.is_total or SUBTOTAL in cell.beside)
+    }
+    for binding in bindings:
+        is_guessed = binding.slot.start in sums and not binding.figure
+        yield replace(binding, offers=(), is_likely=False, why=_A_SUM) if is_guessed else binding
 
 
 def _read_headings(
@@ -392,7 +407,7 @@ def _for_its_rows(
     unit = "%" if is_share else unit  # 办结率 under 建议（件） is no number of 件
     guesses = likely_labels(words, unit, "", title, FIRST_IN_PARAGRAPH) if words else []
     untimed, time = split_time(labels, town.frame)
-    guesses = [] if untimed == ["小计"] else guesses  # it does not say of what
+    guesses = [] if untimed == [SUBTOTAL] else guesses  # it does not say of what
     links = [links_of_label(label, BlankContext(words, unit)) for label, _ in guesses]
     codes = [time.narrow(one.operands[0].key) for own in links for one in own if not one.formula]
     narrowed = (selection.narrow(code, town) for code in codes if code)
