@@ -26,7 +26,7 @@ DAY, NOVEMBER = january(20), date(2026, 11, 1)
 # step: its article and notice, and the last lawful and the planned day in days before the vote
 TIMETABLE = {
     "decided": ("12(1)", 0, None, None),
-    "committee": ("9", 1, None, None),
+    "committee": ("10", 1, None, None),
     "districts": ("25", 2, None, None),
     "day": ("11", 3, None, 60),
     "list": ("28", 4, 20, 21),
