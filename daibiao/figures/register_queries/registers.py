@@ -20,7 +20,7 @@ from daibiao.figures.register_queries.columns import (
     Selection,
     SessionColumn,
 )
-from daibiao.figures.register_queries.roster import roster_columns
+from daibiao.figures.register_queries.roster import level_column, roster_columns
 from daibiao.figures.series import LINK_KINDS, YES_NO
 from daibiao.figures.source import Source, register_source
 from daibiao.records.catalogue.personal_texts import is_personal_column
@@ -116,6 +116,8 @@ class QueryRegister:
         source = self.source
         if self.register.slug == "suggestions":
             yield SessionColumn(SESSION, "提出会议", "session__held_on", source)
+        if self.register.slug == "deputy-reports":
+            yield level_column(source, "deputy")
         for column in self._open_columns:
             name, heading = column.field, column.heading
             if column.kind is Kind.DATE and not self.stock:

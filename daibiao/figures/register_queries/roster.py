@@ -29,7 +29,7 @@ from daibiao.figures.register_queries.columns import (
     QueryColumn,
     Selection,
 )
-from daibiao.figures.source import register_source
+from daibiao.figures.source import Source, register_source
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.records.congress.models import posts
@@ -156,6 +156,28 @@ def _has_seat(level: Level, period: Period) -> Exists:
     """The same person is a deputy of that level too on the cut-off day."""
     seats = Mandate.objects.counted().filter(IN_OFFICE(period), level=level)
     return Exists(seats.filter(person=OuterRef("person")).exclude(pk=OuterRef("pk")))
+
+
+def _has_seat_on_the_day(level: Level, person: str, day: str, _: Period) -> Exists:
+    seats = Mandate.objects.counted().filter(person=OuterRef(person), level=level)
+    return Exists(seats.exclude(started_on__gt=OuterRef(day)).exclude(ended_on__lt=OuterRef(day)))
+
+
+def level_column(source: Source, person: str) -> ChoiceColumn:
+    """Return the level of the deputy whom a row links as `person`, on the row's day.
+
+    A deputy of two congresses is of both levels.
+    """
+    levels = {
+        level.value: Selection(
+            level.label,
+            exists(partial(_has_seat_on_the_day, level, person, source.day)),
+            ROSTER if level is Level.TOWNSHIP else HIGHER_LEVELS,
+            _level_aliases(level),
+        )
+        for level in Level
+    }
+    return ChoiceColumn(LEVEL, "代表层级", LEVEL, source, levels, is_state=True)
 
 
 def roster_columns() -> tuple[QueryColumn, ...]:

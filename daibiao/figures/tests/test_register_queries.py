@@ -21,6 +21,7 @@ from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.lib.date_ranges import MonthOnly, YearOnly
 from daibiao.lib.periods import Period
+from daibiao.records.congress.models.deputy_reports import DeputyReport
 from daibiao.records.events.models import EventKind
 from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
@@ -94,6 +95,19 @@ def known(office: Office, text: str, period: Period = YEAR) -> tuple[object, Bas
 def test_a_query_counts_its_rows(town: Office, text: str, value: int, unit: str) -> None:
     result = counted(town, text)
     assert (result.value, result.basis, result.figure.unit) == (value, Basis.COUNTED, unit)
+
+
+def test_a_report_to_voters_has_the_level_that_its_deputy_had_on_the_day(office: Office) -> None:
+    of_town, of_both, promoted = map(office.deputy, ("周林", "吴梅", "郑兰"))
+    for deputy in (of_town, of_both, promoted):
+        office.mandate(deputy)
+    office.mandate(of_both, level="county")
+    office.mandate(promoted, level="county", started_on=SECOND)
+    for deputy in (of_town, of_both, promoted):
+        event = office.event(FIRST, EventKind.DEPUTY_REPORT)
+        DeputyReport.objects.create(event=event, deputy=deputy)
+    assert known(office, "条数(述职登记; 代表层级=县)") == (1, Basis.COUNTED)
+    assert known(office, "条数(述职登记; 代表层级=镇)") == (3, Basis.COUNTED)
 
 
 def test_results_are_those_of_the_cut_off_day(town: Office) -> None:
