@@ -130,6 +130,20 @@ def test_an_events_number_is_corrected_from_its_record_and_no_neighbours_agrees(
     assert "3月10日" in paper.doubted[0].problems[0].message
 
 
+@pytest.mark.parametrize(
+    ("text", "asked"),
+    [
+        ("杨坪村老年食堂投资28万元。", {"28万元"}),
+        ("杨坪村老年食堂投资18万元。", set()),
+        ("杨坪村集体经济收入28万元。", set()),
+    ],
+)
+def test_another_cost_of_a_villages_project_is_asked_about(
+    town: Township, text: str, asked: set[str]
+) -> None:
+    assert questions_of(checked_text(town, TITLE + text)) == asked
+
+
 def test_wrong_shares_and_numbers_in_kindred_words_are_errors(town: Township) -> None:
     wrong = {
         "3件": "2件",

@@ -69,7 +69,7 @@ _SOME_OF_THEM = lazy_re("其中|[省市县区女](?:人大)?代表|列席|另有
 _WHOLE_TOWN = lazy_re("全[镇乡](?:[现共实]有)?$")
 # After these, a number may be that of an event that was named before the last.
 _OF_SEVERAL_EVENTS = lazy_re("^其中|分别")
-_SIZES = frozenset({"米", "平方米", "亩"})
+_SIZES = frozenset({"米", "平方米", "亩", "元"})
 _OF_THE_TOWN = frozenset({"", "镇", "乡", "人大", "镇人大", "乡人大"})
 
 
@@ -313,7 +313,7 @@ class _Comparison:
         return None
 
     def _is_same_work(self, value: RecordedValue) -> bool:
-        """Whether both tell the size of one thing in one village: 茶山村硬化产业路4.2公里."""
+        """Whether both tell the size or cost of one thing in a village: 茶山村硬化产业路4公里."""
         mention = self._mention
         places = self._statement.occasion_of(mention)
         villages = [one.words for one in places if one.kind is ValueKind.VILLAGE]
