@@ -13,11 +13,12 @@ from daibiao.figures.codes import require_figure
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Number
 from daibiao.figures.source import Source
-from daibiao.lib.date_ranges import day_as_known
+from daibiao.lib.date_ranges import day_as_known, unknown_days
 from daibiao.lib.periods import Period
 
 Contribution = int | str | Decimal | None
 ALL = slice(None)
+_PRECISION_MARKS = ("month_only", "year_only")
 
 
 @dataclass(frozen=True)
@@ -58,7 +59,7 @@ def list_counted_rows(
         # an undated list may say what its rows held on the cut-off day
         whole = rows.model._default_manager if source.day else source.rows(townships, period)
         rows = whole.filter(pk__in=page).order_by(*_order(source))
-    columns = _columns(shown) | _precision_column(source)
+    columns = _columns(shown) | _precision_columns(source)
     for row in rows.values(**columns).iterator(chunk_size=2000):
         yield _build_row(source, row)
 
@@ -85,14 +86,18 @@ def _columns(figure: Figure) -> dict[str, Any]:
     return columns | noted
 
 
-def _precision_column(source: Source) -> dict[str, Any]:
-    """Select whether only the month is known. That mark is on a row's or an event's own day."""
+def _precision_columns(source: Source) -> dict[str, Any]:
+    """Select whether only the month or the year is known of a row's or an event's own day."""
     register, event = source.register, source.day.removesuffix("held_on")
     if event.endswith("event__"):
-        return {"lacks_day": F(f"{event}month_only")}
-    is_own_day = register is not None and source.day == register.day
-    has_mark = register is not None and hasattr(register.model, "month_only")
-    return {"lacks_day": F("month_only")} if is_own_day and has_mark else {}
+        return {f"is_{mark}": F(event + mark) for mark in _PRECISION_MARKS}
+    model = register.model if register and source.day == register.day else None
+    return {f"is_{mark}": F(mark) for mark in _PRECISION_MARKS if hasattr(model, mark)}
+
+
+def _day_of(row: dict[str, Any]) -> date | None:
+    day = unknown_days(row).get("on") if row.get("is_year_only") else None
+    return day or day_as_known(row.get("on"), month_only=bool(row.get("is_month_only")))
 
 
 def _build_row(source: Source, row: dict[str, Any]) -> CountedRow:
@@ -104,7 +109,7 @@ def _build_row(source: Source, row: dict[str, Any]) -> CountedRow:
     return CountedRow(
         id=row["key"] + source.key_base,
         register=source.register.slug if source.register else "",
-        date=day_as_known(row.get("on"), month_only=bool(row.get("lacks_day"))),
+        date=_day_of(row),
         title=_title(source, row),
         gives=row.get("gives", row["key"]),
         noted_as=noted,

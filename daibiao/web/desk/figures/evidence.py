@@ -17,7 +17,9 @@ from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Aggregation
 from daibiao.figures.rows import CountedRow, counted_by, list_counted_rows
 from daibiao.figures.source import Source
+from daibiao.lib.date_ranges import MonthOnly
 from daibiao.lib.periods import Period
+from daibiao.office.exports.cell_formatter import day
 from daibiao.office.importing.models import ImportedRow
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.row_urls import row_url
@@ -38,6 +40,12 @@ class Evidence:
     weighs: bool
     page: str
     source: ImportedRow | None
+
+    @property
+    def vague_day(self) -> str:
+        """The day as it was written, if it is not exact: 6月中旬, or a year. Else ""."""
+        cell = day(self.date, month_only=isinstance(self.date, MonthOnly))
+        return cell if isinstance(cell, str) else ""
 
 
 def page_of_rows(

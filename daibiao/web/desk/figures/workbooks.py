@@ -9,7 +9,6 @@ from django.http import FileResponse
 from daibiao.figures.count import FigureResult
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.office.exports.cell_formatter import day
 from daibiao.office.exports.sheet import mask_rows
 from daibiao.papers.reports.values import as_cell
 from daibiao.web.desk.access import Desk
@@ -86,7 +85,7 @@ def _evidence_rows(rows: Iterable[Evidence]) -> Iterator[SheetRow]:
         origin = f"{source.file} {source.sheet} 第{source.line}行" if source else "直接登记"
         gives = row.gives if isinstance(row.gives, int | Decimal) and row.weighs else 1
         name = row.register_name or "设置"
-        yield SheetRow(cells=(number, day(row.date), row.title, gives, name, origin))
+        yield SheetRow(cells=(number, row.vague_day or row.date, row.title, gives, name, origin))
 
 
 def _cell(total: FigureResult) -> Cell:

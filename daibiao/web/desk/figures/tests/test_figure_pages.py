@@ -239,3 +239,20 @@ def test_a_zero_from_a_column_that_nobody_filled_says_so(clerk: Client, town: To
         a_deputy(town, name=name)
     assert "台账未填" in page(clerk, "/figures/?q=党员")
     assert "台账未填" not in page(clerk, "/figures/?q=举办培训")
+
+
+@pytest.mark.parametrize(
+    ("day", "marks", "words"),
+    [
+        (date(2025, 6, 11), {}, "2025年6月11日"),
+        (date(2025, 6, 11), {"month_only": True}, "2025年6月中旬"),
+        (date(2025, 6, 1), {"month_only": True}, "2025年6月"),
+        (date(2025, 1, 1), {"year_only": True}, "2025年"),
+    ],
+)
+def test_a_figures_row_shows_its_day_as_exactly_as_it_is_known(
+    town: Township, clerk: Client, day: date, marks: dict[str, bool], words: str
+) -> None:
+    Opinion.objects.create(township=town, content="路灯不亮", received_on=day, **marks)
+    shown = page(clerk, "/figures/opinions.received/")
+    assert re.findall('<td class="d">(.*?)</td>', shown) == [words]
