@@ -83,7 +83,7 @@ class _CellStyles:
         if self._formats is None or own is None:
             return False
         alignment = own.find("{*}alignment")
-        settings = {} if alignment is None else dict(alignment.attrib)
+        settings = {} if alignment is None else dict(alignment.items())
         if settings.get("wrapText") in {"1", "true"}:
             return True
         if settings.get("shrinkToFit") in {"1", "true"}:

@@ -15,6 +15,7 @@ from daibiao.papers.reports.editing.from_records.stored_items import sentences_t
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.lists.choices import open_place_at
+from daibiao.papers.reports.filling.lists.notes import note_on
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, NOTHING
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
@@ -88,7 +89,8 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
     shown, column = open_place_at(report, value.start, desk.author) if is_open else (None, None)
     if shown is None:
         return None
-    notes = [f"表上写着：{shown.settings.note}"] if shown.settings.note else []
+    note = note_on(shown.settings, column.index) if column else shown.settings.note
+    notes = [f"表上写着：{note}"] if note else []
     if column is None:
         fields: Fields = {"index": shown.index, "change": "confirm"}
         label = f"填入{len(shown.records)}行" if shown.records else "确实没有，留空"
