@@ -11,6 +11,7 @@ _NUMBERED = lazy_re(r"^(?:\d{1,3}[、.．](?!\d)|[一二三四五六七八九十
 _COUNT = lazy_re(r"[\u4e00-\u9fff：]\d+(?:\.\d+)?[^\d年月日时:：.—-]")
 _AMOUNT = lazy_re(r"[： \u3000](?:每.{1,2})?\d+(?:\.\d+)?(?:万?元|[天台把件分]|$)")
 _TIMED_ITEM = lazy_re(r"(?:[上中下]午|晚上)?\d{1,2}[:：]\d\d.{4}")
+_HEADINGS = frozenset({"序号", "编号", "姓名"})
 _CONTENT = lazy_re(r"\d|[\u4e00-\u9fff]{2}")
 
 
@@ -22,6 +23,8 @@ def check(page: Page) -> Iterator[Hit]:
     in_a_list: list[tuple[str, ...]] = []
     for line in page.lines:
         row = split_row(_NUMBERED.sub("", line.text))
+        if _HEADINGS.intersection(row[:1]):  # each page of a list has them again
+            continue
         # rows of blanks to be filled in are alike on purpose
         is_filled = len(row) > 1 and sum(bool(_CONTENT.search(cell)) for cell in row) > 1
         is_the_same_item = line.text == item and not line.text.endswith("。")
@@ -68,5 +71,9 @@ RULE = Rule(
         "张某\t东河村\t党员\n李某\t西河村\t群众\n张某\t东河村\t党员",
         "西河村：接待选民28人次\n西河村：接待选民28人次",
     ),
-    good=("张某\t东河村\t党员\n李某\t西河村\t群众", "姓名\t村\t备注\n\t\t\n\t\t"),
+    good=(
+        "张某\t东河村\t党员\n李某\t西河村\t群众",
+        "姓名\t村\t备注\n\t\t\n\t\t",
+        "序号\t姓名\t所在村\n1\t张某\t东河村\n序号\t姓名\t所在村\n2\t李某\t西河村",
+    ),
 )
