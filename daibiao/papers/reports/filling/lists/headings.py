@@ -224,7 +224,12 @@ class HeadingReader:
         if self._owner is None or not words:
             return
         unit = "".join(_BRACKETS.findall("".join(labels))[-1:])
-        for label, probability in likely_labels(words, unit, "", self.title, FIRST_IN_PARAGRAPH):
+        guesses = (
+            guess
+            for wording in dict.fromkeys([words, bare_label(labels[-1])])
+            for guess in likely_labels(wording, unit, "", self.title, FIRST_IN_PARAGRAPH)
+        )
+        for label, probability in guesses:
             # Under a group's heading the classifier may be sure only of that heading.
             is_sure = probability >= LIKELY_PROBABILITY and len(labels) == 1
             for link in links_of_label(label, BlankContext(words, unit)):
