@@ -21,6 +21,7 @@ BENCHMARKS = {
     "checking": ("drafting the speech", ""),
     "filling": ("the editor, and one paper", ""),
     "forms": ("docxtpl", ""),
+    "collecting": ("openpyxl appending the same rows", ""),
     "masking": ("the clerk's pages", ""),
     "drafting": ("a list page", ""),
     "first_request": ("the last release without the name tagger", ""),

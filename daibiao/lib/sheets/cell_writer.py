@@ -93,7 +93,13 @@ class _CellIndex:
             raise ValueError(place)
         row, column = self._row(int(match[2])), column_of(match[1])
         cell = self._cells[place] = etree.Element(tag_like(row, "c"), r=place)
-        row.insert(sum(column_number(one) < column for one in row.iterfind("{*}c")), cell)
+        # Cells mostly come from left to right, so the search from the end stops at once.
+        backwards = row.iterchildren("{*}c", reversed=True)
+        left = next((one for one in backwards if column_number(one) < column), None)
+        if left is None:
+            row.insert(0, cell)
+        else:
+            left.addnext(cell)
         return cell
 
     def _row(self, number: int) -> Element:
