@@ -217,6 +217,7 @@ WHO: dict[str, Who] = {
     "report/<int:report>/<slug:verb>/": replace(PRESSED, examples={"<slug:verb>": "settle"}),
     "report/<int:report>/place/": Who(reads=WRITERS),
     "report/<int:report>/caveats/": Who(reads=WRITERS),
+    "report/<int:report>/formulas/": Who(reads=WRITERS),
     "report/<int:report>/polish/<int:pk>/": OWN_REQUEST,
     "report/<int:report>/polish/": WRITTEN,
     "report/<int:report>/read/": replace(WRITTEN, posts={"version": "1", "step": "asked"}),

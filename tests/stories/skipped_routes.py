@@ -187,6 +187,7 @@ NO_PAGE = frozenset(
         "register-template",
         "report-side",
         "report-count",
+        "report-formulas",
         "report-caveats",
         "report-place",  # test_the_page_of_a_paper.py
         "report-export",
