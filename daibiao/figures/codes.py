@@ -30,6 +30,7 @@ from daibiao.figures.comparisons import (
     SHARE_OF,
     YEAR_COMPARISONS,
     comparison_figure,
+    counted_in_stretch,
     counted_over,
 )
 from daibiao.figures.conditions import PeriodCondition, has, held, linked_to
@@ -529,7 +530,7 @@ def _over_other_days(figure: Figure, filters: Sequence[Filter], time: Filter) ->
         return filtered_code(code, values) if code else ""
 
     return replace(
-        counted_over(part, days),
+        counted_in_stretch(part, time.value),
         code=code_of(figure.code, filters),
         name=f"{time.label}{part.name}",
         counts=f"{part.counts}；只数{'最后一年' if time == OF_THIS_YEAR else time.label}的",

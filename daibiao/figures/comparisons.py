@@ -19,8 +19,9 @@ from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, Formula, Kind
 from daibiao.figures.measure import Number, normalize_number
-from daibiao.figures.needs import Need
+from daibiao.figures.needs import Cause, Gap, Need, Needs
 from daibiao.figures.source import Source
+from daibiao.figures.subperiods import days_of_stretch, first_whole_year, stretch_between
 from daibiao.lib.periods import Period
 
 AGAINST = "@against="
@@ -98,6 +99,21 @@ def counted_over(figure: Figure, days: OtherDays, lead_in: str = "") -> Figure:
         where=_condition_over(figure.where, days),
         needs=replace(figure.needs, required=required),
     )
+
+
+def counted_in_stretch(figure: Figure, stretch: str) -> Figure:
+    """Return the figure as counted in a stretch of days outside the period.
+
+    Over several years it is only a lower bound if the register has no row of the first.
+    """
+    counted, year = counted_over(figure, days_of_stretch(stretch)), first_whole_year(stretch)
+    if year is None or figure.kind is not Kind.FLOW:
+        return counted
+    days = days_of_stretch(stretch_between(Period.year(year)))
+    gap = Gap(Cause.PARTLY_RECORDED, f"{year}年的还没有登记")
+    kept = (need for need in figure.needs.required if need.gap.cause is Cause.NO_RECORDS)
+    of_first_year = tuple(replace(_need_over(need, days, ""), gap=gap) for need in kept)
+    return replace(counted, needs=counted.needs + Needs(of_first_year))
 
 
 def _need_over(need: Need, days: OtherDays, lead_in: str) -> Need:

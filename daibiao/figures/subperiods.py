@@ -156,6 +156,13 @@ def days_of(stretch: str, period: Period) -> Period:
     return Period(min(ends), max(ends))
 
 
+def first_whole_year(stretch: str) -> int | None:
+    """Return the year with which a stretch begins, if it has all of that year and goes on."""
+    days = _span(stretch)
+    first = days.first if days and days.last.year > days.first.year else _first_day(stretch)
+    return first.year if first and first == Period.year(first.year).first else None
+
+
 @lru_cache(2000)
 def days_of_stretch(stretch: str) -> Callable[[Period], Period]:
     """Return one function for each stretch, so that its figures share a source and a query."""

@@ -16,7 +16,13 @@ from urllib.parse import quote, unquote
 
 from daibiao.core.registers.columns import Kind as Holds
 from daibiao.core.registers.incomplete_rows import is_empty
-from daibiao.figures.comparisons import AGAINST, LAST_YEAR, OtherDays, counted_over
+from daibiao.figures.comparisons import (
+    AGAINST,
+    LAST_YEAR,
+    OtherDays,
+    counted_in_stretch,
+    counted_over,
+)
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation, distinct, total
@@ -26,7 +32,6 @@ from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryReg
 from daibiao.figures.source import Source
 from daibiao.figures.subperiods import (
     TIME,
-    days_of_stretch,
     is_counted_apart,
     parse_iso_day,
     reaches_into,
@@ -92,7 +97,9 @@ def query_figure(code: str) -> Figure | None:
     if query.days:
         named = replace(figure, name=stretch_label(query.days) + figure.name)
         is_known = is_counted_apart(query.days)
-        return counted_over(named, days_of_stretch(query.days)) if is_known else None
+        if not is_known:
+            return None
+        return counted_in_stretch(named, query.days)
     first = _first_of_several_years(query)
     return counted_over(figure, _reaching_back_to(first)) if first else figure
 

@@ -42,6 +42,8 @@ ALL_DEPUTIES = "deputies.persons"
 _PRESENT = "现有"  # asks about today, whichever year was named before
 _WHOLE_TOWN = re.compile("全[镇乡]")
 _THIS_TERM = re.compile("(?:本届|这一?届|换届)(?:以来)?")
+_BARE_YEAR = re.compile(r"(?<![\d.~/—至-])(20\d\d)(?![\d.~/—至年-])")
+_TWO_YEARS = re.compile(r"(?<!\d)(20\d\d)年?[\s、和]+(20\d\d)(?!\d)年?")
 _NOT_THE_TOTAL = re.compile("[上下]一?[次回场]|每|平均|最[多少近]|还[差要]")
 # A one-line box turns the line breaks of a pasted message into spaces.
 _BETWEEN_QUESTIONS = re.compile(
@@ -179,6 +181,7 @@ def _split_days(
     question: str, place: Township | County, period: Period
 ) -> tuple[str, Period | None]:
     """Return a question without its time, and the days of that. Raises Refused."""
+    question = _BARE_YEAR.sub(r"\1年", _TWO_YEARS.sub(r"\1年至\2年", question))
     change = "" if figure_with_own_name(question) else "".join(CHANGE.findall(question)[:1])
     named = _read_time(question.replace(change, ""))
     town, year = place if isinstance(place, Township) else None, period.book_year

@@ -123,7 +123,12 @@ class TimeReader:
         )
 
     def _is_passing(self, word: Word, days: str | None) -> bool:
-        """A day, a month or a vague time ends with its sentence, unless that opens a paragraph."""
+        """A day, a month or a vague time ends with its sentence, unless that opens a paragraph.
+
+        So does any time that singles out a part: 其中第三季度.
+        """
+        if self._text.endswith(("其中", "其中，"), 0, word.start):
+            return True
         if days == "" or days in PARTS_OF_A_YEAR or _OTHER_YEARS.fullmatch(word.meaning):
             return False
         is_later = self._text.rfind("。", 0, word.start) > self._text.rfind("\n", 0, word.start)
