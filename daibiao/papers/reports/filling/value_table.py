@@ -6,11 +6,12 @@ from decimal import Decimal
 from enum import StrEnum
 
 from daibiao.figures.codes import subject_of, without_subject
-from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
+from daibiao.figures.comparisons import AGAINST, SHARE_OF, YEAR_COMPARISONS
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, ValueVerdict
+from daibiao.papers.reports.checking.formulas import PERCENT
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.offers import offered_by_words
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
@@ -439,6 +440,8 @@ def _guessed_offers(
 def _offer_of_code(link: Link, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
     """Return a link's offers, also a county's incomplete sum, which only a person may choose."""
     for offer in _offer(link, place, reader):
+        if AGAINST + SHARE_OF in offer.fact.key and (offer.number or 0) > PERCENT:
+            continue  # its part and its whole are of different rows
         if not offer.words and reader.period.records.is_of_county:
             as_chosen = _offer(replace(link, linker=LinkAuthor.CLERK), place, reader)
             yield from (replace(one, link=link) for one in as_chosen)

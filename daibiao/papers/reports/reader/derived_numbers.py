@@ -113,7 +113,8 @@ def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -
     if choices and figure_of(total) and (part := with_choices(total, choices)):
         return share_code_in(part, [total]), False  # 其中道路交通方面的占XX%
     others = (one for one in earlier.numbers if not _are_siblings(one.code, last.code))
-    stated = [one for one in others if one is not last and _may_be_whole(one)]
+    wider = (one for one in others if not _is_narrowed_apart(one, last))
+    stated = [one for one in wider if one is not last and _may_be_whole(one)]
     wholes = [earlier.whole] if earlier.whole else stated[::-1]
     code = share_code_in(last.code, [one.code for one in wholes])
     if len(stated) != 1 or not (stated[0].is_settled and code.endswith(stated[0].code)):
@@ -126,6 +127,12 @@ def _are_siblings(code: str, other: str) -> bool:
     """Whether they count different topics, so that neither is a whole of the other."""
     topics = [_TOPIC.findall(one) for one in (code, other)]
     return all(topics) and topics[0] != topics[1]
+
+
+def _is_narrowed_apart(number: EarlierNumber, part: EarlierNumber) -> bool:
+    """Whether it is of another statement, and has a condition that the part lacks."""
+    conditions, own = ({*one.code.split("@")[1:]} for one in (number, part))
+    return number.statement != part.statement and not conditions <= own
 
 
 def _may_be_whole(number: EarlierNumber) -> bool:

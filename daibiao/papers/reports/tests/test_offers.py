@@ -178,3 +178,15 @@ def test_disputes_beside_deputies_may_be_theirs_or_the_towns(town: Township) -> 
         ValueVerdict.DIFFERS,
         ValueVerdict.DIFFERS,
     ]
+
+
+@pytest.mark.parametrize(
+    ("words", "offers"),
+    [
+        ("女代表XX名，男代表XX名，占全镇的XX%。", []),  # not 300%
+        ("女代表XX名。男代表XX名，占全镇的XX%。", ["75%"]),
+    ],
+)
+def test_another_part_is_no_whole(town: Township, words: str, offers: list[str]) -> None:
+    share = max(table_of(stored(town, words)).rows, key=lambda row: row.start)
+    assert [offer.words for offer in share.offers[:1]] == offers
