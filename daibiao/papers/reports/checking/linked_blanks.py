@@ -196,10 +196,12 @@ def _refillings(
     is_chip = _chip_in(draft, start, end) and place.sentence.identity not in own_notes(draft, notes)
     if place.is_blank or draft.text.startswith(UNCHECKED, end) or not (is_linked or is_chip):
         return []
-    linked = resolve(link, said, records) if link.operands else None
-    if linked and (words := linked.words_like(said, records.period.book_year)):
+    linked, year = resolve(link, said, records) if link.operands else None, records.period.book_year
+    if linked and (words := linked.words_like(said, year)):
         return [BlankFilling(start, end, _pieces(words, place, linked), linked, place.key)]
-    return _as_blank(place, draft)
+    former = None if is_chip or not is_linked else resolve(earlier[place.key], said, records)
+    is_typed_over = former and former.words_like(said, year) != draft.text[start:end]
+    return [] if is_typed_over else _as_blank(place, draft)
 
 
 def _fillings(

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
 from daibiao.papers.reports.filling.stored_table import table_of
@@ -12,6 +13,7 @@ from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.filling.value_choices import answers_for
 from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
+from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.tests.drafting import signed, text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
@@ -182,3 +184,18 @@ def test_keeping_a_borrowed_name_takes_last_years_mark_off_its_sentence(town: To
     (row,) = borrowed_rows(report, table_of(report).review)
     keep_words(report=report, identities=row.identities.split(), by=OPERATOR)
     assert text_of(report) == before.replace(mark, "", 1)
+
+
+@pytest.mark.parametrize(("typed", "left"), [("", "XX件"), ("7", "7件")])
+def test_a_number_typed_over_a_choice_outlasts_its_link(
+    town: Township, typed: str, left: str
+) -> None:
+    report = paper(town, "甲类的有XX件。")
+    press(report, chosen={rows(report)[0].span: "=suggestions.received "})
+    if typed:
+        press(report, typed={rows(report)[0].span: typed})
+    place = rows(report)[0].place
+    value = (place.sentence.identity, place.mention.start)
+    link = Link(LinkAuthor.CLERK)
+    choose_link(report=report, version=report.version, by=OPERATOR, value=value, link=link)
+    assert text_of(report).endswith(f"甲类的有{left}。")
