@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from unicodedata import normalize
 
 from django.urls import reverse
 
@@ -89,7 +90,7 @@ def _is_a_value(words: str, row: ValueRow) -> bool:
         written = read_text(words)
         return bool(written.days) and not written.rest
     is_amount = any((one.start, one.end) == (0, len(words)) for one in find_amounts(words))
-    return not words or is_amount or bool(_NUMBER.fullmatch(words))
+    return not words or is_amount or bool(_NUMBER.fullmatch(normalize("NFKC", words)))
 
 
 def _choose(offer: ValueOffer, row: ValueRow, report: Report) -> CardAction:

@@ -52,7 +52,10 @@ from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
+from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.text.documents.reader import MAX_FILE_BYTES
+from daibiao.text.prose.document import parse
+from daibiao.text.prose.reported_year import Basis
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import parse_number
@@ -204,12 +207,19 @@ class NewReportForm(forms.Form):
             cleaned["chosen"] = self._chosen(cleaned)
         return cleaned
 
+    def _span_named_in(self, text: str) -> ReportSpan:
+        """A paper on a later year than the desk's is no old template: it has that year."""
+        town, year = self.desk.town, parse(text).reported_year(Basis.STATED) or 0
+        is_later = self.desk.year < year <= year_reported_on(town.pk, timezone.localdate())
+        choices = ScopeChoices.of(town, year) if is_later else self.scope_choices
+        return choices.span_for("", text)
+
     def _chosen(self, values: dict[str, Any]) -> ReportSpan | None:
         """Return the chosen span up to the cut-off day, or add an error and return None."""
         span = self.spans.get(values.get("span") or OWN)
         first, last, cut_off = values.get("first"), values.get("last"), values.get("cut_off")
         if not (values.get("span") or first or last) and (text := self._text_of(values["source"])):
-            span = self.scope_choices.span_for("", text)
+            span = self._span_named_in(text)
         if span is None:
             if not first or not last:
                 self.add_error("last", "自己定日期时，请把“从”和“到”两天都填上。")

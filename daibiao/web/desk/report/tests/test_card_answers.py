@@ -44,7 +44,9 @@ def test_a_count_and_a_share_are_asked_for_and_taken(page: PaperPage) -> None:
 
 
 def test_a_number_is_no_question_and_a_question_is_not_written(page: PaperPage) -> None:
-    assert not any(page.ask("XX次", words).asks for words in ("60", "3人次", "六十", "约8.5"))
+    assert not any(
+        page.ask("XX次", words).asks for words in ("60", "3人次", "六十", "约8.5", "１２，０００")
+    )
     for words, line in (("鹦鹉", "没有找到"), ("汛期 调研", "看不出“汛期”")):
         card = page.ask("XX次", words)
         assert card.asks
@@ -87,3 +89,11 @@ def test_a_lower_bound_is_offered_as_her_own_number(page: PaperPage) -> None:
     assert 'aria-selected="true"' not in page.card("XX人次").text
     page.take("XX人次")
     assert page.text.endswith("培训代表10人次。")
+
+
+@pytest.mark.parametrize(("title", "count"), [(2023, 1), (2024, 1), (2025, 3), (2026, 1)])
+def test_a_paper_on_a_later_year_than_the_desks_is_counted_for_that_year(
+    page: PaperPage, client: Client, title: int, count: int
+) -> None:
+    text = f"青山镇{title}年人大工作总结\n开展视察调研XX次。"
+    assert PaperPage.start(client, text, year=2024).text.endswith(f"开展视察调研{count}次。")
