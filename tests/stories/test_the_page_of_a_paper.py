@@ -1,6 +1,7 @@
 """Any paper is finished on one page: by keyboard, by mouse, on a phone, and for each deputy."""
 
 from datetime import date
+from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
@@ -27,8 +28,10 @@ from tests.stories.report_sheet import (
     press_words,
     sheet,
     sign,
+    upload,
 )
 from tests.support.builders import PASSWORD, a_township, a_training, an_account
+from tests.support.county_forms import build_form
 
 TEMPLATE = """引河镇2025年人大工作总结
 来站反映情况的乡亲有XX人次。为代表征订报刊XX份，修路XX公里。X月X日，代表视察农村饮水工程。
@@ -203,4 +206,13 @@ def test_a_paper_for_each_deputy_is_previewed_signed_and_downloaded(desk: Desk) 
         texts = [parse_document(archive.read(name)).text for name in archive.namelist()]
     for name in ("朱茅川", "谢槐岗"):
         assert sum(f"述职人：{name}\n我是柳湾村的代表。" in text for text in texts) == 1
+    assert desk.complaints == []
+
+
+@pytest.mark.usefixtures("town")
+def test_an_excel_forms_formulas_show_their_results(desk: Desk, tmp_path: Path) -> None:
+    form = tmp_path / "培训表.xlsx"
+    form.write_bytes(build_form("2025年统计表\n单价|份数|金额|培训场次\n25|4|=A3*B3|XX", "xlsx"))
+    upload(desk, form)
+    expect(sheet(desk).locator("[data-result]")).to_have_attribute("data-result", "100")
     assert desk.complaints == []
