@@ -24,6 +24,8 @@ from daibiao.text.prose.lexicon.vocabulary import Role, Word
 PERCENT_SIGNS = frozenset("%％")
 ROSTER = "deputies"
 _ELECTED = "elections.elected"  # a total, although the catalogue lists the candidates before it
+# What a sentence counts before a rate, although the rate leaves out earlier years' matters.
+_WIDER_NUMERATORS = {"disputes.settled_of_found": "disputes.settled"}
 
 
 @dataclass(frozen=True)
@@ -123,14 +125,17 @@ class EarlierNumbers:
         """
         rate = figure_of(code)
         stated = [one.code for one in self.of_statement if figure_of(one.code)]
-        if rate is None or rate.numerator not in stated or rate.denominator in stated:
+        if rate is None or {rate.numerator, rate.denominator} <= {*stated}:
             return ""
-        wholes = reversed(stated[: stated.index(rate.numerator)])
+        parts = (rate.numerator, _WIDER_NUMERATORS.get(rate.numerator))
+        if (part := next((one for one in stated if one in parts), None)) is None:
+            return ""
+        wholes = reversed(stated[: stated.index(part)])
         alike = (one for one in wholes if register_of(one) == register_of(code))
         whole = next(
             (one for one in alike if is_total(base_of(one)) or base_of(one) in SUBSETS), ""
         )
-        share = f"{rate.numerator}{AGAINST}{SHARE_OF}{whole}"
+        share = f"{part}{AGAINST}{SHARE_OF}{whole}"
         return share if whole and figure_of(share) else ""
 
     def _subset_before(self, code: str, clause: NumberClause) -> EarlierNumber | None:
