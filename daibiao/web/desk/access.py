@@ -191,11 +191,16 @@ def _selected_town(request: HttpRequest, towns: tuple[Township, ...]) -> Townshi
     return by_code.get(request.session.get("town", ""), towns[0])
 
 
+def choose_year(request: HttpRequest, year: int) -> None:
+    """Keep the desk on this year for the rest of the login."""
+    request.session["year"] = year
+
+
 def _chosen_year(request: HttpRequest, years: tuple[ReportYear, ...]) -> int | None:
     offered = {row.year for row in years}
     requested = request.GET.get("year", "")
     if requested.isdecimal() and int(requested) in offered:
-        request.session["year"] = int(requested)
+        choose_year(request, int(requested))
     chosen = request.session.get("year")
     return chosen if chosen in offered else None
 

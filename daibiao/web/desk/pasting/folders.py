@@ -33,7 +33,7 @@ from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.jobs.lifecycle import ImportUpload
 from daibiao.papers.reports.writing.totals.reporting_year import year_of_first_papers
-from daibiao.web.desk.access import Desk, get_desk, must_write
+from daibiao.web.desk.access import Desk, choose_year, get_desk, must_write
 from daibiao.web.desk.form_fields import YearField
 from daibiao.web.form_input import describe_errors
 from daibiao.web.lenient_fields import FilesField
@@ -96,6 +96,8 @@ def take_folder(
     _tell(request, drop)
     waiting = waiting_items(desk.town).filter(year=year, event=None, story=None)
     items = [*waiting.only("pk")] if has_items else []
+    if items:  # the next ones are of the same year, also in January
+        choose_year(request, year)
     if drop.tables or items:
         return _start_import(desk, [files[at] for at in drop.tables], year, ticket, items)
     if drop.reports and not (has_news or drop.photos):

@@ -411,7 +411,6 @@ def test_a_photograph_goes_only_to_the_item_that_it_is_named_after(clerk: Client
         upload("信息2.docx", CANAL),
         photo("信息12-1.jpg", "red"),
     )
-    clerk.get(TABLE, {"year": 2025})  # as the link of an item does, which chooses the year
     assert open_row(clerk).value("e0-photos") == ""
     open_row(clerk).send(clerk)
     drop(clerk, photo("信息1-1.jpg", "blue"), photo("信息1-1.jpg", "green"))
