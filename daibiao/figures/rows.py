@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Model, QuerySet
 
 from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
@@ -59,7 +59,7 @@ def list_counted_rows(
         # an undated list may say what its rows held on the cut-off day
         whole = rows.model._default_manager if source.day else source.rows(townships, period)
         rows = whole.filter(pk__in=page).order_by(*_order(source))
-    columns = _columns(shown) | _precision_columns(source)
+    columns = _columns(shown) | _precision_columns(source, rows.model)
     for row in rows.values(**columns).iterator(chunk_size=2000):
         yield _build_row(source, row)
 
@@ -86,13 +86,13 @@ def _columns(figure: Figure) -> dict[str, Any]:
     return columns | noted
 
 
-def _precision_columns(source: Source) -> dict[str, Any]:
+def _precision_columns(source: Source, model: type[Model]) -> dict[str, Any]:
     """Select whether only the month or the year is known of a row's or an event's own day."""
     register, event = source.register, source.day.removesuffix("held_on")
     if event.endswith("event__"):
         return {f"is_{mark}": F(event + mark) for mark in _PRECISION_MARKS}
-    model = register.model if register and source.day == register.day else None
-    return {f"is_{mark}": F(mark) for mark in _PRECISION_MARKS if hasattr(model, mark)}
+    marks = _PRECISION_MARKS if register and source.day == register.day else ()
+    return {f"is_{mark}": F(mark) for mark in marks if hasattr(model, mark)}
 
 
 def _day_of(row: dict[str, Any]) -> date | None:
