@@ -39,6 +39,7 @@ def office(story: None) -> Iterator[tuple[Clerk, Observer]]:
 
 @pytest.mark.slow
 @pytest.mark.longer_at_night
+@pytest.mark.sweep(6)
 @pytest.mark.parametrize("register", REGISTERS, ids=lambda register: register.slug)
 def test_a_corrected_row_equals_one_entered_rightly(
     office: tuple[Clerk, Observer], register: Register, request: pytest.FixtureRequest

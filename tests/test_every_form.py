@@ -18,7 +18,7 @@ from tests.support.forms import PageForm, log_in
 from tests.support.office import INSIDE, TwoTowns
 from tests.support.permission_walk import ADDRESSES, example, who_may, without_template_contexts
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.nightly]
 
 ROUTES = [route for route in ADDRESSES if route not in OPEN and not route.startswith(FOR_PROGRAMS)]
 # Who opens a page, in order of preference: those who write see most forms.
