@@ -98,7 +98,7 @@ def test_occasional_fields_exist_in_registers() -> None:
 
 @pytest.mark.slow
 def test_report_leaves_a_figure_from_an_empty_column_open(town: Township) -> None:
-    text = "2024年工作报告\n全年收集群众意见30条，其中道路交通方面12条。"
+    text = "2024年工作报告\n全年收集群众意见30条，其中道路交通方面的意见12条。"
     report = compose(text, wanted(town, 2025, YEAR, text=text))
     assert "收集群众意见5条" in report.edited.text
     assert [blank.why.partition("，")[0] for blank in report.open] == [EMPTY]

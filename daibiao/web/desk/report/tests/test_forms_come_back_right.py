@@ -217,6 +217,6 @@ def test_a_heading_that_may_mean_two_counts_is_offered_both(clerk: Client) -> No
     page = upload(clerk, f"2025年代表履职表\n序号|姓名|参加代表活动次数\n{spare_rows(2, 3)}")
     (place,) = page.todos
     assert page.labels(place)[:2] == [
-        "开展代表活动（次）",
-        "开展代表活动（不含培训、视察调研）（次）",
+        "参加代表活动（次）",
+        "参加代表活动（不含培训、视察调研）（次）",
     ]
