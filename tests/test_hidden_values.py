@@ -44,6 +44,7 @@ def planted(settings: Settings, tmp_path: Path) -> PlantedTown:
     return PlantedTown(tmp_path)
 
 
+@pytest.mark.nightly
 def test_no_role_gets_anything_else_when_a_hidden_value_changes(planted: PlantedTown) -> None:
     walk, guesses = RecordingWalk(planted), guessing_paths(planted)
     walk.use_key(planted.api_key("clerk", Scope.READ))

@@ -101,6 +101,7 @@ def must_be_on_its_page(entry: RegisterRow, known: TownLookups) -> None:
 
 
 @pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.sweep(10)
 def test_typed_row_counts_as_previewed_until_voided(slug: str) -> None:
     known = TownLookups(Township.objects.get(), 2025)
     form = a_form(slug, known)

@@ -81,6 +81,7 @@ def asked(data: Path) -> tuple[str, int, int, str]:
     return state, rows, tries, folder
 
 
+@pytest.mark.nightly
 def test_server_stops_and_restarts_cleanly_and_survives_a_killed_worker(
     environ: dict[str, str], tmp_path: Path
 ) -> None:

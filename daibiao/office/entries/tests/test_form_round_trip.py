@@ -53,6 +53,7 @@ NORMALIZED_FIELDS = {"plan-items": {"due"}, "suggestions": {"number"}}
 
 
 @pytest.mark.parametrize("slug", [r.slug for r in REGISTERS if r.followed_by])
+@pytest.mark.sweep(4)
 def test_follow_up_form_is_prefilled_from_its_source_row(slug: str, known: TownLookups) -> None:
     entry = load(slug, sample_keys(slug, known, 1)[0], known)
     assert [

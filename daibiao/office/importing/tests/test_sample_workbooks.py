@@ -13,6 +13,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["registers/forms", "everyday", pytest.param("offices", marks=pytest.mark.nightly)]
 )
+@pytest.mark.sweep(1)
 @pytest.mark.django_db
 def test_no_small_workbook_is_misread_silently(name: str) -> None:
     folder = SAMPLES / name
