@@ -45,6 +45,36 @@ LONGEST_FILES = (
     "test_sample_workbooks.py",
 )
 LONGEST_FILE_SECONDS = 200.0
+# CI has no time for the slow tests of these files: together they take ten minutes.
+NIGHTLY_FILES = (
+    "importing/tests/test_corrected_file.py",
+    "importing/tests/test_import_order.py",
+    "importing/tests/test_office_figures.py",
+    "importing/tests/test_split_tables.py",
+    "importing/tests/test_towns.py",
+    "report/tests/test_described_papers.py",
+    "report/tests/test_fact_sheet_pages.py",
+    "report/tests/test_first_answer.py",
+    "report/tests/test_report_cases.py",
+    "report/tests/test_report_revisions.py",
+    "report/tests/test_request_form.py",
+    "reports/tests/test_from_earlier.py",
+    "stories/test_a_folder_gives_any_paper.py",
+    "stories/test_a_secret_and_an_answer.py",
+    "stories/test_a_speech_goes_round.py",
+    "stories/test_clerk_writes_the_report.py",
+    "stories/test_disk_failure_recovery.py",
+    "stories/test_from_workbooks_to_a_signed_speech.py",
+    "tests/test_filled_numbers_stand.py",
+    "tests/test_forms_as_grids.py",
+    "tests/test_january_forms.py",
+    "tests/test_one_verdict_everywhere.py",
+    "tests/test_paper_scope.py",
+    "tests/test_second_rounds.py",
+    "tests/test_verify_accepts_report.py",
+    "tests/test_winter.py",
+    "tests/test_word_templates.py",
+)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -94,6 +124,8 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     # What the quick tier ignores is slow, so no test can fall between the tiers.
     if SLOW_FIXTURES & fixtures_of(item) or is_slow_file(item.path):
         item.add_marker("slow")
+    if is_slow(item) and item.path.as_posix().endswith(NIGHTLY_FILES):
+        item.add_marker("nightly")
 
 
 @pytest.hookimpl(wrapper=True)
