@@ -62,6 +62,8 @@ def without_rows(content: bytes, ending: str, first: int, count: int) -> dict[st
     for row in [*root.iter("{*}tr", "{*}row")][first : first + count]:
         row.getparent().remove(row)
     parts[main] = re.sub(rb' (?:r|ref|spans)="[^"]*"', b"", etree.tostring(root, method="c14n"))
+    if styles := parts.get("xl/styles.xml"):  # read for the fonts' sizes, and so written anew
+        parts["xl/styles.xml"] = etree.tostring(etree.fromstring(styles), method="c14n")
     renewed = ("docProps/", "xl/workbook.xml", "xl/_rels/", "[Content_Types]")
     return {name: part for name, part in parts.items() if not name.startswith(renewed)}
 
