@@ -70,3 +70,10 @@ def test_a_count_is_of_the_year_that_the_whole_paper_tells_of(
 @pytest.mark.parametrize("other", ["2023年的底子很薄。", "2025年将多下村。"])
 def test_title_year_applies_regardless_of_later_dates(day: str, other: str) -> None:
     assert parse(f"青山镇人大2024年工作总结\n{day}\n{other}").reported_year(Basis.MENTIONED) == 2024
+
+
+def test_a_rate_after_a_wider_count_may_also_be_their_quotient() -> None:
+    text = "全年排查矛盾纠纷XX起，化解XX起，化解率XX%。"
+    *_, rate = name_figures(text, TownSetting(names=NAMES))
+    assert rate.is_either
+    assert rate.also_true == ("disputes.settled@against=share_of.disputes.found",)
