@@ -62,6 +62,7 @@ def test_what_the_program_filled_follows_a_correction(slug: str) -> None:
     assert wrong_among(slug, outcomes) == []
 
 
+@pytest.mark.sweep(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", LEDGERS)
 def test_an_imported_row_is_the_same_after_a_change_is_put_back(slug: str, tmp_path: Path) -> None:

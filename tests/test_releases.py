@@ -75,7 +75,6 @@ from tests.support.paper_page import PaperPage
 from tests.support.permission_walk import ADDRESSES
 from tests.support.shared_samples import SAMPLES
 from tests.support.surface import commands, keys_of, offered_to_programs
-from tests.support.upgrade_digest import has_upgrade_code_changed
 
 pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.slow]
 FIRST = SAMPLES / "releases/aa7cecc"
@@ -141,10 +140,9 @@ def samples(*releases: Path) -> list[Any]:
 
     Those in between wait for the night, unless a migration or the upgrade code has changed.
     """
-    waits = () if has_upgrade_code_changed() else pytest.mark.nightly
     ends = (releases[0], releases[-1])
     return [
-        pytest.param(release, id=release.name, marks=() if release in ends else waits)
+        pytest.param(release, id=release.name, marks=() if release in ends else pytest.mark.upgrade)
         for release in releases
     ]
 
@@ -301,6 +299,7 @@ def uploads_of(installation: Configuration) -> dict[str, bytes]:
     return {file.name: file.read_bytes() for file in files}
 
 
+@pytest.mark.upgrade
 @pytest.mark.parametrize("sample", samples(FIRST, SECOND, THIRD))
 def test_upgrade_seals_the_numbers_in_texts(sample: Path, ask: Ask, tmp_path: Path) -> None:
     """Later releases sealed the numbers as they stored them."""
@@ -337,6 +336,7 @@ def assert_same_rows(batch: int, sample: str) -> None:
         assert {name: written[place].get(name) for name in values} == values, place
 
 
+@pytest.mark.upgrade
 def test_a_saved_plan_file_gives_the_same_rows(ask: Ask, tmp_path: Path) -> None:
     with using(unpacked(THIRD, tmp_path)):
         assert main(["init"]) == 0
@@ -345,6 +345,7 @@ def test_a_saved_plan_file_gives_the_same_rows(ask: Ask, tmp_path: Path) -> None
         assert_same_rows(result["batch"], "rows.json")
 
 
+@pytest.mark.upgrade
 class TestEncryptedCopy:
     """The third release's second copy, taken after an import with a plan and a Word export."""
 
@@ -388,6 +389,7 @@ class TestEncryptedCopy:
         assert "正文没有新的改动" in clerk.post(f"/report/{DRAFT}/word/", {"file": file}).text
 
 
+@pytest.mark.upgrade
 class TestPooledCopy:
     """The fourth release's second copy, with confirmed stories and the papers that quote them."""
 
@@ -428,6 +430,7 @@ class TestPooledCopy:
         assert [is_seal_intact(edition) for edition in Edition.objects.all()] == [True] * 3
 
 
+@pytest.mark.upgrade
 class TestEditedSpeeches:
     """The fifth release's second copy: a signed speech, an unsigned one and waiting news items."""
 
@@ -506,6 +509,7 @@ class TestEditedSpeeches:
             transaction.set_rollback(True)  # the other tests need it waiting
 
 
+@pytest.mark.upgrade
 class TestModelWrittenSpeeches:
     """The sixth release's second copy: a fact sheet, two speeches, a dated change, follow-ups."""
 
@@ -626,6 +630,7 @@ class TestModelWrittenSpeeches:
             assert (then["text"] in worklist, then["text"] in page) == (is_own, is_own), then
 
 
+@pytest.mark.upgrade
 class TestReviewedPapers:
     """The seventh release's second copy: two checked papers with reviews, and follow-up steps."""
 
@@ -692,6 +697,7 @@ class TestReviewedPapers:
             assert values_of(history_of(item).item) == values_of(item)
 
 
+@pytest.mark.upgrade
 class TestLinkedPaper:
     """The eighth release's second copy: links of every source, and decisions' next records."""
 
@@ -726,6 +732,7 @@ class TestLinkedPaper:
             assert record["title"] in clerk.get(f"/registers/opinions/{opinion}/").text
 
 
+@pytest.mark.upgrade
 class TestQueriesAndPayments:
     """The ninth release's second copy: links that are queries, a quarter's pay, and sign-ups."""
 

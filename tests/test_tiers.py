@@ -129,3 +129,19 @@ def test_a_missing_package_skips_a_test_and_fails_it_in_ci(
         system_packages.require(absent)
     assert raised.type is outcome
     assert "apt install absent-package" in str(raised.value)
+
+
+@pytest.mark.parametrize("line", sorted(tiers.NIGHTLY_LIST))
+def test_each_line_of_the_nightly_list_names_a_test(line: str) -> None:
+    file, _, function = line.partition("::")
+    assert f"def {function or 'test_'}" in (tiers.PROJECT / file).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("has_changed", [True, False])
+def test_a_test_of_the_upgrade_waits_for_the_night_until_that_code_changes(
+    request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch, *, has_changed: bool
+) -> None:
+    monkeypatch.setattr(tiers, "has_upgrade_code_changed", lambda: has_changed)
+    item = make_item(request, mark.upgrade)
+    tiers.pytest_itemcollected(item)
+    assert is_selected(item, "sqlite", nightly=False) is has_changed

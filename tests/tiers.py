@@ -17,11 +17,13 @@ import pytest
 from django.db import connections
 
 from tests.support.system_packages import missing_packages, require
+from tests.support.upgrade_digest import has_upgrade_code_changed
 
 PROJECT = Path(__file__).parents[1]
 MARKERS = (
     "slow: left out of script/test, and run by CI; see docs/howto/choose-a-tier.md",
     "nightly: runs only with --nightly",
+    "upgrade: runs after a change to a migration or the upgrade code, and with --nightly",
     "longer_at_night: does more with --nightly, so the night runs it again",
     "sweep(count, by): only so many of its cases run, chosen by TEST_SEED; all with --nightly",
     "only_on(vendor): speaks of one kind of database",
@@ -37,6 +39,7 @@ SLOW_TEST_SECONDS = 1.5
 LONG_FILE_SECONDS = 15.0
 # These have few tests and yet take minutes.
 LONGEST_FILES = (
+    "test_commands.py",
     "test_every_form.py",
     "test_every_page.py",
     "test_join_and_restore.py",
@@ -45,35 +48,10 @@ LONGEST_FILES = (
     "test_sample_workbooks.py",
 )
 LONGEST_FILE_SECONDS = 200.0
-# CI has no time for the slow tests of these files: together they take ten minutes.
-NIGHTLY_FILES = (
-    "importing/tests/test_corrected_file.py",
-    "importing/tests/test_import_order.py",
-    "importing/tests/test_office_figures.py",
-    "importing/tests/test_split_tables.py",
-    "importing/tests/test_towns.py",
-    "report/tests/test_described_papers.py",
-    "report/tests/test_fact_sheet_pages.py",
-    "report/tests/test_first_answer.py",
-    "report/tests/test_report_cases.py",
-    "report/tests/test_report_revisions.py",
-    "report/tests/test_request_form.py",
-    "reports/tests/test_from_earlier.py",
-    "stories/test_a_folder_gives_any_paper.py",
-    "stories/test_a_secret_and_an_answer.py",
-    "stories/test_a_speech_goes_round.py",
-    "stories/test_clerk_writes_the_report.py",
-    "stories/test_disk_failure_recovery.py",
-    "stories/test_from_workbooks_to_a_signed_speech.py",
-    "tests/test_filled_numbers_stand.py",
-    "tests/test_forms_as_grids.py",
-    "tests/test_january_forms.py",
-    "tests/test_one_verdict_everywhere.py",
-    "tests/test_paper_scope.py",
-    "tests/test_second_rounds.py",
-    "tests/test_verify_accepts_report.py",
-    "tests/test_winter.py",
-    "tests/test_word_templates.py",
+NIGHTLY_LIST = frozenset(
+    line
+    for line in (PROJECT / "tests/nightly.txt").read_text(encoding="utf-8").splitlines()
+    if not line.startswith("#")
 )
 
 
@@ -124,7 +102,10 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     # What the quick tier ignores is slow, so no test can fall between the tiers.
     if SLOW_FIXTURES & fixtures_of(item) or is_slow_file(item.path):
         item.add_marker("slow")
-    if is_slow(item) and item.path.as_posix().endswith(NIGHTLY_FILES):
+    function = function_of(item)
+    if is_slow(item) and NIGHTLY_LIST & {function, function.partition("::")[0]}:
+        item.add_marker("nightly")
+    if item.get_closest_marker("upgrade") and not has_upgrade_code_changed():
         item.add_marker("nightly")
 
 

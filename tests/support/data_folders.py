@@ -1,6 +1,5 @@
 """Data folders as the command line leaves them, made once and then copied."""
 
-import fcntl
 import os
 import shutil
 import subprocess
@@ -8,7 +7,7 @@ import sys
 from pathlib import Path
 
 from tests.clock import DEFAULT_DAY, clock_on
-from tests.support.databases import CACHE_DIR, source_digest
+from tests.support.databases import CACHE_DIR, locked, source_digest
 
 COMMANDS = {
     "empty": (("init",),),
@@ -28,9 +27,7 @@ def demo_office(folder: Path) -> Path:
 
 def _copied(kind: str, folder: Path) -> Path:
     cached = CACHE_DIR / f"{source_digest()}-office-{kind}"
-    CACHE_DIR.mkdir(parents=True, exist_ok=True)
-    with (CACHE_DIR / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of making it too
+    with locked(kind):  # others wait for it instead of making it too
         if not cached.exists():
             half = cached.with_name(f"half-office-{os.getpid()}")
             with clock_on(DEFAULT_DAY):

@@ -174,16 +174,25 @@ def _get_or_build(kind: str, write: Callable[[], object]) -> str:
             _write_into(mine, write)
             _made_here.add(mine)
         return mine
-    CACHE_DIR.mkdir(parents=True, exist_ok=True)
-    with (CACHE_DIR / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # other processes wait instead of building it too
+    with locked(kind):  # other processes wait instead of building it too
         if not cached_path(kind).exists():
             _write_into(mine, write)
             store_in_cache(kind, mine)
             drop(mine)
-            bring_files(store.folder(), ATTACHED)
-    bring_files(ATTACHED, store.folder())  # another process may have built it
+            with locked(ATTACHED.name):
+                bring_files(store.folder(), ATTACHED)
+    with locked(ATTACHED.name):
+        bring_files(ATTACHED, store.folder())  # another process may have built it
     return str(cached_path(kind))
+
+
+@contextmanager
+def locked(entry: str) -> Iterator[None]:
+    """Keep other processes from this entry of the cache, and from no other."""
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
+    with (CACHE_DIR / f"{entry}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
 
 def bring_files(source: Path, target: Path) -> None:

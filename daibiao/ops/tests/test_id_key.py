@@ -140,6 +140,7 @@ def test_lost_key_can_be_replaced_by_discarding_id_numbers(town: Township, here:
 
 
 @pytest.mark.slow
+@pytest.mark.upgrade
 def test_a_backup_with_open_card_numbers_is_sealed_under_the_sheets_key(
     town: Township, here: Path, tmp_path: Path
 ) -> None:

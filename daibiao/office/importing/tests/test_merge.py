@@ -214,6 +214,7 @@ class Ledger:
 FIELDS = ("received_on", "speaker", "content", "answer")
 
 
+@pytest.mark.sweep(2)
 @pytest.mark.parametrize("seed", range(6))
 def test_no_record_is_lost_doubled_or_overwritten_unasked(clerk: Clerk, seed: int) -> None:
     ledger = Ledger(random.Random(seed))  # noqa: S311

@@ -225,6 +225,7 @@ class Handling(RuleBasedStateMachine):
             assert {heading: output[heading] for heading in page} == page, name
 
 
+@pytest.mark.sweep(1)
 @pytest.mark.django_db
 @pytest.mark.parametrize("book", ["opinions", "suggestions", "disputes"])
 @pytest.mark.longer_at_night
