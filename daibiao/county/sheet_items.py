@@ -9,12 +9,16 @@ from functools import cached_property, lru_cache
 from daibiao.county.cell_values import normalize, parse_number
 from daibiao.county.sheet_headings import figure_of_item
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.catalogue.places import UNLISTED
+from daibiao.figures.codes import figure_of, subject_of, without_township
+from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.values import format_number
 
 OWN = "own."  # before the name of an item that is no figure
 MAX_NAME_CHARS = 100
+MAX_KEY_CHARS = 190  # with a prefix, it is the code of a stated total
 MAX_TEXT_CHARS = 400
 # A township reports after all its districts have voted, so then these two are the same.
 STAND_INS = {"elections.voters_counted": "elections.voters"}
@@ -116,8 +120,21 @@ class SheetItem:
 def item_of_key(key: str) -> SheetItem | None:
     if key.startswith(OWN):
         return SheetItem.own(key.removeprefix(OWN)) if key.removeprefix(OWN).strip() else None
-    figure = BY_CODE.get(key)
-    return SheetItem.of_figure(figure) if figure and figure.kind is not Kind.NAME else None
+    figure = figure_of(key) if len(key) <= MAX_KEY_CHARS else None
+    return SheetItem.of_figure(figure) if figure and _is_of_each_township(figure) else None
+
+
+def _is_of_each_township(figure: Figure) -> bool:
+    """Whether it is a number of the sheet's period whose values give the county's."""
+    if figure.kind is Kind.NAME:
+        return False
+    if figure.code in BY_CODE:
+        return True
+    if figure.kind is Kind.RATE:
+        parts = map(item_of_key, (figure.numerator, figure.denominator))
+        return figure.from_two is None and all(parts)
+    is_of_one = subject_of(figure.code) or without_township(figure.code)[1]
+    return not (is_of_one or AGAINST in figure.code or figure.code in UNLISTED)
 
 
 def rate_among(heading: SheetItem, items: Collection[SheetItem]) -> SheetItem | None:

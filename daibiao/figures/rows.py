@@ -6,19 +6,18 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import F, Model, QuerySet
+from django.db.models import F, QuerySet
 
 from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Number
+from daibiao.figures.row_days import day_columns, own_day
 from daibiao.figures.source import Source
-from daibiao.lib.date_ranges import day_as_known, unknown_days
 from daibiao.lib.periods import Period
 
 Contribution = int | str | Decimal | None
 ALL = slice(None)
-_PRECISION_MARKS = ("month_only", "year_only")
 
 
 @dataclass(frozen=True)
@@ -59,7 +58,7 @@ def list_counted_rows(
         # an undated list may say what its rows held on the cut-off day
         whole = rows.model._default_manager if source.day else source.rows(townships, period)
         rows = whole.filter(pk__in=page).order_by(*_order(source))
-    columns = _columns(shown) | _precision_columns(source, rows.model)
+    columns = _columns(shown) | day_columns(source, rows.model)
     for row in rows.values(**columns).iterator(chunk_size=2000):
         yield _build_row(source, row)
 
@@ -76,28 +75,12 @@ def _order(source: Source) -> tuple[str, ...]:
 def _columns(figure: Figure) -> dict[str, Any]:
     source = figure.source
     columns: dict[str, Any] = {"key": F("pk"), "said": F(source.title)}
-    if source.day:
-        columns["on"] = F(source.day)
     if source.subtitle:
         columns["also_said"] = F(source.subtitle)
     if figure.measure is not COUNT:
         columns["gives"] = figure.measure.of
     noted = {f"noted{n}": F(path) for n, (_, path) in enumerate(source.noted_as)}
     return columns | noted
-
-
-def _precision_columns(source: Source, model: type[Model]) -> dict[str, Any]:
-    """Select whether only the month or the year is known of a row's or an event's own day."""
-    register, event = source.register, source.day.removesuffix("held_on")
-    if event.endswith("event__"):
-        return {f"is_{mark}": F(event + mark) for mark in _PRECISION_MARKS}
-    marks = _PRECISION_MARKS if register and source.day == register.day else ()
-    return {f"is_{mark}": F(mark) for mark in marks if hasattr(model, mark)}
-
-
-def _day_of(row: dict[str, Any]) -> date | None:
-    day = unknown_days(row).get("on") if row.get("is_year_only") else None
-    return day or day_as_known(row.get("on"), month_only=bool(row.get("is_month_only")))
 
 
 def _build_row(source: Source, row: dict[str, Any]) -> CountedRow:
@@ -109,7 +92,7 @@ def _build_row(source: Source, row: dict[str, Any]) -> CountedRow:
     return CountedRow(
         id=row["key"] + source.key_base,
         register=source.register.slug if source.register else "",
-        date=_day_of(row),
+        date=own_day(row),
         title=_title(source, row),
         gives=row.get("gives", row["key"]),
         noted_as=noted,

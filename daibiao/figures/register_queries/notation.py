@@ -21,7 +21,13 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 
 MAX_QUERY_CHARS = 300
-FUNCTIONS = {"条数": Aggregation.COUNT, "合计": Aggregation.SUM, "种数": Aggregation.DISTINCT}
+EARLIEST = "最早"
+FUNCTIONS = {
+    "条数": Aggregation.COUNT,
+    "合计": Aggregation.SUM,
+    "种数": Aggregation.DISTINCT,
+    EARLIEST: Aggregation.COUNT,
+}
 # The label of a choice may have brackets of its own: A类(已解决).
 QUERY = lazy_re(rf"({'|'.join(FUNCTIONS)}) *\(((?:[^()]|\([^()]*\))*+)\)")
 LAST_MONTH = 12
@@ -55,8 +61,11 @@ def parse_query(text: str, offers: Sequence[RegisterOffer], period: Period) -> Q
         raise UnknownQuery(text)
     name, *parts = re.split("[;,]", match[2].rstrip(";,"))
     offer = _look_up(name, {offer.register.name: offer for offer in offers})
-    how, field = FUNCTIONS[match[1]], ""
-    if how is not Aggregation.COUNT:
+    how, field, earliest = FUNCTIONS[match[1]], "", ""
+    if match[1] == EARLIEST:
+        days = (one.column for one in offer.columns if isinstance(one.column, DayColumn))
+        earliest = _look_up(parts.pop(0) if parts else "", {c.heading: c.key for c in days})
+    elif how is not Aggregation.COUNT:
         measured = offer.summed if how is Aggregation.SUM else offer.distinct
         field = _look_up(parts.pop(0) if parts else "", {c.heading: c.field for c in measured})
     narrowing = [part for part in parts if part not in _LAST_YEAR]
@@ -67,7 +76,7 @@ def parse_query(text: str, offers: Sequence[RegisterOffer], period: Period) -> Q
         conditions[offered.column.key] = accepted if sign == "=" else [ANY_BUT, *accepted]
     own_days = conditions.get(offer.register.source.day, [])
     is_of_last_year = narrowing != parts or _lie_in_year_before(own_days, period)
-    query = Query(offer.register, conditions, how, field, is_of_last_year=is_of_last_year)
+    query = Query(offer.register, conditions, how, field, is_of_last_year, earliest=earliest)
     if len(conditions) != len(narrowing) or query_figure(query.own_code) is None:
         raise UnknownQuery(text)
     return query

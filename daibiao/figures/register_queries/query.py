@@ -3,6 +3,7 @@
 `query.suggestions@session=2026-01-22@topic=roads,water` counts rows. With `@sum=FIELD` it adds up a
 column, and with `@distinct=FIELD` it counts that column's different values. Among a
 condition's values, `_empty` takes the rows without one, and `_but` those with any other.
+With `@earliest=KEY` it gives the earliest day in that column instead of a number.
 `@in=days.…` counts it for those days instead of the period (`subperiods.py`).
 """
 
@@ -23,11 +24,18 @@ from daibiao.figures.comparisons import (
     counted_in_stretch,
     counted_over,
 )
-from daibiao.figures.conditions import PeriodCondition
+from daibiao.figures.conditions import PeriodCondition, by_cut_off
 from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.list_figures import FIRST_DAY, list_figure
 from daibiao.figures.measure import COUNT, Aggregation, distinct, total
 from daibiao.figures.needs import Need, always_filled, classified, head_counts, kept, or_unknown
-from daibiao.figures.register_queries.columns import SESSION, UNTIL, QueryColumn, Selection
+from daibiao.figures.register_queries.columns import (
+    SESSION,
+    UNTIL,
+    DayColumn,
+    QueryColumn,
+    Selection,
+)
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS, QueryRegister
 from daibiao.figures.source import Source
 from daibiao.figures.subperiods import (
@@ -40,6 +48,7 @@ from daibiao.figures.subperiods import (
 from daibiao.lib.periods import Period
 
 PREFIX = "query."
+EARLIEST = "earliest"
 EMPTY, ANY_BUT = "_empty", "_but"
 MAX_CONDITIONS = 6
 MAX_VALUES = 12  # of one condition
@@ -51,7 +60,8 @@ _PERSON_UNITS = frozenset({"人", "人次"})
 class Query:
     """`conditions` are the accepted values by a column's key. `of` is the measured field.
 
-    `days` is a stretch that takes the place of the period.
+    `days` is a stretch that takes the place of the period. `earliest` is the key of a column of
+    days, whose earliest is asked for instead of a number.
     """
 
     register: QueryRegister
@@ -60,6 +70,7 @@ class Query:
     of: str = ""
     is_of_last_year: bool = False
     days: str = ""
+    earliest: str = ""
 
     @property
     def code(self) -> str:
@@ -72,6 +83,8 @@ class Query:
         code = PREFIX + self.register.key
         if self.how is not Aggregation.COUNT:
             code += f"@{self.how.value}={self.of}"
+        if self.earliest:
+            code += f"@{EARLIEST}={self.earliest}"
         for key in self.register.columns:
             if values := sorted(set(self.conditions.get(key, ()))):
                 code += f"@{key}={','.join(map(_escape, values))}"
@@ -94,6 +107,8 @@ def query_figure(code: str) -> Figure | None:
             return None
         selections.append(selection)
     figure = _measured(_counting(query, selections), query)
+    if query.earliest:
+        return _earliest_day(figure, query)
     if query.days:
         named = replace(figure, name=stretch_label(query.days) + figure.name)
         is_known = is_counted_apart(query.days)
@@ -102,6 +117,13 @@ def query_figure(code: str) -> Figure | None:
         return counted_in_stretch(named, query.days)
     first = _first_of_several_years(query)
     return counted_over(figure, _reaching_back_to(first)) if first else figure
+
+
+def _earliest_day(counting: Figure, query: Query) -> Figure:
+    column = query.register.columns[query.earliest]
+    dated = replace(counting, day=column.path, where=counting.where & by_cut_off(column.path))
+    name = f"{counting.name}最早的{column.heading}"
+    return replace(list_figure(dated, FIRST_DAY), code=query.code, name=name)
 
 
 def _first_of_several_years(query: Query) -> date | None:
@@ -133,6 +155,8 @@ def parse_code(code: str) -> Query | None:
         for name, value in written.items()
         if name in register.columns
     }
+    if isinstance(register.columns.get(written.get(EARLIEST, "")), DayColumn):
+        return Query(register, conditions, earliest=written[EARLIEST])
     query = Query(register, conditions, days=written.get(TIME.field, ""))
     measured = {Aggregation.SUM: register.summed, Aggregation.DISTINCT: register.distinct}
     for how, fields in measured.items():

@@ -8,6 +8,7 @@ from typing import Any
 from daibiao.core.registers.columns import Column, Kind
 from daibiao.core.registers.register import Register
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.catalogue.suggestions import ACCEPTED
 from daibiao.figures.conditions import ALWAYS, PeriodCondition, has, held
 from daibiao.figures.figure import Figure
 from daibiao.figures.needs import Probe, classified, no_row
@@ -133,6 +134,8 @@ class QueryRegister:
                 for label, code in codes.items()
             }
             yield ChoiceColumn(name, heading, name, source, options, is_state=True)
+        if self.register.slug == "suggestions":
+            yield ChoiceColumn("fate", "立案情况", "fate", source, _FATES, is_state=True)
 
     def _options(self, column: Column) -> dict[str, Selection]:
         needs = classified(self.source, column.field)
@@ -168,6 +171,12 @@ def _ratings(prefix: str) -> dict[str, str]:
     return {label: f"{prefix}.{ending}" for label, ending in endings.items()}
 
 
+_REJECTED, _WITHDRAWN = BY_CODE["suggestions.not_accepted"], BY_CODE["suggestions.withdrawn"]
+_FATES = {
+    "accepted": Selection("立案", ACCEPTED, _REJECTED.needs, aliases=("予以立案", "已立案")),
+    "not_accepted": Selection("不予立案", _REJECTED.where, _REJECTED.needs, aliases=("未立案",)),
+    "withdrawn": Selection("撤回", _WITHDRAWN.where, _WITHDRAWN.needs),
+}
 _SUGGESTION_STATES = {
     "handed_over": ("是否交办", {"是": "suggestions.assigned", "否": "suggestions.pending"}),
     "replied": ("是否答复", {"是": "suggestions.replied"}),

@@ -62,7 +62,8 @@ def _all_words(register: QueryRegister) -> Iterator[tuple[str, Term]]:
         if isinstance(column, ChoiceColumn | NameColumn) and not _is_yes_or_no(column):
             yield from ((heading, Term(column=column.key)) for heading in _headings(column))
     for field, summed in register.summed.items():
-        yield summed.heading, Term(measure=(Aggregation.SUM, field))
+        for heading in (summed.heading, *summed.aliases):
+            yield heading, Term(measure=(Aggregation.SUM, field))
     for field, distinct in register.distinct.items():
         yield f"涉及{distinct.heading}", Term(measure=(Aggregation.DISTINCT, field))
 

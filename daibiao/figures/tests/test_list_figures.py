@@ -12,6 +12,7 @@ from daibiao.figures.list_figures import FORMS, forms_of
 from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
+from daibiao.records.events.models import Event
 from tests.support.builders import a_training
 
 HELD = "training.sessions"
@@ -37,6 +38,28 @@ def value_of(office: Office, code: str, period: Period = YEAR) -> object:
 def test_names_and_days_stand_in_the_order_of_days_each_once(trained: Office) -> None:
     assert value_of(trained, f"{HELD}@as=names") == ["宪法学习", "果树修剪"]
     assert value_of(trained, f"{HELD}@as=days") == ["3月12日", "5月6日"]
+
+
+@pytest.mark.parametrize(
+    ("vague", "days", "first", "last"),
+    [
+        ({}, ["3月12日", "5月6日"], ["3月12日"], ["5月6日"]),
+        (
+            {"held_on": date(2023, 2, 1), "month_only": True},
+            ["2月", "3月12日"],
+            ["2月"],
+            ["3月12日"],
+        ),
+        ({"held_on": date(2023, 3, 1), "month_only": True}, ["3月", "3月12日"], ["3月"], ["3月"]),
+        ({"held_on": date(2023, 1, 1), "year_only": True}, ["2023年", "3月12日"], [], []),
+    ],
+)
+def test_a_day_is_written_no_more_exactly_than_it_is_known(
+    trained: Office, vague: dict[str, object], days: list[str], first: list[str], last: list[str]
+) -> None:
+    Event.objects.filter(held_on=date(2023, 5, 6)).update(**vague)
+    found = [value_of(trained, f"{HELD}@as={form}") for form in ("days", "first", "last")]
+    assert found == [days, first, last]
 
 
 def test_date_of_another_year_includes_the_year(trained: Office) -> None:

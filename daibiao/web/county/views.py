@@ -18,13 +18,14 @@ from daibiao.county.escalated_opinions import held_by, with_status
 from daibiao.county.given_values import load_given
 from daibiao.county.overdue import find_backlogs
 from daibiao.county.queries import tables_to_review
-from daibiao.county.sheet_items import SheetItem
+from daibiao.county.sheet_items import SheetItem, item_of_key
 from daibiao.county.shortfalls import Minimum, find_shortfalls
 from daibiao.county.submitted_figures import (
     find_files_left_out,
     load_submitted_figures,
 )
 from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.codes import require_figure
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
@@ -208,8 +209,8 @@ def _as_number(text: str, item: SheetItem) -> Cell:
 @require_safe
 def show_figure(request: HttpRequest, code: str) -> HttpResponse:
     """What one figure counts, and every township's value beside that of a year before."""
-    office, shown = get_county_context(request), BY_CODE.get(code)
-    if shown is None or shown.kind is Kind.NAME:
+    office, item = get_county_context(request), item_of_key(code)
+    if item is None or (shown := item.figure) is None:
         raise Http404
     before = Period(
         *(months_after(day, -MONTHS_PER_YEAR) for day in (office.period.first, office.period.last))
@@ -224,7 +225,7 @@ def show_figure(request: HttpRequest, code: str) -> HttpResponse:
         "figure": shown,
         "kind": KIND_LABELS[shown.kind],
         "subject": subject_of(shown),
-        "parts": [BY_CODE[part] for part in (shown.numerator, shown.denominator) if part],
+        "parts": [require_figure(part) for part in (shown.numerator, shown.denominator) if part],
         "rows": list(zip(now.column(code), last.column(code), strict=True)),
         "total": now.totals[0],
         "total_before": last.totals[0],

@@ -4,6 +4,7 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from decimal import ROUND_HALF_UP, Decimal
 
+from daibiao.figures.register_queries.query import is_query
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import CheckedValue, Fact, ValueVerdict
 from daibiao.papers.reports.checking.agreement import (
@@ -59,7 +60,7 @@ class LinkedValue:
 def operands_of(fact: Fact, index: FactIndex) -> dict[Operand, RecordedValue]:
     """Return each value of a fact as a link names it: by its words, which outlast a recount."""
     values = index.entry(fact).values
-    if fact.total:
+    if fact.total or is_query(fact.key):
         return {Operand(fact.key): values[0]}
     operands, seen = {}, Counter[str]()
     for value in values:

@@ -35,6 +35,7 @@ from daibiao.text.prose.quantities.blanks import find_name_blanks
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})(?:[（(]盖?章[）)])?[：:]\s*$")
 _LABEL_WITHOUT_COLON = lazy_re(r"(?:姓名|性别|学历|文化程度|政治面貌)\Z")
 _BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
+_OWN_GROUP = lazy_re(r"(?:[编分][在入到]|所在的)(?P<name>第?[XＸx×*_＿]{1,6}(?:代表)?小组)")
 _MAX_LOOKBACK = 20  # characters
 _HOME = "代表之家"
 
@@ -116,6 +117,8 @@ class SubjectColumns:
                 yield cell.start, cell.end, owner, column
         if (subject := self.scope.subject) is None:
             return
+        for group in _OWN_GROUP.finditer(text) if subject.kind is SubjectKind.DEPUTY else ():
+            yield *group.span("name"), subject, "group"
         for blank in find_name_blanks(text):
             bare = _LABEL_WITHOUT_COLON.search(text, max(0, blank.start - 4), blank.start)
             label = bare[0] if bare else _label_before(text, blank.start)

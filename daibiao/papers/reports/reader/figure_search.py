@@ -30,7 +30,8 @@ from daibiao.figures.everyday import (
     split_unit,
 )
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.list_figures import DAYS, NAMES, forms_of
+from daibiao.figures.list_figures import DAYS, FIRST_DAY, LAST_DAY, NAMES, forms_of
+from daibiao.figures.measure import COUNT
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.register_queries.questions import SHARE, PlaceName, read_queries
 from daibiao.figures.series import PERSON_KINDS
@@ -53,6 +54,8 @@ _STOP_WORDS = lazy_re(r"今年|去年|一共|总共|全年|我们|全镇|有|了
 CHANGE = lazy_re("(?:[比较](?:去年|上年度?)(?:同期)?|同比)(?:增加|增长|减少|下降)?")
 _LEFT_OUT = lazy_re(r"（不含.*?）")
 _FORMS = {
+    FIRST_DAY: re.compile(r"最早的?(?:一[次天])?(?:是?哪一?天|日期)?"),
+    LAST_DAY: re.compile(r"(?:最晚|最[近后]一[次天])的?(?:是?哪一?天|日期)?"),
     DAYS: re.compile(r"哪一?天|几月几[日号]|几号|什么时候|何时|日期"),
     NAMES: re.compile(r"有?哪些|哪几[个位次]|名单|名称|名字|叫什么|有谁|是谁"),
 }
@@ -156,8 +159,13 @@ def ask_figures(
     similar = offer_figures(measure) if with_similar else []
     if meant := {figure.source.register for figure in (*named, *map(require_figure, queries))}:
         similar = [figure for figure in similar if figure.source.register in meant]
+    # 纠纷 金额 names a column, so a figure that only counts the rows has passed over a word.
+    of_rows = read_queries([words], place_names, must_name_rows=True) if queries and named else []
+    sums = [one.code for one in of_rows if require_figure(one.code).measure is not COUNT]
+    is_only_counted = all(figure.measure is COUNT for figure in named)
     codes = [
         *(queries if is_share else ()),
+        *(sums if is_only_counted else ()),
         *(_filtered_code(figure, places, "") for figure in named),
         *queries,
         *(_filtered_code(figure, places, one) for figure in similar for one in (measure, "")),
@@ -185,10 +193,12 @@ def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
 
 
 def _extract_list_forms(words: str) -> tuple[str, set[str]]:
-    forms = {form for form, pattern in _FORMS.items() if pattern.search(words)}
-    for form in forms:
-        words = _FORMS[form].sub("", words)
-    return words, forms
+    forms = set()
+    for form, pattern in _FORMS.items():
+        words, found = pattern.subn("", words)
+        if found:
+            forms.add(form)
+    return words, (forms & {FIRST_DAY, LAST_DAY}) or forms
 
 
 def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:

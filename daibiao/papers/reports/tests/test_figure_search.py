@@ -26,6 +26,10 @@ def test_the_first_figure_is_the_one_that_was_meant(words: str, code: str) -> No
 @pytest.mark.parametrize(
     ("words", "code"),
     [
+        ("培训 最早", "training.sessions@as=first"),
+        ("最后一次主席团会议是哪天", "presidium.meetings@as=last"),
+        ("纠纷 金额", "query.disputes@sum=amount"),
+        ("予以立案", "query.suggestions@fate=accepted"),
         ("培训日期", "training.sessions@as=days"),
         ("人代会是哪天开的", "sessions.held@as=days"),
         ("有哪些代表之家", "homes.built@as=names"),

@@ -57,6 +57,13 @@ def recorded_town(module_transaction: None) -> Township:
             ValueVerdict.DIFFERS,
             "10名",
         ),
+        ("农闲时的课从5月6日起。", f"查|最早({BOOK}; 培训时间; {IN_MAY})", ValueVerdict.AGREES, ""),
+        (
+            "农闲时的课从5月20日起。",
+            f"查|最早({BOOK}; 培训时间; {IN_MAY})",
+            ValueVerdict.DIFFERS,
+            "5月6日",
+        ),
         ("农闲时讲的占66.7%。", f"查|条数({BOOK}; {IN_MAY})/条数({BOOK})", ValueVerdict.AGREES, ""),
         (
             "农闲时讲的占60%。",
@@ -89,6 +96,8 @@ def test_a_difference_from_a_query_says_what_was_counted(town: Township) -> None
         (f"查|条数({BOOK})条数({BOOK})", AnswerFault.NO_FORMULA),
         (f"查|合计({BOOK}; 代表人数)", AnswerFault.OTHER_KIND),
         (f"查|条数({BOOK}; 培训时间=2025-05-07)", AnswerFault.NOT_COUNTED),
+        (f"查|最早({BOOK}; 培训时间)", AnswerFault.OTHER_KIND),
+        (f"查|最早({BOOK}; 代表人数)", AnswerFault.NO_QUERY),
         (f"{VISITORS}|298", AnswerFault.OTHER_KIND),
     ],
 )
@@ -99,6 +108,13 @@ def test_a_line_that_does_not_fit_fills_nothing(
     _, notice = answer(report, line)
     assert fault in notice
     assert "讲了XX场" in text_of(report)
+
+
+@pytest.mark.slow
+def test_the_earliest_day_of_a_query_fills_a_blank_day(town: Township) -> None:
+    report = stored(town, "农闲时的课从X月X日起。", is_template=True)
+    answer(report, f"查|最早({BOOK}; 培训时间; {IN_MAY})")
+    assert "从5月6日起" in text_of(report)
 
 
 def test_a_filled_query_is_a_chip_that_follows_the_records(town: Township) -> None:

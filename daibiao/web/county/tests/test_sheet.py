@@ -4,13 +4,14 @@ import re
 from datetime import date
 from itertools import product
 from typing import Any
+from urllib.parse import urlencode
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.test.utils import ContextList
 
-from daibiao.core.people.models import Role
+from daibiao.core.people.models import Person, Role
 from daibiao.core.people.models.mandates import Level
 from daibiao.core.places.models import County, Township
 from daibiao.core.places.parameter_values import ParameterInput, set_parameter
@@ -19,11 +20,13 @@ from daibiao.county.county_sheet import SheetCell
 from daibiao.county.given_values import state_values
 from daibiao.county.item_forms import read_items
 from daibiao.county.models import Circular
+from daibiao.county.sheet_items import item_of_key
 from daibiao.county.table_requests import ITEM_TAB
 from daibiao.county.tests.files import YEAR
 from daibiao.county.tests.test_sheet_blocks import as_workbook
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
+from daibiao.figures.codes import figure_of
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
@@ -388,3 +391,45 @@ def test_the_countys_own_form_is_summed_by_the_sheet(officer: Client) -> None:
     assert rows[-1] == ["合计", "至少10", "至少58", "至少23", "至少21"]
     assert "未报：城关街道" in str(rows[:4])
     assert cell(officer.get(SHEET), "水源镇", CONCLUDED).text == "21"
+
+
+def test_any_words_of_a_register_find_an_item_that_is_counted_typed_and_added(
+    officer: Client, county: County
+) -> None:
+    for name, sex in (("周林", "male"), ("吴梅", "female"), ("郑兰", "female"), ("王成", "male")):
+        Person.objects.filter(pk=a_deputy(town("青山镇"), name).pk).update(sex=sex)
+    Person.objects.exclude(name__in=("吴梅", "郑兰")).update(sex="male")
+    men = Person.objects.filter(township=town("青山镇"), mandates__isnull=False, sex="male").count()
+    count, share = (
+        officer.get(SHEET, {"year": 2025, "span": "q4", "find": words}).context["found"][0]
+        for words in ("男 代表", "男 代表 占比")
+    )
+    assert count.key.startswith("query.deputies")
+    whole = share.figure.denominator
+    page = f"{SHEET}&{urlencode({'item': [count.key, whole, share.key]}, doseq=True)}"
+    send(officer, page, **{box("水源镇", count.key): "30", box("水源镇", whole): "40"})
+
+    sheet = officer.get(page).context["sheet"]
+    assert sheet.cells[town("青山镇").pk, count.key].text == str(men)
+    assert sheet.cells[town("石门乡").pk, count.key].is_lacking  # its file has no such count
+    assert sheet.cells[town("水源镇").pk, share.key].text == "75"
+    totals = {total.item.key: total.text for total in sheet.totals}
+    assert totals[count.key] == f"至少{men + 30}"
+    assert totals_of(county, QUARTER, [count.figure])[count.key].value == men + 30
+    for address in (f"/county/figures/{share.key}/", "/county/sheet/export/"):
+        assert officer.get(address).status_code == 200
+
+
+@pytest.mark.parametrize(
+    "key",
+    [
+        "training.sessions@as=days",
+        "training.sessions@against=last_year",
+        "training.sessions@township=青山镇",
+        "opinions.received@of=deputy.1",
+        "query.nothing",
+    ],
+)
+def test_what_the_townships_cannot_add_up_is_no_item(key: str) -> None:
+    assert figure_of(key) or key == "query.nothing"
+    assert item_of_key(key) is None

@@ -8,11 +8,12 @@ from daibiao.figures.basis import Basis
 from daibiao.figures.codes import require_figure, without_this_year
 from daibiao.figures.count import sum_values
 from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.rounding import scale_amount
 from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.models import UNSORTED_NEWS
-from daibiao.papers.reports.values import format_number
+from daibiao.papers.reports.values import format_number, format_value
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.details import MYRIAD
 from daibiao.papers.reports.writing.facts.kinds import KINDS
@@ -25,10 +26,18 @@ MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
 
 def figure_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
     """Return the figure as confirmed, as counted or as a lower bound; None if it is unknown."""
+    if figure.kind is Kind.NAME and is_query(figure.code):
+        return _earliest_day_fact(figure, facts)
     total = _figure_total(figure, facts)
     if total is None:
         return None
     return _fact(figure.code, total, facts)
+
+
+def _earliest_day_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
+    """The day comes first, since the name may have the days of a condition."""
+    days = format_value(facts.assessed(figure.code).value)
+    return Fact(key=figure.code, text=f"{days}：{figure.name}") if days else None
 
 
 def count_fact(citation: Citation, facts: ReportFacts) -> Fact | None:

@@ -150,7 +150,7 @@ def towns_without_rows(
             for town, counts in remote.items()
             if any(c.rows and c.figure.source.register is register for c in counts.values())
         }
-        present |= {town for town, code in told if BY_CODE[code].source.register is register}
+        present |= {town for town, code in told if require_figure(code).source.register is register}
         missing[register.slug] = [
             town.name
             for town in towns

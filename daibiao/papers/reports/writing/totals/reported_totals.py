@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from daibiao.figures.basis import Basis
-from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import NOT_RECORDED, PARTLY_RECORDED, assess
+from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import FigureResult, rate, sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
@@ -43,7 +43,7 @@ class ReportedTotals:
         wanted = {figure.code: figure for figure in figures}
         if self.answered or self.stated or self.returned:
             parts = [code for one in wanted.values() for code in (one.numerator, one.denominator)]
-            wanted |= {code: BY_CODE[code] for code in parts if code in BY_CODE}
+            wanted |= {one.code: one for one in map(figure_of, filter(None, parts)) if one}
         return [*wanted.values()]
 
     def total(self, town: int, figure: Figure, own: TownCounts) -> tuple[FigureResult, TotalOrigin]:
@@ -71,7 +71,7 @@ class ReportedTotals:
         told = (self.answered, self.stated, self.returned)
         if not any((town, code) in keys for code in codes for keys in told):
             return None
-        parts = [self.total(town, BY_CODE[code], own) for code in codes]
+        parts = [self.total(town, require_figure(code), own) for code in codes]
         if any(total.basis.is_partial for total, _ in parts):
             return assess(
                 FigureResult(figure, None, 0, gaps=(PARTLY_RECORDED,))
