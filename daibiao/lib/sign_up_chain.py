@@ -93,6 +93,11 @@ def is_chain(text: str) -> bool:
     return len(_NUMBER.findall(half_width(text))) > 1
 
 
+def is_numbered(line: str) -> bool:
+    """Whether the line begins with an entry's number."""
+    return _NUMBER.match(half_width(line)) is not None
+
+
 def split_chain(text: str) -> tuple[str, str]:
     """Return what stands before the first numbered entry, and the entries."""
     first = re.search(r"(?<!\S)1\s*[.、．,)）:：]\s*(?=\D)", text)

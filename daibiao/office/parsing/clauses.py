@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
+from daibiao.lib.dates import DAY_IN_CELL
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.office.parsing.choice_matching import match_choice_codes
@@ -24,7 +25,7 @@ _LIST_MARK = re.compile(
     r"[（(]?[\d一二三四五六七八九十]{1,2}[)）.、．]"
     r"|(?:议题|议程|事项)(?:[一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"
 )
-_DAY = r"(?:(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?|元月\d{1,2}[日号]?)"
+_DAY = rf"(?:{DAY_IN_CELL}|元月\d{{1,2}}[日号]?)"
 _ON_A_DAY = re.compile(rf"[于在]?({_DAY})(?![之以]?前)(?:上午|下午|晚上?)?([^\d]+)")
 # The actor, place and manner are dropped: 乡政府回了话, 大会上提的, 一起交办
 _CIRCUMSTANCES = re.compile(

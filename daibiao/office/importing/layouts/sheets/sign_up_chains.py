@@ -7,7 +7,7 @@ from typing import Any
 
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
+from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, is_numbered, read_chain, split_chain
 from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.splitters.generated_table import build_table
 from daibiao.office.importing.layouts.splitters.logbook import LOG
@@ -23,7 +23,6 @@ from daibiao.records.catalogue import BY_CODE, BY_SLUG
 HEADINGS = {"person": "姓名", "presence": "到会情况", "reason": "事由"}
 _CALL = "接龙"
 MIN_LINKS = 2
-_NUMBERED = re.compile(r"\s*\d{1,3}\s*[.、,)）:：]\s*\D")
 _CAME = re.compile(
     r"\s*(?:共|实际|最后|一共)?(?:实到|到场|到会|到了|参加)[:：]?\s*(\d+)\s*[人名位]"
 )
@@ -75,12 +74,12 @@ def chain_in(sheet: Sheet) -> SignUpChain | None:
         if chain.links and (match := _CAME.match(text)):
             chain.came = int(match[1])
             continue
-        if _NUMBERED.match(text) or (chain.links and _CALL not in text):
+        if is_numbered(text) or (chain.links and _CALL not in text):
             chain.links += [(at, link) for link in read_chain(text)]
         elif "\n" in text:
-            preamble, *rest = re.split(r"\n(?=\s*1\s*[.、])", text, maxsplit=1)
+            preamble, entries = split_chain(text)
             chain.preamble.append(preamble)
-            chain.links += [(at, link) for part in rest for link in read_chain(part)]
+            chain.links += [(at, link) for link in read_chain(entries)]
         else:
             chain.preamble.append(text)
     is_chain = any(_CALL in text for text in chain.preamble) and len(chain.links) >= MIN_LINKS
