@@ -31,7 +31,7 @@ from daibiao.figures.everyday import (
 )
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import DAYS, FIRST_DAY, LAST_DAY, NAMES, forms_of
-from daibiao.figures.measure import COUNT
+from daibiao.figures.measure import COUNT, Aggregation
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.register_queries.questions import SHARE, PlaceName, read_queries
 from daibiao.figures.series import PERSON_KINDS
@@ -161,7 +161,7 @@ def ask_figures(
         similar = [figure for figure in similar if figure.source.register in meant]
     # 纠纷 金额 names a column, so a figure that only counts the rows has passed over a word.
     of_rows = read_queries([words], place_names, must_name_rows=True) if queries and named else []
-    sums = [one.code for one in of_rows if require_figure(one.code).measure is not COUNT]
+    sums = [one.code for one in of_rows if require_figure(one.code).measure.how is Aggregation.SUM]
     is_only_counted = all(figure.measure is COUNT for figure in named)
     codes = [
         *(queries if is_share else ()),
