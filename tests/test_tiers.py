@@ -131,10 +131,36 @@ def test_a_missing_package_skips_a_test_and_fails_it_in_ci(
     assert "apt install absent-package" in str(raised.value)
 
 
-@pytest.mark.parametrize("line", sorted(tiers.NIGHTLY_LIST))
-def test_each_line_of_the_nightly_list_names_a_test(line: str) -> None:
-    file, _, function = line.partition("::")
-    assert f"def {function or 'test_'}" in (tiers.PROJECT / file).read_text(encoding="utf-8")
+def test_each_line_of_the_nightly_list_names_a_test() -> None:
+    entries = (name.partition("::") for name in tiers.NIGHTLY_LIST)
+    assert [
+        (file, function)
+        for file, _, function in entries
+        if f"def {function or 'test_'}" not in (tiers.PROJECT / file).read_text(encoding="utf-8")
+    ] == []
+
+
+@pytest.mark.parametrize(
+    ("listed", "marks", "added"),
+    [
+        ({"tests/test_tiers.py": 0}, [mark.slow], {"nightly"}),
+        ({"tests/test_tiers.py::example": 0}, [mark.slow], {"nightly"}),
+        ({"tests/test_tiers.py::example": 2}, [mark.slow], {"sweep"}),
+        ({"tests/test_tiers.py::other": 0}, [mark.slow], set()),
+        ({"tests/test_tiers.py": 0}, [], set()),
+    ],
+)
+def test_the_nightly_list_takes_only_slow_tests_out_of_ci(
+    request: pytest.FixtureRequest,
+    monkeypatch: pytest.MonkeyPatch,
+    listed: dict[str, int],
+    marks: list[pytest.MarkDecorator],
+    added: set[str],
+) -> None:
+    monkeypatch.setattr(tiers, "NIGHTLY_LIST", listed)
+    item = make_item(request, *marks)
+    tiers.pytest_itemcollected(item)
+    assert {marker.name for marker in item.iter_markers()} - {"slow"} == added
 
 
 @pytest.mark.parametrize("has_changed", [True, False])

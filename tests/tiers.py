@@ -48,11 +48,16 @@ LONGEST_FILES = (
     "test_sample_workbooks.py",
 )
 LONGEST_FILE_SECONDS = 200.0
-NIGHTLY_LIST = frozenset(
-    line
-    for line in (PROJECT / "tests/nightly.txt").read_text(encoding="utf-8").splitlines()
-    if not line.startswith("#")
-)
+
+
+def read_nightly_list() -> dict[str, int]:
+    """Return each listed file or function with the number of its cases that CI runs."""
+    lines = (PROJECT / "tests/nightly.txt").read_text(encoding="utf-8").splitlines()
+    entries = (line.partition(" ") for line in lines if not line.startswith("#"))
+    return {name: int(cases or 0) for name, _, cases in entries}
+
+
+NIGHTLY_LIST = read_nightly_list()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -103,8 +108,9 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     if SLOW_FIXTURES & fixtures_of(item) or is_slow_file(item.path):
         item.add_marker("slow")
     function = function_of(item)
-    if is_slow(item) and NIGHTLY_LIST & {function, function.partition("::")[0]}:
-        item.add_marker("nightly")
+    cases = NIGHTLY_LIST.get(function, NIGHTLY_LIST.get(function.partition("::")[0]))
+    if is_slow(item) and cases is not None:
+        item.add_marker(pytest.mark.sweep(cases) if cases else "nightly")
     if item.get_closest_marker("upgrade") and not has_upgrade_code_changed():
         item.add_marker("nightly")
 
