@@ -11,8 +11,10 @@ from daibiao.figures.figure import Kind
 from daibiao.figures.list_figures import FORMS, forms_of
 from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.tests.office import YEAR, Office
+from daibiao.lib.date_ranges import MonthOnly
 from daibiao.lib.periods import Period
 from daibiao.records.events.models import Event
+from daibiao.records.matters.models import Suggestion
 from tests.support.builders import a_training
 
 HELD = "training.sessions"
@@ -60,6 +62,26 @@ def test_a_day_is_written_no_more_exactly_than_it_is_known(
     Event.objects.filter(held_on=date(2023, 5, 6)).update(**vague)
     found = [value_of(trained, f"{HELD}@as={form}") for form in ("days", "first", "last")]
     assert found == [days, first, last]
+
+
+@pytest.mark.parametrize(
+    ("handed_over_on", "written"),
+    [(date(2023, 4, 9), "4月9日"), (MonthOnly(2023, 4, 1), "4月"), (None, "3月2日")],
+)
+def test_a_step_has_its_own_day_or_else_that_of_its_row(
+    office: Office, handed_over_on: date | None, written: str
+) -> None:
+    suggestion = Suggestion(
+        township=office.township,
+        title="修路",
+        lead=office.deputy("石秀兰"),
+        received_on=date(2023, 3, 2),
+        handed_over_on=handed_over_on,
+        replied_on=date(2023, 6, 5),
+    )
+    vars(suggestion).update(suggestion.precision_marks())  # as a form and an import do
+    suggestion.save()
+    assert value_of(office, "suggestions.assigned@as=first") == [written]
 
 
 def test_date_of_another_year_includes_the_year(trained: Office) -> None:

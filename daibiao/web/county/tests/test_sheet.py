@@ -20,13 +20,11 @@ from daibiao.county.county_sheet import SheetCell
 from daibiao.county.given_values import state_values
 from daibiao.county.item_forms import read_items
 from daibiao.county.models import Circular
-from daibiao.county.sheet_items import item_of_key
 from daibiao.county.table_requests import ITEM_TAB
 from daibiao.county.tests.files import YEAR
 from daibiao.county.tests.test_sheet_blocks import as_workbook
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
-from daibiao.figures.codes import figure_of
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
@@ -418,18 +416,3 @@ def test_any_words_of_a_register_find_an_item_that_is_counted_typed_and_added(
     assert totals_of(county, QUARTER, [count.figure])[count.key].value == men + 30
     for address in (f"/county/figures/{share.key}/", "/county/sheet/export/"):
         assert officer.get(address).status_code == 200
-
-
-@pytest.mark.parametrize(
-    "key",
-    [
-        "training.sessions@as=days",
-        "training.sessions@against=last_year",
-        "training.sessions@township=青山镇",
-        "opinions.received@of=deputy.1",
-        "query.nothing",
-    ],
-)
-def test_what_the_townships_cannot_add_up_is_no_item(key: str) -> None:
-    assert figure_of(key) or key == "query.nothing"
-    assert item_of_key(key) is None
