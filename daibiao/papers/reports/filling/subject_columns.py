@@ -20,6 +20,7 @@ from daibiao.papers.reports.reader.tables.form_cells import (
 )
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.own_columns import (
     OwnColumn,
@@ -35,7 +36,10 @@ from daibiao.text.prose.quantities.blanks import find_name_blanks
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})(?:[（(]盖?章[）)])?[：:]\s*$")
 _LABEL_WITHOUT_COLON = lazy_re(r"(?:姓名|性别|学历|文化程度|政治面貌)\Z")
 _BORN = lazy_re(r"年(?P<month>[^\d\s，。年月]{1,4})月(?:出生|生)")
-_OWN_GROUP = lazy_re(r"(?:[编分][在入到]|所在的)(?P<name>第?[XＸx×*_＿]{1,6}(?:代表)?小组)")
+# Only the speaker's own clause: 张三所在的第X代表小组 is about somebody else.
+_BEFORE_OWN_GROUP = lazy_re(
+    r"(?:^|[，。；\n])(?:(?:我|本人)?现?被?[编分][在入到]|(?:我|本人)所在的)\Z"
+)
 _MAX_LOOKBACK = 20  # characters
 _HOME = "代表之家"
 
@@ -117,8 +121,8 @@ class SubjectColumns:
                 yield cell.start, cell.end, owner, column
         if (subject := self.scope.subject) is None:
             return
-        for group in _OWN_GROUP.finditer(text) if subject.kind is SubjectKind.DEPUTY else ():
-            yield *group.span("name"), subject, "group"
+        if subject.kind is SubjectKind.DEPUTY:
+            yield from ((*span, subject, "group") for span in _own_group_blanks(text))
         for blank in find_name_blanks(text):
             bare = _LABEL_WITHOUT_COLON.search(text, max(0, blank.start - 4), blank.start)
             label = bare[0] if bare else _label_before(text, blank.start)
@@ -162,6 +166,14 @@ def cited_column(code: str) -> tuple[Subject, str] | None:
         if citation and citation.key is not None and citation.kind == record_kind_of(kind):
             return Subject(kind, citation.key), citation.detail
     return None
+
+
+def _own_group_blanks(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the spans that stand for the speaker's group. A bare 小组 may be a village's."""
+    for start, end in find_subject_blanks(text, SubjectKind.GROUP):
+        is_own = _BEFORE_OWN_GROUP.search(text, max(0, start - _MAX_LOOKBACK), start)
+        if is_own and text.endswith("代表小组", start, end):
+            yield start, end
 
 
 def _label_before(text: str, at: int) -> str:
