@@ -105,7 +105,7 @@ def _names(rows: Iterable[Any]) -> list[str]:
 def _days(form: str, step: str, rows: Iterable[Any]) -> list[str]:
     """Return the days as they are known, with the year only if it is not that of the period's end.
 
-    `step` is the path of the figure's date, if that is not the row's own day.
+    `step` is the field of the figure's date, if that is not the row's own day.
     """
     listed = [*rows]
     days = [day for row in listed if (day := _known_day(row, step))]
@@ -116,9 +116,6 @@ def _days(form: str, step: str, rows: Iterable[Any]) -> list[str]:
 
 
 def _known_day(row: Any, step: str) -> date | None:
-    if "__" in step:
-        day: date | None = row.of_day
-        return day
     # A model loads its own dates as YearOnly or MonthOnly; an annotation loses that.
     return (getattr(row, step) if step else None) or own_day(vars(row))
 
