@@ -26,12 +26,12 @@ from daibiao.lib.sign_up_chain import parse_entry
 from daibiao.office.entries.pasted_roster import parse_roster
 from daibiao.ops.backup.tables import all_models
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.writing.sheet.cleared_news import without_numbers
 from daibiao.papers.walls.queries import is_private
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_report, a_township, an_account
+from tests.support.editor_json import tree_of
 from tests.support.file_texts import text_of
 from tests.support.long_numbers import IDENTITY_OR_CARD, MOBILES, NOT_PERSONAL
 
@@ -137,7 +137,7 @@ def test_saving_says_what_it_hid_and_one_press_undoes_it(town: Township) -> None
 @pytest.mark.slow
 def test_a_report_is_not_exported_with_stars_unasked(town: Township) -> None:
     clerk, report = client_of(Role.CLERK, town), a_report(town)
-    report.paragraphs = as_stored(Draft((Paragraph(BODY, (f"批件{PERMIT}已经办妥。",)),)))
+    report.document = tree_of(Draft((Paragraph(BODY, (f"批件{PERMIT}已经办妥。",)),)))
     report.save()
     address = reverse("report-export", args=[report.pk, "docx"])
     page = clerk.get(address).content.decode()

@@ -21,6 +21,7 @@ from daibiao.office.importing.jobs.erasure import _file_names
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.records.catalogue.reader import mask_for_outside
 from daibiao.records.congress.models import ElectionResult, Session
@@ -36,6 +37,7 @@ from tests.support.builders import (
     a_training,
     an_account,
 )
+from tests.support.editor_json import tree_of
 from tests.support.file_texts import text_of
 
 pytestmark = pytest.mark.django_db
@@ -65,7 +67,7 @@ def a_news_item(town: Township, text: str) -> RecordNote:
 
 def a_report_saying(town: Township, text: str) -> Report:
     report = a_report(town)
-    report.paragraphs = as_stored(Draft((Paragraph(BODY, (text,)),)))
+    report.document = tree_of(Draft((Paragraph(BODY, (text,)),)))
     report.save()
     return report
 
@@ -224,12 +226,15 @@ def test_erasure_rewrites_a_draft_but_only_lists_a_signed_edition(town: Township
     opinion, report = an_opinion(town, "李守仓"), a_report_saying(town, "李守仓反映渠坏。")
     signed = {"number": 1, "version": report.version, "first": DAY, "last": DAY, "figures": []}
     Edition.objects.create(
-        report=report, paragraphs=report.paragraphs, signed_at=timezone.now(), **signed
+        report=report,
+        paragraphs=as_stored(draft_of_report(report)),
+        signed_at=timezone.now(),
+        **signed,
     )
     version, address = report.version, f"/registers/opinions/{opinion.pk}/public/"
     page = client_of(Role.CLERK, town).post(address, ERASE, follow=True).content.decode()
     report.refresh_from_db()
-    assert (report.paragraphs[0]["pieces"], report.version) == (["某某反映渠坏。"], version + 1)
+    assert (draft_of_report(report).text, report.version) == ("某某反映渠坏。", version + 1)
     assert "李守仓" in str(Edition.objects.get().paragraphs)
     assert "定稿的报告第1版" in page
 

@@ -1,7 +1,5 @@
 """The counterpart of `test_personal_data.py`: what is no person is neither masked nor rewritten."""
 
-import json
-
 import pytest
 from django.test import Client
 
@@ -16,6 +14,7 @@ from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.catalogue.named_people import NamedPeople, name_columns
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, a_training, an_account
+from tests.support.editor_json import sent_lines
 from tests.support.every_column import a_row
 from tests.support.forms import form_having, open_form
 from tests.test_texts_for_readers import DAY, a_report_saying, an_opinion, client_of, publish, shown
@@ -102,7 +101,7 @@ def test_a_save_that_cannot_tell_two_names_apart_is_refused_and_kept(town: Towns
         False,
         False,
     )
-    draft = json.dumps([["body", line] for line in edited.split()], ensure_ascii=False)
+    draft = sent_lines([["body", line] for line in edited.split()])
     sent = {"version": report.version, "draft": draft}
     assert "分不清" in chair.post(page, sent, headers={"Accept": "application/json"}).json()["why"]
     assert text_of_report() == text

@@ -18,10 +18,10 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import refresh, save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
-from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.editing.storage import DraftConflict, add_notes, write_draft
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import drafted, text_of, ticks
 from daibiao.records.matters.models import Opinion
@@ -115,7 +115,7 @@ def test_a_refresh_keeps_a_comment_that_came_in_between(report: Report) -> None:
         refresh(report=report, version=report.version, by=OPERATOR)
     stored = Report.objects.get()
     assert "意见2条" in text_of(stored)
-    assert [note.text for note in stored_notes(stored.paragraphs)] == ["请写具体些"]
+    assert [note.text for note in document_of(stored).notes] == ["请写具体些"]
 
 
 def test_a_figure_that_changes_during_signing_is_not_signed(report: Report) -> None:

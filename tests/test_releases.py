@@ -43,6 +43,7 @@ from daibiao.news.models import NewsItem
 from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
+from daibiao.ops.unplaced_links import read_links
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
@@ -53,7 +54,7 @@ from daibiao.papers.reports.models import (
     Report,
     StatedFact,
 )
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import document_of, draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.writing.stories.story import story_of
@@ -713,7 +714,7 @@ class TestLinkedPaper:
 
     def test_its_links_give_the_same_verdicts(self, stored: dict[str, Any]) -> None:
         report = Report.objects.get(pk=stored["report"])
-        assert report.links == stored["links"]
+        assert document_of(report).links == read_links(stored["links"])
         values = [value for sentence in review_of(report).checked for value in sentence.values]
         assert [[v.words, v.verdict, v.linker, v.correction] for v in values] == stored["values"]
 
@@ -748,7 +749,7 @@ class TestQueriesAndPayments:
 
     def test_its_queries_give_the_same_verdicts(self, stored: dict[str, Any]) -> None:
         report = Report.objects.get(pk=stored["report"])
-        assert report.links == stored["links"]
+        assert document_of(report).links == read_links(stored["links"])
         values = [value for sentence in review_of(report).checked for value in sentence.values]
         assert [[v.words, v.verdict, v.linker] for v in values] == stored["values"]
 
@@ -831,7 +832,10 @@ class TestPapersFormsAndPay:
     ) -> None:
         then = stored["word_report"]
         report = Report.objects.get(pk=then["report"])
-        assert (report.links, report.paragraph_scopes) == (then["links"], then["paragraph_scopes"])
+        assert document_of(report).links == read_links(then["links"])
+        assert {*document_of(report).scopes.values()} == {
+            *map(tuple, then["paragraph_scopes"].values())
+        }
         assert draft_of_report(report).text == then["text"]
         assert review_of(report).borrowed == []
         exported = clerk.get(f"/report/{report.pk}/export/docx/?anyway=1")
@@ -907,7 +911,7 @@ class TestListsAndSignedForms:
         assert clerk.get(f"/report/{then['report']}/side/").status_code == 200
         report = Report.objects.get(pk=then["report"])
         draft, edition = draft_of_report(report), report.editions.get()
-        assert (draft.text, report.links) == (then["text"], then["links"])
+        assert (draft.text, document_of(report).links) == (then["text"], read_links(then["links"]))
         assert [[one.chip.code, one.chip.text] for one in draft.chips] == then["chips"]
         assert (edition.seal, is_seal_intact(edition)) == (then["seal"], True)
 

@@ -11,6 +11,7 @@ from daibiao.core.people.models import ErasedName, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.core.registers.actions import save
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.templates import save_town_template
 from daibiao.papers.reports.models import Edition, Publication, Report
 from daibiao.papers.reports.queries import draft_of_report
@@ -31,6 +32,7 @@ from tests.support.builders import (
     a_village,
     an_account,
 )
+from tests.support.editor_json import sent_lines
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form
 from tests.support.paper_page import PaperPage
@@ -223,12 +225,12 @@ def test_the_chair_edits_a_report_without_seeing_or_losing_a_name(town: Township
     report = a_report_saying(client_of(Role.CLERK, town), town, SENTENCE)
     sent = {
         "version": report.version,
-        "draft": json.dumps([["body", f"春节前，{MASKED}"]], ensure_ascii=False),
+        "draft": sent_lines([["body", f"春节前，{MASKED}"]]),
     }
     answer = client_of(Role.PRESIDIUM, town).post(
         f"/report/{report.pk}/text/", sent, headers={"Accept": "application/json"}
     )
-    assert answer.json()["lines"][0][1] == f"春节前，{MASKED}"
+    assert load_document(answer.json()["document"]).draft.text == f"春节前，{MASKED}"
     report.refresh_from_db()
     assert draft_of_report(report).text == f"春节前，{SENTENCE}"
 

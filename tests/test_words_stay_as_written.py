@@ -24,7 +24,6 @@ from daibiao.api.models import Scope
 from daibiao.core.places.models import Door, Home
 from daibiao.core.registers.actions import save
 from daibiao.lib.news_layout import widen_stops
-from daibiao.papers.reports.drafts.serialization import for_page
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted
@@ -34,6 +33,7 @@ from daibiao.records.submissions.models import Slip
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR
 from tests.support.desk import imported
+from tests.support.editor_json import sent_draft
 from tests.support.five_roles import Roles, submit
 from tests.support.forms import form_having
 
@@ -194,7 +194,7 @@ def paper_outputs(roles: Roles, form: str) -> dict[str, str]:
     """A drafted paper on its page and in Word, after the editor has sent its text back."""
     report = drafted(roles.town, form)
     here = f"/report/{report.pk}/"
-    lines = json.dumps(for_page(draft_of_report(report)))
+    lines = sent_draft(draft_of_report(report))
     roles.clerk.post(f"{here}text/", {"version": report.version, "draft": lines})
     report.refresh_from_db()
     assert report.version == 2

@@ -63,7 +63,9 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
     start_report(start=speech, by=builder.by)
     briefing = ReportStart(township=builder.town, year=year, period=period, form="briefing")
     report = start_report(start=briefing, by=builder.by)
-    after = next(n for n, p in enumerate(report.paragraphs) if "四、" in str(p["pieces"][0]))
+    after = next(
+        n for n, p in enumerate(draft_of_report(report).paragraphs) if "四、" in str(p.pieces[0])
+    )
     add_chart(report=report, version=report.version, slug="opinions", after=after, by=builder.by)
     decide(
         report=report,

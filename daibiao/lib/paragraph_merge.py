@@ -116,6 +116,11 @@ def _pair_alike(
     return pairs
 
 
+def is_same_line(old: str, new: str) -> bool:
+    """Return whether the new line is the old one, edited."""
+    return _likeness(old, new) >= MIN_SAME_LINE_RATIO
+
+
 def _likeness(old: str, new: str) -> float:
     """A line that was only added to is still that line, however much longer it is."""
     ratio = fuzz.ratio(old, new)

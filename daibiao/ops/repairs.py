@@ -6,6 +6,7 @@ from daibiao.office.entries.period_subsidies import store_logged_lists
 from daibiao.office.importing.write.interrupted_batches import revert_interrupted
 from daibiao.ops.stored_files import clear_stored_files
 from daibiao.ops.stray_keys import mend_joined_towns
+from daibiao.ops.unplaced_links import place_stored_links
 from daibiao.records.matters.anonymization import hide_speakers_in_answers
 
 
@@ -17,3 +18,4 @@ def repair_after_migrating() -> None:
     clean_stored_tables()
     hide_speakers_in_answers(by=Author.operator())
     store_logged_lists(by=Author.operator())
+    place_stored_links()

@@ -6,12 +6,12 @@ from playwright.sync_api import expect
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.matters.models import Opinion
 from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk
 from tests.support.builders import OPERATOR, a_report
+from tests.support.editor_json import tree_of
 
 SENTENCE = "漆万仓举报砂场扰民，电话13893120003。"
 
@@ -22,7 +22,7 @@ def test_the_editor_draws_only_what_its_reader_may_see_and_saves_all(desk: Desk)
     opinion.speaker, opinion.secret = "漆万仓", True
     save(row=opinion, township=town.pk, by=OPERATOR)
     report = a_report(town)
-    report.paragraphs = as_stored(Draft((Paragraph(BODY, (SENTENCE,)),)))
+    report.document = tree_of(Draft((Paragraph(BODY, (SENTENCE,)),)))
     report.save()
     editor = desk.page.locator(".ProseMirror")
 

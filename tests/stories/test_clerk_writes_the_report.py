@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.text.documents.reader import read
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import (
@@ -123,7 +124,7 @@ def test_paragraphs_are_added_raised_and_pasted_as_words(writing: Desk) -> None:
     saved(writing)
     page.reload()
     report = Report.objects.latest("pk")
-    lines = [(p["kind"], p["pieces"]) for p in report.paragraphs]
+    lines = [(p.kind, [*p.pieces]) for p in draft_of_report(report).paragraphs]
     at = lines.index(("heading1", ["四、请求支持的事"]))
     assert lines[at + 1 : at + 3] == [("body", ["请县里支持"]), ("body", ["经费。"])]
     assert lines[at + 3][0] == "issuer"
@@ -168,7 +169,7 @@ def test_words_typed_during_a_merge_do_not_undo_it(writing: Desk) -> None:
             window.fetch = (address, options) => {
                 if (String(address).endsWith("/text/")) {
                     window.fetch = send;
-                    daibiao.reportEditor.insert("写的）");
+                    daibiao.reportEditor.insert([{type: "text", text: "写的）"}]);
                 }
                 return send(address, options);
             };

@@ -5,9 +5,9 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from daibiao.papers.reports.actions import set_report_deleted
-from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.tests.drafting import LAST_YEARS_SPEECH
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import (
@@ -39,6 +39,12 @@ FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 
 def stored() -> list[tuple[str, str]]:
     return [(p.kind, p.tokens) for p in draft_of_report(Report.objects.latest("pk")).paragraphs]
+
+
+def is_as_stored(desk: Desk, report: Report) -> bool:
+    """Return whether the editor holds the report's text and all its fields."""
+    sent, document = from_page(desk.page.evaluate("daibiao.reportEditor.json")), document_of(report)
+    return (sent.draft, {*sent.fields}) == (document.draft, {*document.fields})
 
 
 def test_pinyin_is_composed_beside_a_fact(desk: Desk, tmp_path: Path) -> None:
@@ -107,7 +113,7 @@ def test_stored_reports_pass_through_the_editor_unchanged(desk: Desk) -> None:
         desk.open(f"/report/{report.pk}/")
         expect(desk.page.locator("#tools")).to_be_visible()
         report.refresh_from_db()  # a draft follows the records when it is opened
-        assert desk.page.evaluate("daibiao.reportEditor.lines") == for_page(draft_of_report(report))
+        assert is_as_stored(desk, report)
 
 
 def test_steady_typing_is_saved_and_a_reload_loses_nothing(desk: Desk, tmp_path: Path) -> None:
@@ -149,4 +155,4 @@ def test_a_sheet_is_shown_with_its_spans_and_its_blanks_in_place(
     expect(sheet(desk).locator("col")).to_have_count(4)
     expect(cells.locator(".is-blank")).to_have_text(["__", "__"])
     report = Report.objects.latest("pk")
-    assert desk.page.evaluate("daibiao.reportEditor.lines") == for_page(draft_of_report(report))
+    assert is_as_stored(desk, report)

@@ -18,6 +18,7 @@ UPGRADE_CODE = (
     "daibiao/ops/repairs.py",
     "daibiao/ops/schema_*.py",
     "daibiao/ops/stored_keys.py",
+    "daibiao/ops/unplaced_links.py",
     "daibiao/ops/upgrade.py",
     "requirements/base.txt",
     "tests/samples/releases/*/data.tar.xz",

@@ -162,7 +162,7 @@ def _adapt_report(row: StoredRow, move: TownMove) -> bool:
     if row["county_id"] is not None:
         row["county_id"] = move.county
         # It counts keys from zero, where a town's report counts them from the town's own.
-        row["paragraphs"] = map_texts(partial(_shift_citation, offset=move.by), row["paragraphs"])
+        row["document"] = map_texts(partial(_shift_citation, offset=move.by), row["document"])
         row["pressed"] = {}
     return True
 

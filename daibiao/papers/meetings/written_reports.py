@@ -16,6 +16,7 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition, Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sentences.time_words import years_in_words
@@ -37,7 +38,7 @@ WRITTEN_TOPICS = (Topic.OWN_WORK, Topic.SUGGESTIONS)
 
 def _candidates(facts: MeetingFacts) -> QuerySet[Report]:
     signed = Exists(Edition.objects.filter(report=OuterRef("pk")))
-    rows = Report.objects.filter(township=facts.event.township_id).defer("paragraphs", "pressed")
+    rows = Report.objects.filter(township=facts.event.township_id).defer("document", "pressed")
     return rows.annotate(is_signed=signed).order_by("-is_signed", "-edited_at", "-pk")
 
 
@@ -136,7 +137,9 @@ def reported_year(facts: MeetingFacts) -> int:
 def _build_own_report(facts: MeetingFacts, report: Report) -> MeetingDraft:
     """The last signed edition, or else the text so far, marked as a draft."""
     edition = report.editions.order_by("number").last()
-    draft = _as_draft(facts, from_stored((edition or report).paragraphs))
+    draft = _as_draft(
+        facts, from_stored(edition.paragraphs) if edition else draft_of_report(report)
+    )
     if edition:
         return draft
     # The writer can only guess which session will hear it.

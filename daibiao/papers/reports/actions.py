@@ -25,16 +25,16 @@ from daibiao.papers.reports.drafts.chip_values import (
     refresh_chips,
 )
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
+from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.review import blank_at
 from daibiao.papers.reports.drafts.sentence_notes import own_spans
 from daibiao.papers.reports.drafts.sentences import written_spans
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
-from daibiao.papers.reports.drafts.template_places import held_starts
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.editing.authorship import has_sentences_by_model, is_by_program
 from daibiao.papers.reports.editing.paragraph_edits import (
     replanned,
@@ -47,7 +47,6 @@ from daibiao.papers.reports.editing.storage import (
     UndoableAction,
     log_report_event,
     store_fields,
-    store_links,
     write_draft,
     write_keeping_links,
 )
@@ -55,10 +54,11 @@ from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import find_list_drifts, follow_lists
 from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
-from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import (
     chip_values_of,
+    document_of,
     draft_of_report,
     dress_of,
     period_of,
@@ -91,11 +91,16 @@ class NoNumber(Refused):
     """The figure has nothing to say in this period."""
 
 
-def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Report:
-    """Save an edited draft. Raises DraftConflict if `version` is stale, NotAllowed or NoDraft."""
+def save_text(
+    *, report: Report, version: int, draft: Draft, by: Author, edited: Document | None = None
+) -> Report:
+    """Save an edited draft, with the fields of the document that the editor sent for it.
+
+    Raises DraftConflict if `version` is stale, NotAllowed or NoDraft.
+    """
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
-    write_draft(report, version, draft, by, None, is_by_hand=True)
+    write_draft(report, version, draft, by, None, is_by_hand=True, edited=edited)
     return report
 
 
@@ -159,18 +164,16 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
     changed = draft.changed(place.start, end, pieces)
     pressed = UndoableAction(words=f"这里改用“{figure.name}”")
     links = _link_of_choice(report, changed, place.start, code)
-    with transaction.atomic():
-        write_draft(report, place.version, changed, by, pressed, is_verified=True)
-        if links:
-            store_links(report, links, by, pressed.words)
+    write_draft(report, place.version, changed, by, pressed, is_verified=True, links=links)
     return next(piece for piece in pieces if isinstance(piece, Chip))
 
 
-def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> Links:
+def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list[ValueLink]:
     """Return the clerk's link for the value at `start`; none in a sentence of the program's."""
     places = reader_of(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
-    return {one.key: Link(LinkAuthor.CLERK, (Operand(code),)) for one in chosen}
+    link = Link(LinkAuthor.CLERK, (Operand(code),))
+    return [ValueLink(*one.span_in(draft), one.key, link) for one in chosen]
 
 
 def _pieces_for_slot(
@@ -237,7 +240,7 @@ def follow_records(report: Report) -> None:
     What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
     """
     followed = recent_facts(ReportScope.of_report(report)).derived.setdefault("followed drafts", {})
-    if followed.get(report.pk) == report.paragraphs:
+    if followed.get(report.pk) == report.document:
         return
     if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
         return
@@ -255,7 +258,7 @@ def follow_records(report: Report) -> None:
             report.refresh_from_db()
             if report.deleted_at is None:
                 follow_records(report)
-    followed[report.pk] = report.paragraphs
+    followed[report.pk] = report.document
 
 
 def _record_is_gone(report: Report) -> bool:
@@ -274,10 +277,10 @@ def _by_todays_records(
     """
     with snapshot():
         facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
-        own = own_spans(old, stored_notes(report.paragraphs))
+        own = own_spans(old, document_of(report).notes)
         counted, held = (
             chip_values_of(report, facts),
-            () if is_asked else held_starts(report.places),
+            () if is_asked else document_of(report).held_starts,
         )
         recounted, changes = refresh_chips(old, counted, own, held)
         if not (is_asked or changes or _quotes_changed_record(old, counted)):
@@ -350,8 +353,18 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
     pressed = report.pressed
     if not pressed or pressed["version"] != version or report.moved:
         raise TargetGone
-    before, own = from_stored(pressed["before"]), stored_notes(pressed["before"])
-    write_draft(report, version, before, by, None, is_verified=True, holds_numbers=True, own=own)
+    before = load_document(pressed["before"])
+    write_draft(
+        report,
+        version,
+        before.draft,
+        by,
+        None,
+        is_verified=True,
+        holds_numbers=True,
+        own=before.notes,
+        edited=before,
+    )
     return str(pressed["words"])
 
 

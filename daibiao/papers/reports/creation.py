@@ -1,6 +1,6 @@
 """Create a report and count its numbers."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from django.db import transaction
@@ -18,13 +18,12 @@ from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
-from daibiao.papers.reports.drafts.margin_notes import MarginNote, with_notes
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.drafts.serialization import as_stored
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, follow_edit
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.editing.from_records.first_draft import (
     DraftedPaper,
     draft_paper,
@@ -162,36 +161,22 @@ def start_report(*, start: ReportStart, by: Author) -> Report:
         if start.written:
             draft, notes = link_numbers(draft, notes, FactBook(drafted.facts))
         places = places_of_template(form.text, draft) if start.words else []
-        draft, notes = _with_lists(report, form, replace(drafted, draft=draft), notes, places)
+        document = _with_lists(report, form, Document(draft, (*places,), (*notes,)), scope)
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.register_slug, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
-    report.name, report.paragraphs = name[:MAX_NAME_CHARS], with_notes(as_stored(draft), notes)
+    report.name, report.document = name[:MAX_NAME_CHARS], dump_document(document)
     report.source = start.source.dump()
     report.full_clean()
     _store(report, start, drafted, by)
     return report
 
 
-def _with_lists(
-    report: Report,
-    form: OpenedForm,
-    rest: DraftedPaper,
-    notes: Iterable[MarginNote],
-    places: Sequence[TemplatePlace],
-) -> tuple[Draft, list[MarginNote]]:
-    """Return the draft with the form's lists and its notes; the report gets what goes with them."""
-    draft, lists = form.with_lists(rest.draft, rest.facts.scope)
-    moved = {id(paragraph): at for at, paragraph in enumerate(draft.paragraphs)}
-    report.places = dump_places(
-        follow_edit(places, rest.draft.text, draft.text) if lists else places
-    )
+def _with_lists(report: Report, form: OpenedForm, rest: Document, scope: ReportScope) -> Document:
+    """Return the document with the form's lists; the report gets their settings."""
+    draft, lists = form.with_lists(rest.draft, scope)
     report.lists, report.form_key = dump_lists(one.settings for one in lists), form.key
-    if not lists:
-        return draft, [*notes]
-    return draft, [
-        replace(n, paragraph=moved[id(rest.draft.paragraphs[n.paragraph])]) for n in notes
-    ]
+    return rest.with_text(draft)
 
 
 @transaction.atomic

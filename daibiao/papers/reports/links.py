@@ -7,7 +7,7 @@ correction of the text or of a record.
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 OPERAND_NAME = "v{}"
 IN_BULK = "一并填上，没有逐个选"
@@ -53,24 +53,6 @@ class Link:
 
 Links = Mapping[str, Link]  # by the key of the value's place
 NO_LINKS: Links = {}
-
-
-def load_links(stored: Mapping[str, Any]) -> dict[str, Link]:
-    return {
-        place: Link(LinkAuthor(linker), tuple(Operand(*one) for one in operands), formula, *marks)
-        for place, (linker, operands, formula, *marks) in stored.items()
-    }
-
-
-def dump_links(links: Links) -> dict[str, Any]:
-    return {place: _dump_link(link) for place, link in links.items()}
-
-
-def _dump_link(link: Link) -> list[Any]:
-    stored = [link.linker.value, [[*one] for one in link.operands], link.formula, link.has_filled]
-    if link.is_in_bulk:
-        return [*stored, link.is_unread, True]
-    return [*stored, True] if link.is_unread else stored
 
 
 def merge_links(earlier: Links, later: Links) -> dict[str, Link]:

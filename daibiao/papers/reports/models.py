@@ -152,10 +152,14 @@ class ApprovalStep(models.TextChoices):
     AGREED = "agreed", "已同意"
 
 
+def empty_document() -> dict[str, Any]:
+    return {"type": "doc", "content": []}
+
+
 class Report(SealingModel):
     """A report being written. A county's report counts over all its towns.
 
-    `paragraphs` is the text (`drafts/serialization.py`); pictures are attachments of this row.
+    `document` is the text with its links and notes (`drafts/schema.py`); pictures are attachments.
     `form` is the built-in outline it started from, and `dress` its letterhead. `book` and `row`
     name the event or deputy that it is about. `about` is the clerk's line on what a model is to
     write, which a paper without an outline must have. `requirement` is whatever else she tells it.
@@ -170,11 +174,8 @@ class Report(SealingModel):
 
     `revision_order` is the last request for a revision (`assistant/revisions/order.py`). The
     `approval…` fields are the last step of the chairperson's reading, and the version that it was
-    about. `links` say what values of the text mean, as the clerk or a model chose (`links.py`).
-    `places` are the template's earlier values and the blanks that stay (`template_places.py`).
-    `paragraph_scopes` say which rows a paragraph counts, if not the paper's (`paragraph_scope.py`).
-    `source` remembers the text that it was started from (`checking/borrowing/source.py`). One that
-    `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
+    about. `source` remembers the text that it was started from (`checking/borrowing/source.py`).
+    One that `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
     """
 
     township = models.ForeignKey(
@@ -193,7 +194,7 @@ class Report(SealingModel):
     about = models.CharField("要写什么", max_length=200, blank=True, default="")
     requirement = models.TextField("上级的通知", blank=True, default="")
     dress = models.JSONField("版头和版记", default=dict, blank=True)
-    paragraphs = models.JSONField("正文", default=list)
+    document = models.JSONField("正文", default=empty_document)
     form_key = models.CharField("表的特征", max_length=32, blank=True, default="")
     lists = models.JSONField("各行各列的对应", default=list, blank=True)
     sheet_cells = models.JSONField("还没有读入的表的各格", default=dict, blank=True)
@@ -208,9 +209,6 @@ class Report(SealingModel):
     edited_at = models.DateTimeField("最近修改时间")
     revision_order = models.JSONField("最近的修改要求", default=dict, blank=True)
     source = models.JSONField("原稿的摘要", default=dict, blank=True)
-    links = models.JSONField("各个数对应的依据", default=dict, blank=True)
-    places = models.JSONField("原稿的数和留空的地方", default=list, blank=True)
-    paragraph_scopes = models.JSONField("各段另定的统计范围", default=dict, blank=True)
     is_for_each = models.BooleanField("各填一份", default=False)
     approval = models.CharField(
         "审阅情况", max_length=10, choices=ApprovalStep, blank=True, default=""

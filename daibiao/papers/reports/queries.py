@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import cast
 
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
@@ -27,19 +28,19 @@ from daibiao.papers.reports.checking.borrowing.lookup import (
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.house_style import house_style
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, chip
 from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.language_model import cached_model_results
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.review import DraftReview, review, text_to_bind
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.drafts.template_places import left_spans
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
-from daibiao.papers.reports.links import LinkAuthor, load_links
+from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.papers.reports.periods import ReportSpan, last_year_span, spans_of, term_span
 from daibiao.papers.reports.reader.binding import NumberBinding
@@ -214,26 +215,26 @@ def _reports(place: Township | County) -> QuerySet[Report]:
 
 def reports_of(place: Township | County, year: int) -> QuerySet[Report]:
     """The newest first, each with its last `edition`; their texts are not read."""
-    reports = _reports(place).filter(year=year).defer("paragraphs", "pressed")
+    reports = _reports(place).filter(year=year).defer("document", "pressed")
     return reports.annotate(edition=Max("editions__number")).order_by("-edited_at", "-pk")
 
 
 def papers_of_town(township: Township) -> QuerySet[Report]:
     """Return those of all years, newest first, each with its last `edition` and `is_signed`."""
     is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
-    papers = _reports(township).defer("paragraphs", "pressed", "links", "places", "source")
+    papers = _reports(township).defer("document", "pressed", "source")
     papers = papers.annotate(edition=Max("editions__number"), is_signed=is_signed)
     return papers.order_by("-year", "-edited_at", "-pk")
 
 
 def reports_of_other_years(place: Township | County, year: int) -> QuerySet[Report]:
     others = _reports(place).exclude(year=year)
-    return others.defer("paragraphs", "pressed").order_by("-year", "-pk")
+    return others.defer("document", "pressed").order_by("-year", "-pk")
 
 
 def reports_until(place: Township | County, year: int) -> QuerySet[Report]:
     """Return the reports up to that year: newest year first, then signed, then longest."""
-    reports = _reports(place).filter(year__lte=year).defer("paragraphs", "pressed")
+    reports = _reports(place).filter(year__lte=year).defer("document", "pressed")
     days = (F("last") - F("first")).desc()
     is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
     return reports.annotate(is_signed=is_signed).order_by("-year", "-is_signed", days, "-pk")
@@ -243,8 +244,17 @@ def period_of(report: Report) -> Period:
     return Period(report.first, report.last)
 
 
+def document_of(report: Report) -> Document:
+    """Return the report's stored document. A request asks often, so its tree is parsed once."""
+    tree, document = vars(report).get("parsed_document", (None, None))
+    if tree is not report.document:
+        document = load_document(report.document)
+        vars(report)["parsed_document"] = report.document, document
+    return cast("Document", document)
+
+
 def draft_of_report(report: Report) -> Draft:
-    return from_stored(report.paragraphs)
+    return document_of(report).draft
 
 
 def earlier_of(report: Report) -> EarlierReport:
@@ -267,7 +277,7 @@ def wanted_of(
     unrecorded = (*context.unrecorded, *(one.finding for one in borrowed_in(report, facts)))
     return replace(
         context,
-        left=left_spans(report.places),
+        left=document_of(report).left_spans,
         agreeing=agreeing,
         unrecorded=unrecorded,
         has_masks=bool(report.form and report.row),
@@ -277,7 +287,7 @@ def wanted_of(
 def borrowed_in(report: Report, facts: ReportFacts) -> list[BorrowedWords]:
     """Return the words from a template, an earlier report or a model that the records lack."""
     draft, source = draft_of_report(report), PaperSource.load(report.source)
-    sentences = sentences_from_elsewhere(draft, stored_notes(report.paragraphs), source)
+    sentences = sentences_from_elsewhere(draft, document_of(report).notes, source)
     return find_borrowed(draft, facts, sentences, source.writer)
 
 
@@ -295,8 +305,8 @@ def _check_with_carried(
     report: Report, facts: ReportFacts
 ) -> tuple[Sequence[CheckedSentence], Collection[str]]:
     """Return all sentences that were checked, and the identities of those written here."""
-    draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
-    own, links = own_notes(draft, notes), load_links(report.links)
+    draft, notes = draft_of_report(report), document_of(report).notes
+    own, links = own_notes(draft, notes), document_of(report).links
     typed = _carried_sentences(draft, with_all_prose=bool(links))
     carried = unmarked_notes(one for one in typed if one.identity not in own)
     if not (own or carried):
@@ -390,7 +400,7 @@ def review_of(report: Report, counted: ReportContext | None = None) -> DraftRevi
         counted or wanted_of(report),
         kept_of(report),
         cached_model_results(draft.text),
-        stored_notes(report.paragraphs),
+        document_of(report).notes,
     )
 
 

@@ -7,11 +7,11 @@
     LONG = 30;
   if (!editor) return;
   function insert(figure) {
-    if (figure.code) window.daibiao.reportDocument.factNames[figure.code] = figure.name;
+    if (figure.code) window.daibiao.reportDocument.chipNames[figure.code] = figure.name;
     found.hidden = true;
     ask.reset();
     ask.closest("details").open = false;
-    editor.insert(figure.tokens);
+    editor.insert(figure.content);
   }
   function offer(figures) {
     found.textContent = "";

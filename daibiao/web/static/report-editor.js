@@ -3,8 +3,7 @@
   "use strict";
   const PM = window.ProseMirror,
     { Decoration, DecorationSet, TextSelection } = PM;
-  const { schema, parseLine, fromLines, toLines, blocksOf, characterPositions } =
-    window.daibiao.reportDocument;
+  const { schema, serialize, blocksOf, characterPositions } = window.daibiao.reportDocument;
   const MIN_REWRITE_LENGTH = 20;
   const SOURCE_MARK = /[［[【](?:\d{1,3}(?:[,，、 ]+\d{1,3})*|无)[］\]】]/;
   const MAX_CAPTION_LENGTH = 40;
@@ -27,14 +26,16 @@
     focused = decorationsNamed("focus"),
     calculated = decorationsNamed("results");
 
-  function layoutOf({ node, pos, tokens, kind }, index, blocks) {
-    const isPictured = (block) =>
-      block && /^(【图片#[^】]*】|【去年的事，请核】|\s)+$/.test(block.tokens);
+  const isPictured = (block) =>
+    block?.node.children.some((child) => child.type === schema.nodes.picture) &&
+    !block.node.textContent.trim();
+
+  function layoutOf({ node, pos, kind }, index, blocks) {
     const isCaption =
       isPictured(blocks[index - 1]) &&
       kind === "body" &&
-      tokens.length <= MAX_CAPTION_LENGTH &&
-      !/[。；：，！？]$/.test(tokens);
+      node.textContent.length <= MAX_CAPTION_LENGTH &&
+      !/[。；：，！？]$/.test(node.textContent);
     const end = pos + node.nodeSize;
     const made = [
       Decoration.node(pos, end, {
@@ -61,6 +62,21 @@
       },
     },
   });
+
+  const textsOf = (node) => node.children.map((child) => child.textContent);
+  const linesOf = (block) =>
+    block.isTextblock ? [block.textContent] : block.children.map((row) => textsOf(row).join("\t"));
+
+  /* Return what a node says, whatever its fields: those of typed words move only on the server. */
+  const wordsByNode = new WeakMap();
+  function wordsOf(node) {
+    if (node.isText) return node.text;
+    if (!wordsByNode.has(node)) {
+      const attrs = JSON.stringify({ ...node.attrs, recipe: null, widths: null });
+      wordsByNode.set(node, `<${node.type.name} ${attrs}>${node.children.map(wordsOf).join("")}</>`);
+    }
+    return wordsByNode.get(node);
+  }
 
   function hasWideTable(doc) {
     let isWide = false;
@@ -116,8 +132,9 @@
 
   /* `events`: changed(), moved(), and rewritten(text) for a text pasted over a paragraph's facts. */
   class ReportEditor {
-    constructor(element, lines, events) {
+    constructor(element, tree, events) {
       this.events = events;
+      this.takesCitations = element.hasAttribute("data-citations");
       this.locks = new Set(element.hasAttribute("data-may-write") ? [] : ["role"]);
       const plugins = [
         PM.history(),
@@ -133,7 +150,7 @@
       this.view = new PM.EditorView(
         { mount: element },
         {
-          state: PM.EditorState.create({ doc: fromLines(lines), plugins }),
+          state: PM.EditorState.create({ doc: schema.nodeFromJSON(tree), plugins }),
           attributes: ({ doc }) => ({
             spellcheck: "false",
             class: hasWideTable(doc) ? "has-wide-table" : "",
@@ -158,8 +175,8 @@
     get state() {
       return this.view.state;
     }
-    get lines() {
-      return toLines(this.state.doc);
+    get json() {
+      return serialize(this.state.doc);
     }
     get isInTable() {
       return PM.isInTable(this.state);
@@ -197,10 +214,10 @@
     }
 
     /* Take over the server's text, as one step of undo if `isDecision`. Only what differs is replaced. */
-    load(lines, isDecision) {
-      if (!isDecision) this.loadRecipes(lines);
+    load(tree, isDecision) {
+      const doc = schema.nodeFromJSON(tree);
+      if (!isDecision) this.loadRecipes(doc);
       const old = this.state.doc.content,
-        doc = fromLines(lines),
         start = old.findDiffStart(doc.content);
       if (start === null) return;
       const { a, b } = old.findDiffEnd(doc.content),
@@ -219,10 +236,10 @@
 
     /* Take in what others wrote. Blocks that are the same stay untouched, and with them the caret
        and the steps of undo, which never takes back another person's words. */
-    takeIn(lines) {
+    takeIn(tree) {
       const { tr, doc } = this.state,
-        fresh = [];
-      fromLines(lines).forEach((node) => fresh.push(node));
+        latest = schema.nodeFromJSON(tree),
+        fresh = latest.children;
       let from = 0,
         next = 0;
       const replaceUpTo = (to, until) => {
@@ -232,7 +249,7 @@
       doc.forEach((node, pos) => {
         const isBlank = node.content.size === 0; /* just begun: the server does not store it */
         const isSame = (other, n) =>
-          n >= next && other.attrs.kind === node.attrs.kind && other.content.eq(node.content);
+          n >= next && other.attrs.kind === node.attrs.kind && wordsOf(other) === wordsOf(node);
         const match = isBlank ? next : fresh.findIndex(isSame);
         if (match < 0) return;
         replaceUpTo(pos, match);
@@ -241,14 +258,15 @@
       });
       replaceUpTo(doc.content.size, fresh.length);
       this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
-      this.loadRecipes(lines);
+      this.loadRecipes(latest);
     }
 
     /* Recipes follow their sentences on the server; that is nothing to undo, and moves no caret. */
-    loadRecipes(lines) {
+    loadRecipes(latest) {
       const { tr, doc } = this.state;
       blocksOf(doc).forEach(({ node, pos }, n) => {
-        if (node.isTextblock && lines[n]) tr.setNodeAttribute(pos, "recipe", lines[n][2]);
+        const { recipe } = (blocksOf(latest)[n]?.node || node).attrs;
+        if (recipe || node.attrs.recipe) tr.setNodeAttribute(pos, "recipe", recipe);
       });
       this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
     }
@@ -331,8 +349,8 @@
       return true;
     }
 
-    /* Insert a text with tokens at the caret; before anybody has placed it, after the last words. */
-    insert(tokens) {
+    /* Insert inline nodes at the caret; before anybody has placed it, after the last words. */
+    insert(content) {
       this.apply(({ tr, selection, doc }, dispatch) => {
         const last = blocksOf(doc)
           .filter((block, n) => !n || block.kind === "body")
@@ -341,7 +359,7 @@
           tr.setSelection(TextSelection.near(doc.resolve(last.pos + last.node.nodeSize - 1), -1));
         dispatch(
           tr
-            .replaceSelection(new PM.Slice(PM.Fragment.from(parseLine(tokens)), 0, 0))
+            .replaceSelection(new PM.Slice(PM.Fragment.fromJSON(schema, content), 0, 0))
             .scrollIntoView(),
         );
       });
@@ -351,13 +369,13 @@
       const isOwn = /data-pm-slice/.test(event.clipboardData.getData("text/html"));
       if (isOwn || !this.view.editable) return false;
       event.preventDefault();
-      const lines = window.daibiao.pastedLines(event.clipboardData),
+      const blocks = window.daibiao.pastedBlocks(event.clipboardData),
+        lines = blocks.flatMap(linesOf),
         { tr } = this.state;
       if (!lines.length || this.pasteAsRewrite(lines)) return true;
-      if (this.isInTable)
-        tr.insertText(lines.map((line) => line[1].replace(/\t|【并.#】/g, " ")).join(" "));
+      if (this.isInTable) tr.insertText(lines.join(" ").replaceAll("\t", " "));
       else {
-        const { content } = fromLines(lines),
+        const content = PM.Fragment.from(blocks),
           isOpen = (node) =>
             Number(node.attrs.kind === "body" || (node.isTextblock && lines.length === 1));
         tr.replaceSelection(
@@ -372,15 +390,15 @@
     pasteAsRewrite(lines) {
       const { $from, $to } = this.state.selection,
         { parent } = $from,
-        text = lines.map((line) => line[1]).join("\n");
+        text = lines.join("\n");
       const isWithin = $from.sameParent($to),
         end = isWithin ? $to.parentOffset : parent.content.size;
       const isOneParagraph = $from.depth === 1 && (isWithin || $to.pos === $from.after() + 1);
       let hasFacts = false;
       parent.nodesBetween($from.parentOffset, end, (node) => {
-        hasFacts = hasFacts || node.type === schema.nodes.fact;
+        hasFacts = hasFacts || node.type === schema.nodes.chip;
       });
-      const hasMarks = SOURCE_MARK.test(text);
+      const hasMarks = this.takesCitations && SOURCE_MARK.test(text);
       if (hasMarks && !(isOneParagraph && lines.length === 1)) {
         this.events.rewritten(text, false);
         return true;

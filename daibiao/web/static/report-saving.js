@@ -9,7 +9,7 @@
   const form = document.getElementById("writing"),
     trouble = document.getElementById("trouble");
   /* Unsaved text waits in this tab, for this account alone, until the editor is opened again. */
-  const backupKey = form && `report:${form.dataset.user}:${form.getAttribute("action")}`;
+  const backupKey = form && `paper:${form.dataset.user}:${form.getAttribute("action")}`;
   const SETTLED = "#settled";
 
   function complain(words, label, action) {
@@ -66,7 +66,7 @@
       return form?.elements.version.value;
     }
     get text() {
-      return JSON.stringify(this.editor.lines);
+      return this.editor.json;
     }
 
     get unsaved() {
@@ -107,11 +107,12 @@
       return this.request;
     }
 
-    async send() {
+    /* The base is as long as the text, so it goes only when somebody else has written. */
+    async send({ withBase = false } = {}) {
       const body = new FormData(form),
         { edits, unsaved } = this;
-      body.set("draft", unsaved.draft);
-      body.set("base", unsaved.base);
+      body.set("draft", new Blob([unsaved.draft]));
+      body.set("base", withBase ? new Blob([unsaved.base]) : "");
       backUp(unsaved);
       this.saveBy = 0;
       this.hasConflict = false;
@@ -125,6 +126,7 @@
         return this.failed("这份文稿已经删除，文字还在这一页上。", "恢复文稿", () =>
           this.undelete(),
         );
+      if (response.status === 409 && !withBase) return this.send({ withBase: true });
       const answer = await response.json();
       this.hasConflict = response.status === 409;
       if (this.hasConflict) return this.failed(answer.why, "看两边的差别", () => this.compare());
@@ -146,9 +148,9 @@
         this.saveLater(QUIET_MS);
         return;
       }
-      Object.assign(window.daibiao.reportDocument.factNames, answer.names);
-      if (answer.merged) this.editor.takeIn(answer.lines);
-      else if (answer.corrected && !isComposing) this.editor.load(answer.lines, false);
+      Object.assign(window.daibiao.reportDocument.chipNames, answer.names);
+      if (answer.merged) this.editor.takeIn(answer.document);
+      else if (answer.corrected && !isComposing) this.editor.load(answer.document, false);
       this.stored(answer);
     }
 

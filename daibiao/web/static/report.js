@@ -4,7 +4,7 @@
   const { Saver, complain, post } = window.daibiao.reportSaving,
     { Panel, Dialog } = window.daibiao.reportPanels,
     { Places, isPhone } = window.daibiao.reportPlaces,
-    { factNames } = window.daibiao.reportDocument;
+    { chipNames } = window.daibiao.reportDocument;
   const byId = (id) => document.getElementById(id);
   const paper = byId("paper"),
     count = byId("count"),
@@ -19,8 +19,8 @@
     queue = Promise.resolve(),
     isUntouched = true;
 
-  Object.assign(factNames, loaded.names);
-  const editor = new window.daibiao.ReportEditor(paper, loaded.lines, {
+  Object.assign(chipNames, loaded.names);
+  const editor = new window.daibiao.ReportEditor(paper, loaded.document, {
     changed() {
       if (!places.entry?.value) places.close();
       byId("paragraph-scope").textContent = "";
@@ -114,10 +114,10 @@
     const response = await fetch(paper.dataset.text, { headers: { Accept: "application/json" } }),
       answer = await response.json();
     if (saver.isDirty || unsentBox()) return;
-    Object.assign(factNames, answer.names);
+    Object.assign(chipNames, answer.names);
     places.close();
     byId("paragraph-scope").textContent = "";
-    editor.takeIn(answer.lines);
+    editor.takeIn(answer.document);
     if (mayWrite) saver.stored(answer);
     else stored(answer);
     await sideLoaded;
@@ -265,8 +265,8 @@
     dialog.close();
     if (!sentence) drawer.close();
     byId("paragraph-scope").textContent = "";
-    Object.assign(factNames, answer.names);
-    editor.load(answer.lines, true);
+    Object.assign(chipNames, answer.names);
+    editor.load(answer.document, true);
     saver.stored(answer);
     await sideLoaded;
     const next = goesOn && lastPlace && (places.from(lastPlace) || places.waiting[0]);

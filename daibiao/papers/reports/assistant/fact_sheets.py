@@ -16,12 +16,12 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.number_links import link_numbers
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.margin_notes import identity_of, stored_notes
+from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper, draft_paper
 from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.models import UNSORTED_NEWS, FactSheet, RecordNote, Report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.writing.facts.material import state_facts
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
@@ -68,6 +68,13 @@ def form_of(report: Report) -> PaperOutline | None:
     if report.form in BY_SLUG:
         return None if report.form == _WITHOUT_PROSE else BY_SLUG[report.form]
     return BY_SLUG[main_form(report.township) if report.township else "county"]
+
+
+def has_fact_sheet(report: Report) -> bool:
+    """Return whether its facts were ever numbered; otherwise ［1］ in a text cites none of them."""
+    form, place = form_of(report), {"township": report.township_id, "county": report.county_id}
+    sheets = FactSheet.objects.filter(**place, first__lte=report.last, last__gte=report.first)
+    return form is not None and sheets.filter(form=form.slug, book=report.book).exists()
 
 
 @dataclass(frozen=True)
@@ -278,7 +285,7 @@ def outgoing_of(report: Report) -> OutgoingFilter:
         outgoing = CurrentFactSheet.of_report(report).outgoing
     else:
         outgoing = OutgoingFilter(FactBook(recent_facts(ReportScope.of_report(report))))
-    return outgoing.with_draft(from_stored(report.paragraphs), stored_notes(report.paragraphs))
+    return outgoing.with_draft(draft_of_report(report), document_of(report).notes)
 
 
 def make_sheet(

@@ -10,7 +10,12 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
-from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet, form_of
+from daibiao.papers.reports.assistant.fact_sheets import (
+    PASTED,
+    CurrentFactSheet,
+    form_of,
+    has_fact_sheet,
+)
 from daibiao.papers.reports.assistant.revision_orders import last_order
 from daibiao.papers.reports.assistant.revisions.chip_restore import (
     RevisedParagraph,
@@ -41,7 +46,6 @@ from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
     NoteKind,
     identity_of,
-    stored_notes,
 )
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, sentence_notes_after
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -55,9 +59,8 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.links import load_links
 from daibiao.papers.reports.models import Report, WordExport
-from daibiao.papers.reports.queries import draft_of_report, dress_of
+from daibiao.papers.reports.queries import document_of, draft_of_report, dress_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -72,6 +75,7 @@ from daibiao.papers.reports.writing.sheet.incoming import (
     cites_facts,
     doubt_about_ending,
     parse_lines,
+    parse_lines_with_notes,
     without_citations,
 )
 from daibiao.text.documents import docx
@@ -183,9 +187,9 @@ def compare_pasted(report: Report, text: str, origin: TextOrigin) -> DraftCompar
     people = ResidentNames(report.towns).people_in(draft.text)
     prose, rows = split_off_tables(text, draft)
     parse_lines(prose)  # a pasted request is named as such, before its placeholders are missed
-    lines = parse_lines(
-        PrivacyPlaceholders(draft, people, order.hidden if order else ()).restore(prose)
-    )
+    restored = PrivacyPlaceholders(draft, people, order.hidden if order else ()).restore(prose)
+    has_citations = origin.model or has_fact_sheet(report)
+    lines = parse_lines(restored) if has_citations else parse_lines_with_notes(restored)
     kinds = kinds_within(draft, [line.kind for line in lines], [line.text for line in lines])
     lines = [replace(line, kind=kind) for line, kind in zip(lines, kinds, strict=True)]
     model = origin.model or (PASTED if any(line.has_mark for line in lines) else "")
@@ -215,7 +219,7 @@ def compare_pasted(report: Report, text: str, origin: TextOrigin) -> DraftCompar
 def _unseen_edits(report: Report, words: str, origin: TextOrigin) -> set[int]:
     """Return the paragraphs with a person's edit that the writer of `words` seems not to know."""
     draft = draft_of_report(report)
-    own = own_notes(draft, stored_notes(report.paragraphs))
+    own = own_notes(draft, document_of(report).notes)
     by_person = [
         s for s in sentences_of(draft) if s.identity in own and own[s.identity].is_by_person
     ]
@@ -230,16 +234,18 @@ def _unseen_edits(report: Report, words: str, origin: TextOrigin) -> set[int]:
 
 def has_own_words(report: Report) -> bool:
     """Whether a person has written in the report, or it was begun from the office's own text."""
-    own = own_notes(draft_of_report(report), stored_notes(report.paragraphs)).values()
+    own = own_notes(draft_of_report(report), document_of(report).notes).values()
     is_renewed = (
-        report.form not in BY_SLUG and not report.is_described and len(report.paragraphs) > 1
+        report.form not in BY_SLUG
+        and not report.is_described
+        and len(draft_of_report(report).paragraphs) > 1
     )
     return is_renewed or any(one.is_by_person for one in own)
 
 
 def is_as_drafted(report: Report) -> bool:
     """Whether the text is still all the program's own, so that replacing it loses nothing."""
-    notes = stored_notes(report.paragraphs)
+    notes = document_of(report).notes
     return not (any(note.kind != NoteKind.ORIGINAL for note in notes) or has_own_words(report))
 
 
@@ -261,7 +267,7 @@ def check_revisions(
     """Return for each revision its new sentences, checked as if all were accepted."""
     revised, notes = _revised(report, revisions)
     book = FactBook(recent_facts(ReportScope.of_report(report)))
-    checked = check_draft(revised, notes, book, links=load_links(report.links))
+    checked = check_draft(revised, notes, book, links=document_of(report).links)
     present = {sentence.identity for sentence in sentences_of(draft_of_report(report))}
     new = [sentence for sentence in checked if sentence.identity not in present]
     return [[one for one in new if one.paragraph == index] for index in _new_indexes(revisions)]
@@ -280,7 +286,7 @@ def _revised(
     report: Report, revisions: Sequence[RevisedParagraph]
 ) -> tuple[Draft, list[MarginNote]]:
     """Return the new draft, with the notes that say who wrote each sentence from which facts."""
-    draft, stored = draft_of_report(report), stored_notes(report.paragraphs)
+    draft, stored = draft_of_report(report), document_of(report).notes
     revised = with_edits_unmarked(apply_revisions(draft, revisions), draft)
     pairs = zip(_new_indexes(revisions), revisions, strict=True)
     by_model = {index: one.change for index, one in pairs if one.change.model and index is not None}
@@ -326,7 +332,7 @@ def apply_changes(
     with snapshot():
         book = FactBook(recent_facts(ReportScope.of_report(report)))
         unchanged = {sentence.identity for sentence in sentences_of(draft)}
-        revised, notes = link_numbers(revised, notes, book, unchanged, load_links(report.links))
+        revised, notes = link_numbers(revised, notes, book, unchanged, document_of(report).links)
     action = UndoableAction(words=f"采用了{len(changes)}处修改")
     write_draft(
         report, version, revised, by, action, is_verified=True, holds_numbers=True, own=notes

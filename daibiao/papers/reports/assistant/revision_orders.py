@@ -9,10 +9,9 @@ from daibiao.papers.reports.assistant.revisions.order import (
     RevisionRequest,
     fingerprints_of,
 )
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import check_report, draft_of_report
+from daibiao.papers.reports.queries import check_report, document_of, draft_of_report
 
 
 class OutdatedOrder(Refused):
@@ -68,5 +67,5 @@ def _request_for(report: Report, sheet: CurrentFactSheet) -> RevisionRequest:
         raise OutdatedOrder
     checked = check_report(report, sheet.paper.facts)
     draft = draft_of_report(report)
-    outgoing = sheet.outgoing.with_draft(draft, stored_notes(report.paragraphs))
+    outgoing = sheet.outgoing.with_draft(draft, document_of(report).notes)
     return RevisionRequest(draft, checked, sheet.numbered(offers), outgoing)

@@ -1,6 +1,7 @@
 """请大模型复核 for a stored report: word the request, and take in the answer."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from django.db import transaction
 
@@ -17,17 +18,20 @@ from daibiao.papers.reports.assistant.linking.request import (
     whole_paper,
 )
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import fill_from_links
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, own_spans
 from daibiao.papers.reports.drafts.sentences import DraftSentence
-from daibiao.papers.reports.drafts.template_places import load_places
-from daibiao.papers.reports.editing.storage import UndoableAction, store_links, write_draft
-from daibiao.papers.reports.links import load_links, merge_links
+from daibiao.papers.reports.editing.storage import (
+    UndoableAction,
+    store_filled,
+)
+from daibiao.papers.reports.links import merge_links
 from daibiao.papers.reports.models import Report, SecondReading
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -37,7 +41,7 @@ def request_for_links(
     report: Report, *, only_sheet: bool = False, choice: LinkChoice = NO_CHOICE
 ) -> LinkRequest | None:
     """Return all that would leave the office; None if the program wrote every value itself."""
-    notes = stored_notes(report.paragraphs)
+    notes = document_of(report).notes
     reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     sentences = _sentences_to_read(report, reader, notes)
     if not sentences:
@@ -86,22 +90,21 @@ def take_answer(
     (`is_unattended`), it is kept for the signer. Raises NotAllowed, UnusableAnswer, DraftConflict.
     """
     report.must_be_written_by(by)
-    draft, notes = draft_of_report(report), stored_notes(report.paragraphs)
+    draft, notes = draft_of_report(report), document_of(report).notes
     with snapshot():
         reader = reader_of(draft, recent_facts(ReportScope.of_report(report)))
         read = read_link_answer(answer, questions, reader)
-        links = merge_links(load_links(report.links), read.links)
+        links = merge_links(document_of(report).links, read.links)
         guessed = () if report.form else _guessed_chips(report, draft, notes)
-        filled = fill_from_links(reader, notes, links, guessed, load_places(report.places))
-    with transaction.atomic():
+        filled = fill_from_links(reader, notes, links, guessed, document_of(report).places)
         # Chips alone are not worth a new version of a text that the chairperson has read.
         is_read = bool(report.approval) and report.approval_version == report.version
-        if filled.fillings or (filled.draft != draft and not is_read):
-            action = UndoableAction(words=filled.summary or "按大模型的对应关联了数字")
-            write_draft(
-                report, report.version, filled.draft, by, action, is_verified=True, own=filled.notes
-            )
-        store_links(report, {**read.links, **filled.marked(links)}, by, "记下大模型的对应")
+        if is_read and not filled.fillings:
+            filled = replace(filled, draft=draft)
+        placed = place_links(reader, {**read.links, **filled.marked(links)}, filled.draft)
+    with transaction.atomic():
+        action = UndoableAction(words=filled.summary or "按大模型的对应关联了数字")
+        store_filled(report, filled, placed, by, action)
         remarks = read.remarks
         if is_unattended and read.notices:
             remarks[UNPLACED] = "；".join(read.notices)

@@ -1,26 +1,34 @@
-"""Keep the links of a sentence when a name, a term or a slip in it is filled in or mended."""
+"""Put links on their values, also after a name, a term or a slip beside them has changed."""
 
-from daibiao.lib.word_changes import find_text_changes, follow_span
+from dataclasses import replace
+
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.links import Link, Links
+from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
+from daibiao.papers.reports.links import Links
 
 
-def carry_links(reader: PaperReader, after: Draft, links: Links) -> dict[str, Link]:
-    """Return the links whose places have other keys in `after`, by those keys.
+def place_links(reader: PaperReader, links: Links, after: Draft | None = None) -> list[ValueLink]:
+    """Return the links of the reader's values, where those stand in its draft or in `after`.
 
     A key covers its sentence's words, so that a link lapses when they are rewritten. Filling a
-    blank is no rewriting.
+    blank is no rewriting, so each link gets the key that its value has in `after`.
     """
-    before = reader.draft
-    linked = [place for key, place in reader.places.items() if key in links]
-    if not linked or after == before:
-        return {}
-    places = reader_of(after, reader.period.book.facts).places
-    lapsed = [place for place in linked if place.key not in places]
-    if not lapsed:
-        return {}
-    changes = [*find_text_changes(before.text, after.text)]
-    keys = {place.span_in(after)[0]: key for key, place in places.items()}
-    starts = {one.key: follow_span(*one.span_in(before), changes)[0] for one in lapsed}
-    return {keys[start]: links[old] for old, start in starts.items() if start in keys}
+    before, places = reader.draft, reader.places if links else {}
+    linked = [
+        ValueLink(*places[key].span_in(before), key, link)
+        for key, link in links.items()
+        if key in places
+    ]
+    if not linked or after is None or after == before:
+        return linked
+    places_after = reader_of(after, reader.period.book.facts).places
+    spans = {key: place.span_in(after) for key, place in places_after.items()}
+    keys = {start: key for key, (start, _) in spans.items()}
+    lapsed = follow_fields([one for one in linked if one.key not in spans], before.text, after.text)
+    renamed = (replace(one, key=keys[one.start]) for one in lapsed if one.start in keys)
+    return [
+        ValueLink(*spans[one.key], one.key, one.link)
+        for one in (*linked, *renamed)
+        if one.key in spans
+    ]

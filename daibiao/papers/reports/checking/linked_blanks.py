@@ -18,11 +18,12 @@ from daibiao.papers.reports.drafts.draft import (
     chip,
     piece_text,
 )
+from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.drafts.template_places import BLANK, TemplatePlace, blank_for
+from daibiao.papers.reports.drafts.template_places import BLANK, blank_for
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, merge_links
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED

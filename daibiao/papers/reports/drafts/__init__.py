@@ -1,10 +1,14 @@
-"""The editable text of a report (`draft.py`): text and chips, the values linked to records.
+"""A paper's text, and what is stored with it.
+
+`draft.py` has the text: words and chips, the values linked to records. A `Document` adds its
+`fields.py`, its `margin_notes.py` and its paragraphs' scopes. `tree.py` stores a document as the
+editor's JSON (`schema.py`), and `typed_text.py` parses what a page sends. `serialization.py` is the
+form of a signed text.
 
 `conversion.py` builds a draft from a renewed text, and `from_earlier.py` reuses an earlier draft.
-`serialization.py` stores it and parses the editor's untrusted input. `chip_values.py` recounts
-chips, also those of `charts.py`. `review.py` checks the draft against the registers, `findings.py`
-locates each finding, `fixes.py` applies one-click fixes and `language_model.py` adds the model's
-findings. `diff.py` compares two drafts. `rounding.py` gives chips their spoken form.
-`sentence_notes.py` follows who wrote a sentence and on which facts, `margin_notes.py` stores that
-and Word comments, and `note_findings.py` shows them.
+`chip_values.py` recounts chips, also those of `charts.py`, and `rounding.py` gives them their
+spoken form. `review.py` checks the draft against the registers, `findings.py` locates a finding,
+`fixes.py` applies one-click fixes and `language_model.py` adds the model's findings. `diff.py`
+compares two drafts. `sentence_notes.py` follows who wrote a sentence and on which facts, and
+`note_findings.py` shows that and Word comments.
 """

@@ -1,8 +1,8 @@
 """The data model of a draft: paragraphs of text and chips (values linked to the records).
 
-A chip is one counted number, or one list of names or days, and is never cut. Between page
-and server a text travels as plain lines in which a chip is a token:
-举办培训【14#training.sessions】场次. A backslash escapes these signs inside a chip.
+A chip is one counted number, or one list of names or days, and is never cut. In the text box of
+a page without scripts a chip is a token: 举办培训【14#training.sessions】场次. A backslash escapes
+these signs inside a chip.
 Pictures, and the numbers of notes, stand between the words and take none: 【图片#4f0c…/120】,
 【注#】. So does the sign of a merged cell: 【并左#】.
 """
@@ -123,6 +123,11 @@ Piece = str | Chip | DraftInset
 def chip(code: str, text: str, per: str = "") -> Chip:
     """Build a chip. A line break or tab would end its paragraph or cell, so it becomes a space."""
     return Chip(code, _CONTROL.sub("", _BREAKS.sub(" ", text)).strip(), per)
+
+
+def without_controls(text: str) -> str:
+    """Return the text without the characters that no paper can show."""
+    return _CONTROL.sub("", text)
 
 
 def piece_text(piece: Piece) -> str:
@@ -283,6 +288,22 @@ class Draft:
         paragraph = replace(self.paragraphs[number], pieces=merge_text(pieces))
         replacement = (paragraph,) if paragraph.text.strip() or paragraph.pictures else ()
         return Draft((*self.paragraphs[:number], *replacement, *self.paragraphs[number + 1 :]))
+
+    def with_words(self, text: str) -> Draft:
+        """Return it with the characters of `text`, which is as long as its own."""
+        paragraphs = []
+        for start, paragraph in zip(self.starts, self.paragraphs, strict=True):
+            pieces: list[Piece] = []
+            end = start
+            for piece in paragraph.pieces:
+                words = text[end : end + len(piece_text(piece))]
+                end += len(words)
+                if isinstance(piece, DraftInset):
+                    pieces.append(piece)
+                else:
+                    pieces.append(words if isinstance(piece, str) else replace(piece, text=words))
+            paragraphs.append(replace(paragraph, pieces=tuple(pieces)))
+        return Draft(tuple(paragraphs))
 
     def spliced(self, start: int, end: int, paragraphs: Iterable[Paragraph]) -> Draft:
         """Return the draft with the paragraphs from `start` up to `end` replaced."""

@@ -4,8 +4,8 @@ They are stored with the paragraphs but never travel through the editor, which c
 A comment is settled like any finding, under its `identity`.
 """
 
-from collections.abc import Iterable, Sequence
-from dataclasses import asdict, dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass
 from enum import StrEnum
 from hashlib import sha256
 from typing import Any
@@ -38,35 +38,20 @@ class MarginNote:
     def is_by_person(self) -> bool:
         return self.is_edited or not self.model
 
+    def as_json(self) -> dict[str, Any]:
+        """Return it as it is stored on its paragraph's node."""
+        facts = None if self.facts is None else [[*pair] for pair in self.facts]
+        fields = vars(self) | {"facts": facts, "paragraph": None}
+        return {name: value for name, value in fields.items() if value is not None}
+
 
 def identity_of(*parts: str) -> str:
     return sha256("\x1f".join(parts).encode()).hexdigest()[:32]
 
 
-def stored_notes(paragraphs: Iterable[dict[str, Any]]) -> list[MarginNote]:
-    """Return the notes in a report's stored paragraphs."""
-    return [
-        _read_note(note | {"paragraph": index})
-        for index, paragraph in enumerate(paragraphs)
-        for note in paragraph.get("margin", ())
-    ]
-
-
-def _read_note(fields: dict[str, Any]) -> MarginNote:
+def read_note(stored: Mapping[str, Any], paragraph: int) -> MarginNote:
+    """Return the note that `as_json` stored on this paragraph."""
+    fields = {**stored, "paragraph": paragraph}
     if fields.get("facts") is not None:
         fields["facts"] = tuple((key, digest) for key, digest in fields["facts"])
     return MarginNote(**fields)
-
-
-def with_notes(
-    paragraphs: Sequence[dict[str, Any]], notes: Iterable[MarginNote]
-) -> list[dict[str, Any]]:
-    """Return the stored paragraphs with the notes added."""
-    noted = [dict(paragraph) for paragraph in paragraphs]
-    for note in notes:
-        fields = {name: value for name, value in asdict(note).items() if value is not None}
-        paragraph = noted[fields.pop("paragraph")]
-        if note.facts is not None:
-            fields["facts"] = [[*pair] for pair in note.facts]
-        paragraph["margin"] = [*paragraph.get("margin", ()), fields]
-    return noted

@@ -3,12 +3,11 @@
 from dataclasses import replace
 from heapq import nlargest
 
-from django.db import transaction
-
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
@@ -16,7 +15,7 @@ from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan,
 from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.drafts.draft import Chip, Draft, merge_text
-from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind, stored_notes
+from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import (
     DraftSentence,
@@ -25,16 +24,15 @@ from daibiao.papers.reports.drafts.sentences import (
     sentences_of,
     split_sentences,
 )
-from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,
-    store_links,
+    store_filled,
     write_draft,
 )
-from daibiao.papers.reports.links import Link, load_links, merge_links
+from daibiao.papers.reports.links import Link, merge_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
@@ -73,7 +71,7 @@ def set_fact(
     draft, sentence = draft_of_report(report), find_sentence(report, identity)
     if sentence.is_written:
         raise Refused("这句话是照台账写成的，依据不用改。")
-    own = own_notes(draft, stored_notes(report.paragraphs))
+    own = own_notes(draft, document_of(report).notes)
     old = own.get(identity) or MarginNote(NoteKind.OWN, identity, sentence.paragraph, "")
     with snapshot():
         book = FactBook(recent_facts(ReportScope.of_report(report)))
@@ -87,7 +85,7 @@ def set_fact(
         notes = carry_notes([*own.values()], draft, changed)
         if is_cited:
             changed, notes = link_numbers(
-                changed, notes, book, own.keys() - {identity}, load_links(report.links)
+                changed, notes, book, own.keys() - {identity}, document_of(report).links
             )
     action = UndoableAction(words="加了一条依据" if is_cited else "去掉了一条依据")
     write_draft(report, version, changed, by, action, is_verified=True, own=notes)
@@ -116,18 +114,14 @@ def choose_link(
         place, reader = find_place(report, *value)
         if link.operands and resolve(link, place.mention, reader.period.records) is None:
             raise Refused("这条依据已经没有这个数了，没有改动。请另选一条。")
-        notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
-        links = merge_links(earlier, {place.key: link})
-        template = load_places(report.places)
-        filled = fill_as_chosen(reader, notes, earlier, {place.key: link}, template=template)
-    with transaction.atomic():
-        if filled.draft != reader.draft:
-            action = UndoableAction(words=f"改了“{place.mention.words}”的依据")
-            write_draft(
-                report, version, filled.draft, by, action, is_verified=True, own=filled.notes
-            )
-        chosen = {place.key: link, **filled.marked(links)}
-        store_links(report, chosen, by, f"改了“{place.mention.words}”的依据")
+        document, chosen = document_of(report), {place.key: link}
+        filled = fill_as_chosen(
+            reader, document.notes, document.links, chosen, template=document.places
+        )
+        chosen |= filled.marked(merge_links(document.links, chosen))
+        links = place_links(reader, chosen, filled.draft)
+    action = UndoableAction(words=f"改了“{place.mention.words}”的依据")
+    store_filled(report, filled, links, by, action)
 
 
 def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book: FactBook) -> Draft:

@@ -1,6 +1,6 @@
 """Save a report's text with validation, optimistic locking and an audit entry."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
@@ -12,32 +12,26 @@ from daibiao.core.audit.actions import note as note_in_audit
 from daibiao.core.people.visibility import may_see_all
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
-from daibiao.lib.paragraph_merge import align
 from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
-from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.kept_links import place_links
+from daibiao.papers.reports.checking.linked_blanks import FilledDraft
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
+from daibiao.papers.reports.drafts.fields import TemplatePlace, ValueLink, follow_fields
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
     NoteKind,
-    stored_notes,
-    with_notes,
 )
 from daibiao.papers.reports.drafts.sentence_notes import sentence_notes_after
-from daibiao.papers.reports.drafts.serialization import NoDraft, as_stored
-from daibiao.papers.reports.drafts.template_places import (
-    TemplatePlace,
-    dump_places,
-    follow_edit,
-    load_places,
-)
+from daibiao.papers.reports.drafts.tree import dump_document
+from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.export.pictures import picture_files
-from daibiao.papers.reports.links import Links, dump_links, load_links, merge_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, wanted_of
+from daibiao.papers.reports.queries import document_of, draft_of_report, wanted_of
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import valid_citation
@@ -78,6 +72,8 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     is_by_hand: bool = False,
     holds_numbers: bool = False,
     own: Sequence[MarginNote] | None = None,
+    edited: Document | None = None,
+    links: Sequence[ValueLink] = (),
 ) -> None:
     """Raises NotAllowed, DraftConflict, NoDraft, UnknownMask, ValidationError, and writes nothing.
 
@@ -85,6 +81,8 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They take
     the facts of those that they replace, unless the notes of all `own` sentences are given.
     With `holds_numbers`, a new chip that differs from the records is not to follow them.
+    `edited` is the document that the text was made from, if not the stored one; its fields are
+    taken in. The new `links` are by offsets in `draft`.
     The write lock is taken only after the checks.
     """
     report.must_be_written_by(by)
@@ -97,36 +95,35 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
         require_no_new_masks(draft.text, stored.text)
     verified = draft if is_verified else _verify_draft(report, draft, stored)
     if own is None:
-        notes = stored_notes(report.paragraphs)
+        notes = document_of(report).notes
         own = sentence_notes_after(stored, verified, notes, is_by_hand=is_by_hand)
-    paragraphs = _with_all_notes(report, verified, own)
-    pressed = _undo_record(action, report, version + 1)
-    places = [
-        *follow_edit(load_places(report.places), stored.text, verified.text),
-        *(_held_places(report, verified, stored) if holds_numbers else ()),
-    ]
+    marked = follow_fields(edited.fields, edited.draft.text, verified.text) if edited else []
+    held = _held_places(report, verified, stored) if holds_numbers else []
+
+    def new_tree() -> dict[str, Any]:
+        document = _with_notes(document_of(report).with_text(verified, marked), own)
+        return dump_document(document.with_places([*document.places, *held]).with_links(links))
+
+    tree = new_tree()
     with transaction.atomic():
-        if _load_new_notes(report):
-            paragraphs = _with_all_notes(report, verified, own)
-        report.paragraphs, report.pressed, report.places = paragraphs, pressed, dump_places(places)
+        if _lock_and_reload(report):
+            tree = new_tree()
+        report.document, report.pressed = tree, _undo_record(action, report, version + 1)
         if verified.title != stored.title and _is_named_by_title(report, stored):
             report.name = verified.title[:MAX_NAME_CHARS] or report.name
-        report.version = version + 1
-        if not (action and action.is_automatic):
-            report.edited_by, report.edited_at = by.name, timezone.now()
-        report.full_clean()
-        Report.objects.filter(pk=report.pk).update(
-            paragraphs=report.paragraphs,
-            name=report.name,
-            pressed=report.pressed,
-            places=report.places,
-            version=report.version,
-            edited_by=report.edited_by,
-            edited_at=report.edited_at,
-        )
+        _store_next_version(report, by, action)
         keep_typed_values(report, verified.text, by)
-        change = {"version": report.version, "did": action.words if action else "改正文"}
-        log_report_event(report, "change", by, change)
+
+
+def _store_next_version(report: Report, by: Author, action: UndoableAction | None) -> None:
+    report.version += 1
+    if not (action and action.is_automatic):
+        report.edited_by, report.edited_at = by.name, timezone.now()
+    report.full_clean()
+    names = ("document", "name", "pressed", "version", "edited_by", "edited_at")
+    Report.objects.filter(pk=report.pk).update(**{name: getattr(report, name) for name in names})
+    change = {"version": report.version, "did": action.words if action else "改正文"}
+    log_report_event(report, "change", by, change)
 
 
 def _is_named_by_title(report: Report, stored: Draft) -> bool:
@@ -143,65 +140,60 @@ def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePl
     return [TemplatePlace(placed.start, placed.end, is_held=True) for placed in held]
 
 
-def _load_new_notes(report: Report) -> bool:
-    """Lock the report, and return whether a note, which changes no version, was added meanwhile.
+def _lock_and_reload(report: Report) -> bool:
+    """Lock the report, and return whether it got a note or a link, which changes no version.
 
     Raises DraftConflict if the text has another version by now.
     """
     unchanged = Report.objects.select_for_update().filter(pk=report.pk, version=report.version)
-    stored = unchanged.values_list("paragraphs", flat=True).first()
+    stored = unchanged.values_list("document", flat=True).first()
     if stored is None:
         raise DraftConflict(Report.with_deleted.get(pk=report.pk))
-    has_new = stored_notes(stored) != stored_notes(report.paragraphs)
-    if has_new:
-        report.paragraphs = stored
-    return has_new
+    has_changed: bool = stored != report.document
+    if has_changed:
+        report.document = stored
+    return has_changed
 
 
-def _with_all_notes(report: Report, draft: Draft, own: Sequence[MarginNote]) -> Any:
-    comments = [note for note in stored_notes(report.paragraphs) if note.kind == NoteKind.COMMENT]
-    moved = _moved_notes(comments, draft_of_report(report), draft)
+def _with_notes(document: Document, own: Sequence[MarginNote]) -> Document:
+    """Return the document with its comments, and with these notes of its sentences."""
     # An undo knows where each comment stood.
     placed = {note.identity: note for note in own if note.kind == NoteKind.COMMENT}
-    moved = [placed.get(note.identity, note) for note in moved]
+    comments = (note for note in document.notes if note.kind == NoteKind.COMMENT)
     sentences = (note for note in own if note.kind != NoteKind.COMMENT)
-    return with_notes(as_stored(draft), [*moved, *sentences])
+    return replace(document, notes=(*(placed.get(n.identity, n) for n in comments), *sentences))
 
 
-def _moved_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> list[MarginNote]:
-    """A note follows its paragraph, or stays where that was deleted."""
-    old, new = ([paragraph.text for paragraph in draft.paragraphs] for draft in (before, after))
-    pairs = align(old, new) if notes else {}
+@transaction.atomic
+def annotate(report: Report, change: Callable[[Document], Document], by: Author, did: str) -> None:
+    """Store a change of fields, notes or scopes. The text keeps its version.
 
-    def moved(index: int) -> int:
-        if index not in pairs and old[index] in new:
-            return new.index(old[index])
-        following = max((n + 1 for o, n in pairs.items() if o < index), default=0)
-        return pairs.get(index, min(following, len(new) - 1))
-
-    return [replace(note, paragraph=moved(note.paragraph)) for note in notes]
+    Raises NotAllowed, DraftConflict.
+    """
+    report.must_be_written_by(by)
+    _lock_and_reload(report)
+    if (tree := dump_document(change(document_of(report)))) != report.document:
+        store_fields(report, by, did, document=tree)
 
 
 @transaction.atomic
 def add_notes(report: Report, notes: Iterable[MarginNote], by: Author) -> None:
-    """Store the new notes. The text keeps its version. Raises NotAllowed, DraftConflict."""
-    report.must_be_written_by(by)
-    _load_new_notes(report)
-    known = {note.identity for note in stored_notes(report.paragraphs)}
-    if new := {note.identity: note for note in notes if note.identity not in known}:
-        report.paragraphs = with_notes(report.paragraphs, new.values())
-        Report.objects.filter(pk=report.pk).update(paragraphs=report.paragraphs)
-        log_report_event(report, "change", by, {"did": f"记下{len(new)}条批注"})
+    """Store the notes that are new. Raises NotAllowed, DraftConflict."""
+    _lock_and_reload(report)
+    known = {note.identity for note in document_of(report).notes}
+    new = {note.identity: note for note in notes if note.identity not in known}.values()
+    annotate(
+        report, lambda old: replace(old, notes=(*old.notes, *new)), by, f"记下{len(new)}条批注"
+    )
 
 
-@transaction.atomic
 def remove_note(report: Report, identity: str, by: Author) -> None:
-    """Delete a comment. The text keeps its version. Raises NotAllowed, DraftConflict."""
-    report.must_be_written_by(by)
-    _load_new_notes(report)
-    notes = [note for note in stored_notes(report.paragraphs) if note.identity != identity]
-    paragraphs = with_notes(as_stored(draft_of_report(report)), notes)
-    store_fields(report, by, "删去1条批注", paragraphs=paragraphs)
+    """Delete a comment. Raises NotAllowed, DraftConflict."""
+
+    def without_note(old: Document) -> Document:
+        return replace(old, notes=tuple(note for note in old.notes if note.identity != identity))
+
+    annotate(report, without_note, by, "删去1条批注")
 
 
 @transaction.atomic
@@ -214,11 +206,9 @@ def store_fields(report: Report, by: Author, did: str, **values: Any) -> None:
     log_report_event(report, "change", by, {"did": did})
 
 
-@transaction.atomic
-def store_links(report: Report, links: Links, by: Author, did: str) -> None:
-    """Add links to the report's; a model's never replaces the clerk's. Raises NotAllowed."""
-    stored = Report.objects.select_for_update().filter(pk=report.pk).values_list("links", flat=True)
-    store_fields(report, by, did, links=dump_links(merge_links(load_links(stored.get()), links)))
+def store_links(report: Report, links: Sequence[ValueLink], by: Author, did: str) -> None:
+    """Add links; a model's never replaces the clerk's. Raises NotAllowed, DraftConflict."""
+    annotate(report, lambda old: old.with_links(links), by, did)
 
 
 def _undo_record(action: UndoableAction | None, before: Report, version: int) -> dict[str, Any]:
@@ -228,7 +218,7 @@ def _undo_record(action: UndoableAction | None, before: Report, version: int) ->
         "version": version,
         "words": action.words,
         "changes": [asdict(change) for change in action.changes],
-        "before": None if action.is_automatic else before.paragraphs,
+        "before": None if action.is_automatic else before.document,
     }
 
 
@@ -258,10 +248,23 @@ def log_report_event(report: Report, verb: str, by: Author, change: dict[str, An
 
 def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
     """Write a change of a few words, which leaves the other values of its sentence their links."""
-    links = load_links(report.links)
-    if links:
-        reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
-        links = carry_links(reader, after, links)
-    write_draft(report, version, after, by, UndoableAction(words=did))
-    if links:
-        store_links(report, links, by, did)
+    document, facts = document_of(report), recent_facts(ReportScope.of_report(report))
+    links = place_links(reader_of(document.draft, facts), document.links, after)
+    write_draft(report, version, after, by, UndoableAction(words=did), links=links)
+
+
+def store_filled(
+    report: Report,
+    filled: FilledDraft,
+    links: Sequence[ValueLink],
+    by: Author,
+    action: UndoableAction,
+) -> None:
+    """Store a filled text with its links. If no word has changed, the text keeps its version."""
+    if filled.draft == draft_of_report(report):
+        store_links(report, links, by, action.words)
+    else:
+        version, notes = report.version, filled.notes
+        write_draft(
+            report, version, filled.draft, by, action, is_verified=True, own=notes, links=links
+        )

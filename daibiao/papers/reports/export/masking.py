@@ -10,7 +10,6 @@ from daibiao.papers.reports.drafts.draft import (
     Draft,
     DraftInset,
     Paragraph,
-    Piece,
     piece_text,
     read_line,
 )
@@ -37,21 +36,7 @@ def mask_draft(draft: Draft, names: Iterable[str]) -> Draft:
 
 def hide_in_draft(draft: Draft, hide: Callable[[str], str]) -> Draft:
     """Return the draft with each paragraph's text changed by `hide`, which keeps its length."""
-    return Draft(tuple(_hide_in_paragraph(p, hide(p.text)) for p in draft.paragraphs))
-
-
-def _hide_in_paragraph(paragraph: Paragraph, shown: str) -> Paragraph:
-    pieces: list[Piece] = []
-    at = 0
-    for piece in paragraph.pieces:
-        start, at = at, at + len(piece_text(piece))
-        if isinstance(piece, str):
-            pieces.append(shown[start:at])
-        elif isinstance(piece, Chip):
-            pieces.append(replace(piece, text=shown[start:at]))
-        else:
-            pieces.append(piece)
-    return replace(paragraph, pieces=tuple(pieces))
+    return draft.with_words("\n".join(hide(paragraph.text) for paragraph in draft.paragraphs))
 
 
 def _mask_paragraph(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:

@@ -8,7 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
-from daibiao.papers.reports.drafts.template_places import TemplatePlace
+from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,

@@ -22,10 +22,10 @@ from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
+from daibiao.papers.reports.drafts.fields import TemplatePlace, follow_fields
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, follow_edit, load_places
 from daibiao.papers.reports.editing.storage import store_fields, write_draft
 from daibiao.papers.reports.filling.lists.rows import write_lists
 from daibiao.papers.reports.filling.lists.settings import ListSettings, load_lists
@@ -40,9 +40,9 @@ from daibiao.papers.reports.filling.template_blanks import (
     TemplateBlanks,
     counted_chip,
 )
-from daibiao.papers.reports.links import NO_LINKS, Links, load_links
+from daibiao.papers.reports.links import NO_LINKS, Links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, wanted_in
+from daibiao.papers.reports.queries import document_of, draft_of_report, wanted_in
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
@@ -120,8 +120,8 @@ def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> Non
 
 def papers_of(report: Report, by: Author) -> list[PaperForOne]:
     """Return the papers that a stored one gives by today's records. Raises Refused."""
-    facts, places = recent_facts(ReportScope.of_report(report)), load_places(report.places)
-    draft, links = draft_of_report(report), load_links(report.links)
+    facts, places = recent_facts(ReportScope.of_report(report)), document_of(report).places
+    draft, links = draft_of_report(report), document_of(report).links
     papers, lists = SettledPaper(draft, facts, links, places, by).papers(), load_lists(report.lists)
     return [with_own_lists(one, lists, facts.scope) for one in papers]
 
@@ -195,7 +195,7 @@ class SettledPaper:
         filled = self.template.draft.changed_all(_without_overlaps([*changes, *written]))
         draft = with_column_sums(filled)
         left = [TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left]
-        followed = follow_edit(left, self.template.draft.text, draft.text)
+        followed = follow_fields(left, self.template.draft.text, draft.text)
         still_open = open_places(draft, {(p.start, p.end) for p in followed})
         return PaperForOne(one, draft, still_open, self.template.draft)
 

@@ -1,8 +1,6 @@
 """Which rows a paragraph counts: those of its paper, unless the clerk has said otherwise."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
 from daibiao.figures.codes import (
     figure_of,
@@ -15,7 +13,7 @@ from daibiao.figures.register_queries.query import is_query, parse_code
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.figures.subperiods import THIS_YEAR
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.drafts.document import Document, StoredScope
 from daibiao.papers.reports.links import Link, Operand
 from daibiao.papers.reports.reader.selection import for_session, in_days
 
@@ -36,6 +34,10 @@ class ParagraphScope:
 
     subject: Subject | None = None
     months: str = ""
+
+    @property
+    def stored(self) -> StoredScope:
+        return self.subject.value if self.subject else "", self.months
 
     def narrow(self, code: str, period: Period) -> str:
         """Return the figure's code as it counts here; "" if it cannot be counted so."""
@@ -64,18 +66,9 @@ def whole_period_code(code: str, period: Period) -> str:
     return in_days(without_subject(code), "", period) or code
 
 
-def load_scopes(stored: Mapping[str, Any], reader: PaperReader) -> dict[int, ParagraphScope]:
-    """Return by paragraph what was stored under the key of any of its sentences."""
+def scopes_of(document: Document) -> dict[int, ParagraphScope]:
+    """Return by paragraph the scopes that the clerk has set."""
     return {
-        sentence.paragraph: ParagraphScope(Subject.parse(stored[key][0]), stored[key][1])
-        for sentence, key in (reader.sentence_keys.items() if stored else ())
-        if key in stored
-    }
-
-
-def dump_scopes(scopes: Mapping[int, ParagraphScope], reader: PaperReader) -> dict[str, Any]:
-    return {
-        key: [scope.subject.value if scope.subject else "", scope.months]
-        for sentence, key in reader.sentence_keys.items()
-        if (scope := scopes.get(sentence.paragraph))
+        index: ParagraphScope(Subject.parse(subject), months)
+        for index, (subject, months) in document.scopes.items()
     }

@@ -13,7 +13,7 @@ from daibiao.figures.codes import figure_of, of_subject, require_figure, subject
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import (
     fill_as_chosen,
     fill_from_links,
@@ -23,24 +23,28 @@ from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.margin_notes import MarginNote, stored_notes
-from daibiao.papers.reports.drafts.template_places import follow_edit, load_places
+from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
+    annotate,
     store_fields,
     store_links,
     write_draft,
 )
 from daibiao.papers.reports.filling.lists.following import follow_lists
-from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, dump_scopes, load_scopes
+from daibiao.papers.reports.filling.paragraph_scope import (
+    ParagraphScope,
+    scopes_of,
+)
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.filling.title_quarter import with_quarter
 from daibiao.papers.reports.filling.value_table import RowGone
-from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand, dump_links, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import Report, StatedFact
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts.own_columns import NAME, PHONE
@@ -77,41 +81,52 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
         raise Refused("照台账起草的和定过稿的，不能再改写谁和统计期间，请另填一份。")
     before = ReportScope.of_report(report)
     with snapshot():
-        reader = reader_of(draft_of_report(report), recent_facts(before))
-        earlier, template = load_links(report.links), load_places(report.places)
-        draft, notes = without_fillings(reader, stored_notes(report.paragraphs), earlier, template)
-        typed = _typed_for_one(draft, report) if before != scope else {}
-        links, facts = links_for(earlier, before, scope), ReportFacts(scope)
-        if before.subject != scope.subject:
-            # First, since a blank behind the former's name would get the former's number.
-            unnamed = _without_name(draft, before.subject_name, report)
-            links |= carry_links(reader_of(draft, facts), unnamed, links)
-            draft, notes = unnamed, carry_notes(notes, draft, unnamed)
-        titled = with_quarter(draft, before.period, scope.period)
-        draft, notes = titled, carry_notes(notes, draft, titled)
-        draft, notes, links = _filled(reader_of(draft, facts), notes, links)
-        own = draft
-        if before.subject != scope.subject:
-            own = _with_columns_of(draft, report, SubjectColumns(facts, by))
-        own = _with_typed_marked(own, report, typed)
-        draft, notes = own, carry_notes(notes, draft, own)
+        draft, notes, placed = _refilled(report, scope, by)
     with transaction.atomic():
+        did = "改了写谁和统计期间"
+        annotate(report, lambda old: replace(old, fields=(*old.places,), scopes={}), by, did)
         store_fields(
             report,
             by,
-            "改了写谁和统计期间",
+            did,
             book=scope.register_slug,
             row=scope.row,
             first=scope.period.first,
             last=scope.period.last,
             year=report.year if scope.period == before.period else scope.year,
-            links=dump_links(links),
-            paragraph_scopes={},
             is_for_each=report.is_for_each and scope.register_slug == before.register_slug,
         )
         # No undo: it would bring back the numbers without their scope.
-        write_draft(report, version, draft, by, None, is_verified=True, own=notes)
+        write_draft(report, version, draft, by, None, is_verified=True, own=notes, links=placed)
         follow_lists(report, by)
+
+
+def _refilled(
+    report: Report, scope: ReportScope, by: Author
+) -> tuple[Draft, list[MarginNote], list[ValueLink]]:
+    """Return the report's text, notes and links as they are for another scope."""
+    before = ReportScope.of_report(report)
+    reader = reader_of(draft_of_report(report), recent_facts(before))
+    document = document_of(report)
+    earlier, template = document.links, document.places
+    draft, notes = without_fillings(reader, document_of(report).notes, earlier, template)
+    typed = _typed_for_one(draft, report) if before != scope else {}
+    links, facts = links_for(earlier, before, scope), ReportFacts(scope)
+    if before.subject != scope.subject:
+        # First, since a blank behind the former's name would get the former's number.
+        unnamed = _without_name(draft, before.subject_name, report)
+        links = {one.key: one.link for one in place_links(reader_of(draft, facts), links, unnamed)}
+        draft, notes = unnamed, carry_notes(notes, draft, unnamed)
+    titled = with_quarter(draft, before.period, scope.period)
+    draft, notes = titled, carry_notes(notes, draft, titled)
+    reader = reader_of(draft, facts)
+    draft, notes, links = _filled(reader, notes, links)
+    own = draft
+    if before.subject != scope.subject:
+        own = _with_columns_of(draft, report, SubjectColumns(facts, by))
+    own = _with_typed_marked(own, report, typed)
+    draft, notes = own, carry_notes(notes, draft, own)
+    return draft, notes, place_links(reader, links, draft)
 
 
 def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
@@ -124,7 +139,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
     paper = ReportScope.of_report(report)
     with snapshot():
         reader = reader_of(draft_of_report(report), recent_facts(paper))
-        earlier, scopes = load_links(report.links), load_scopes(report.paragraph_scopes, reader)
+        earlier, scopes = document_of(report).links, scopes_of(document_of(report))
         ranker = CountRanker(reader, earlier, scopes)
         places = [one for one in reader.places.values() if one.sentence.paragraph == index]
         if not places:
@@ -137,23 +152,22 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
                     chosen[place.key] = replace(narrowed, linker=LinkAuthor.CLERK, is_in_bulk=True)
                 else:
                     chosen[place.key] = Link(LinkAuthor.CLERK, is_in_bulk=True)
-        notes, template = stored_notes(report.paragraphs), load_places(report.places)
+        notes, template = document_of(report).notes, document_of(report).places
         filled = fill_as_chosen(reader, notes, earlier, chosen, template=template)
         # A blank with her "no record" would get no offers.
-        after = reader_of(filled.draft, reader.period.book.facts).places.values()
-        offered = {
-            one.key: Link(LinkAuthor.PROGRAM) for one in after if one.is_blank and one.key in chosen
-        }
-    words = "改了一段的统计范围"
+        after = reader_of(filled.draft, reader.period.book.facts).places
+        links = [
+            replace(one, link=Link(LinkAuthor.PROGRAM)) if after[one.key].is_blank else one
+            for one in place_links(reader, chosen | filled.marked(chosen), filled.draft)
+        ]
+    words, stored = "改了一段的统计范围", {index: scope.stored}
     with transaction.atomic():
-        store_fields(
-            report, by, words, paragraph_scopes=dump_scopes(scopes | {index: scope}, reader)
-        )
-        if filled.draft != reader.draft:
+        annotate(report, lambda old: replace(old, scopes={**old.scopes, **stored}), by, words)
+        if filled.draft != reader.draft:  # no undo: it would bring back the numbers alone
             write_draft(
                 report, report.version, filled.draft, by, None, is_verified=True, own=filled.notes
             )
-        store_links(report, chosen | filled.marked(chosen) | offered, by, words)
+        store_links(report, links, by, words)
 
 
 def _without_name(draft: Draft, name: str, report: Report) -> Draft:
@@ -164,7 +178,7 @@ def _without_name(draft: Draft, name: str, report: Report) -> Draft:
     for blank in reversed(_template_of(draft, report).blanks):
         if blank.chip and cited_column(blank.chip.code) == own_name:
             draft = draft.changed(blank.start, blank.end, [blank.mark])
-    places = follow_edit(load_places(report.places), draft_of_report(report).text, draft.text)
+    places = follow_fields(document_of(report).places, draft_of_report(report).text, draft.text)
     blanks = (place for place in sorted(places, reverse=True) if place.blank and name)
     for place in blanks:
         start = draft.text.find(
@@ -177,7 +191,7 @@ def _without_name(draft: Draft, name: str, report: Report) -> Draft:
 
 def _template_of(draft: Draft, report: Report) -> TemplateBlanks:
     """Return the blanks of a draft that was made from the report's."""
-    places = follow_edit(load_places(report.places), draft_of_report(report).text, draft.text)
+    places = follow_fields(document_of(report).places, draft_of_report(report).text, draft.text)
     return TemplateBlanks(draft, places, ())
 
 
@@ -270,7 +284,7 @@ def incomplete_totals(report: Report) -> list[IncompleteTotal]:
     if not (scope.town and scope.is_several_years):
         return []
     facts = recent_facts(scope)
-    reader, links = reader_of(draft_of_report(report), facts), load_links(report.links)
+    reader, links = reader_of(draft_of_report(report), facts), document_of(report).links
     codes = dict.fromkeys(_codes_in(reader, links))
     figures = (one for code in codes for one in _stated_parts(code) if adds_up_by_year(one))
     by_code = {one.code: IncompleteTotal(one, facts.years_of(one.code)) for one in figures}

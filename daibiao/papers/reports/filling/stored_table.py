@@ -11,15 +11,15 @@ from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import ValueVerdict, VerdictCounts
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.language_model import cached_model_results
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, earlier_words, load_places
+from daibiao.papers.reports.drafts.template_places import earlier_words
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
-from daibiao.papers.reports.filling.paragraph_scope import load_scopes
+from daibiao.papers.reports.filling.paragraph_scope import scopes_of
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
 from daibiao.papers.reports.filling.todo_list import (
@@ -34,9 +34,15 @@ from daibiao.papers.reports.filling.value_table import (
     other_readings,
     value_rows,
 )
-from daibiao.papers.reports.links import LinkAuthor, load_links
+from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, kept_of, review_of, wanted_of
+from daibiao.papers.reports.queries import (
+    document_of,
+    draft_of_report,
+    kept_of,
+    review_of,
+    wanted_of,
+)
 from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -85,10 +91,7 @@ def table_of(report: Report) -> StoredTable:
     inputs = (
         report.pk,
         report.year,
-        report.paragraphs,
-        report.links,
-        report.places,
-        report.paragraph_scopes,
+        report.document,
         facts.typed,
         sorted(kept_of(report)),
         [*report.second_readings.values_list("pk", "remarks")],
@@ -119,18 +122,15 @@ def _changed_list_items(report: Report, review: DraftReview) -> Iterator[TodoIte
 
 
 def _build_table(report: Report, facts: ReportFacts) -> StoredTable:
-    draft, links, places = (
-        draft_of_report(report),
-        load_links(report.links),
-        load_places(report.places),
-    )
-    reader, notes = reader_of(draft, facts), stored_notes(report.paragraphs)
+    document = document_of(report)
+    draft, links, places, notes = document.draft, document.links, document.places, document.notes
+    reader = reader_of(draft, facts)
     review, own = review_of(report, wanted_of(report, facts=facts)), own_notes(draft, notes)
     carried = unmarked_notes(one for one in reader.sentence_keys if one.identity not in own)
     checked = check_draft(draft, [*notes, *carried], reader.period.book, links=links)
     rows = []
     wrong_totals = {one.finding.start for one in review.heeded if one.finding.kind == WRONG_TOTAL}
-    scopes = load_scopes(report.paragraph_scopes, reader)
+    scopes = scopes_of(document)
     for row in value_rows(reader, checked, links, (*review.open, *review.left), scopes):
         is_own = row.place is not None and row.place.sentence.identity in own
         with_chip = _with_its_chip(row, _chip_in(row, review.chips), reader, is_own=is_own)

@@ -8,9 +8,10 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
 from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, chip, merge_text
+from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, blank_for, replaced_values
+from daibiao.papers.reports.drafts.template_places import blank_for, replaced_values
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
 from daibiao.papers.reports.uploads.renewing.numbers import is_doubtful_zero
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext

@@ -2,31 +2,30 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.checking.kept_links import carry_links
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
-from daibiao.papers.reports.drafts.template_places import TemplatePlace, dump_places, remembered
+from daibiao.papers.reports.drafts.fields import TemplatePlace
+from daibiao.papers.reports.drafts.template_places import remembered
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,
-    store_fields,
-    store_links,
-    write_draft,
+    annotate,
+    store_filled,
 )
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
-from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import document_of
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
 from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
@@ -76,26 +75,23 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
         if len(rows) != len(named):
             raise RowGone
         new = dict(_chosen_links(rows, answers, reader))
-        notes, earlier = stored_notes(report.paragraphs), load_links(report.links)
+        document = document_of(report)
         typed, places = _written_and_linked(table, rows, answers, by)
         named |= answers.linked.keys()
-        filled = None
+        filled, links = None, []
         if new or typed:
-            filled = fill_as_chosen(reader, notes, earlier, new, typed, template=table.places)
-        links = new | filled.marked(new) if filled else {}
-        links |= carry_links(reader, filled.draft, earlier | links) if filled else {}
+            earlier = document.links
+            filled = fill_as_chosen(
+                reader, document.notes, earlier, new, typed, template=table.places
+            )
+            links = place_links(reader, earlier | new | filled.marked(new), filled.draft)
     action = UndoableAction(words=_describe(filled.fillings if filled else (), len(named)))
     with transaction.atomic():
-        if places != report.places:
-            store_fields(report, by, action.words, places=places)
-        if filled and filled.draft != reader.draft:
-            write_draft(
-                report, report.version, filled.draft, by, action, is_verified=True, own=filled.notes
-            )
+        if places != {*document.places}:
+            annotate(report, lambda old: old.with_places(places), by, action.words)
         if filled:
+            store_filled(report, filled, links, by, action)
             keep_typed_values(report, filled.draft.text, by, _typed_phrases(rows, answers, reader))
-        if links:
-            store_links(report, links, by, action.words)
     return len(named)
 
 
@@ -128,7 +124,7 @@ def _typed_phrases(
 
 def _written_and_linked(
     table: StoredTable, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
-) -> tuple[list[BlankFilling], list[list[Any]]]:
+) -> tuple[list[BlankFilling], set[TemplatePlace]]:
     """Return the words to write, and the places to store. A row's own answer counts first."""
     linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
     linked = [
@@ -137,7 +133,7 @@ def _written_and_linked(
         if not any(row.start < one.end and one.start < row.end for row in rows)
     ]
     places = linker.places(_places_after(table, answers), answers.linked)
-    return [*_written(rows, answers, table.reader.draft.text), *linked], dump_places(places)
+    return [*_written(rows, answers, table.reader.draft.text), *linked], places
 
 
 def _chosen_links(

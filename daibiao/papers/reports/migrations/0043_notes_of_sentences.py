@@ -28,33 +28,43 @@ def converted(paragraphs: Paragraphs, remarks: Mapping[str, str]) -> Paragraphs:
     from daibiao.papers.reports.drafts import margin_notes, sentences, serialization  # noqa: PLC0415 - every start loads the migrations
 
     bare = [{key: one[key] for key in one if key != "margin"} for one in paragraphs]
-    without_origin = [
-        {"margin": [{key: note[key] for key in note if key != "origin"} for note in one.get("margin", ())]}
-        for one in paragraphs
+    notes = [
+        margin_notes.read_note({key: note[key] for key in note if key != "origin"}, index)
+        for index, one in enumerate(paragraphs)
+        for note in one.get("margin", ())
     ]
-    notes = margin_notes.stored_notes(without_origin)
     present = sentences.sentences_of(serialization.from_stored(bare))
     comments = []
     for sentence in present:
         if remark := remarks.get(sentence.identity):
-            number = [one for one in present if one.paragraph == sentence.paragraph].index(sentence) + 1
+            number = [one for one in present if one.paragraph == sentence.paragraph].index(
+                sentence
+            ) + 1
             text = f"第{number}句的复核意见：{remark}"
             identity = margin_notes.identity_of(text, sentence.identity)
             comments.append(margin_notes.MarginNote("comment", identity, sentence.paragraph, text))
-    return margin_notes.with_notes(bare, [*_with_facts(notes, present), *comments])
+    for note in [*_with_facts(notes, present), *comments]:
+        bare[note.paragraph].setdefault("margin", []).append(note.as_json())
+    return bare
 
 
-def _with_facts(notes: Sequence[MarginNote], present: Sequence[DraftSentence]) -> Iterator[MarginNote]:
+def _with_facts(
+    notes: Sequence[MarginNote], present: Sequence[DraftSentence]
+) -> Iterator[MarginNote]:
     from rapidfuzz import fuzz  # noqa: PLC0415 - as above
 
     from daibiao.papers.reports.drafts import sentence_notes  # noqa: PLC0415 - as above
 
     by_identity = {sentence.identity: sentence for sentence in present}
-    gone = [old for old in sentence_notes.originals_in(notes) if old.note.identity not in by_identity]
+    gone = [
+        old for old in sentence_notes.originals_in(notes) if old.note.identity not in by_identity
+    ]
     noted = {note.identity for note in notes if note.kind == "own"}
     for note in notes:
         if note.kind == "reworded":
-            linked = [s for s in present if s.paragraph == note.paragraph and s.chips and not s.is_written]
+            linked = [
+                s for s in present if s.paragraph == note.paragraph and s.chips and not s.is_written
+            ]
             if linked and not any(note.text in sentence.text for sentence in linked):
                 sentence = max(linked, key=lambda one: fuzz.partial_ratio(note.text, one.text))
                 if sentence.identity not in noted:
@@ -64,14 +74,18 @@ def _with_facts(notes: Sequence[MarginNote], present: Sequence[DraftSentence]) -
             yield note
         elif note.identity in by_identity:
             sentence = by_identity[note.identity]
-            yield sentence_notes.inherited_note(sentence, sentence_notes.replaced_by(sentence.text, gone))
+            yield sentence_notes.inherited_note(
+                sentence, sentence_notes.replaced_by(sentence.text, gone)
+            )
 
 
 def _take_remarks(report: Any) -> dict[str, str]:
     """Remove the old keys from a report's second readings; return their latest remarks."""
     remarks: dict[str, str] = {}
     for reading in report.second_readings.order_by("pk"):
-        old = {key: match[1] for key in reading.sentences if (match := KEY_WITH_FACTS.fullmatch(key))}
+        old = {
+            key: match[1] for key in reading.sentences if (match := KEY_WITH_FACTS.fullmatch(key))
+        }
         if old:
             remarks |= {old[key]: remark for key, remark in reading.remarks.items() if key in old}
             reading.sentences = [key for key in reading.sentences if key not in old]

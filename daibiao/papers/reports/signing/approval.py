@@ -10,18 +10,17 @@ from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
     NoteKind,
     identity_of,
-    stored_notes,
 )
 from daibiao.papers.reports.editing.storage import add_notes, remove_note, store_fields
 from daibiao.papers.reports.models import ApprovalStep, Report
-from daibiao.papers.reports.queries import kept_of
+from daibiao.papers.reports.queries import document_of, kept_of
 
 WHOLE_PAPER = 0  # a remark on all of it stands at the first paragraph
 
 
 def open_remarks(report: Report) -> list[MarginNote]:
     """Return the remarks and Word comments that nobody has marked as dealt with."""
-    comments = [note for note in stored_notes(report.paragraphs) if note.kind == NoteKind.COMMENT]
+    comments = [note for note in document_of(report).notes if note.kind == NoteKind.COMMENT]
     settled = kept_of(report) if comments else {}
     return [note for note in comments if note.identity not in settled]
 

@@ -9,8 +9,9 @@ from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.checking.linked_values import compare_linked
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.links import LinkAuthor, Links, load_links
+from daibiao.papers.reports.links import LinkAuthor, Links
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import document_of
 from daibiao.papers.reports.reader.binding import register_of
 from daibiao.papers.reports.reader.earlier_numbers import is_total
 from daibiao.papers.reports.reader.paper import name_figures
@@ -30,13 +31,13 @@ def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
     A wording is forgotten instead if its measure would not give her choice back in this very text:
     its rows then came from what she knows, and the measure alone would fill a wrong number.
     """
-    if report.township is None or not report.links:
+    if report.township is None or not document_of(report).links:
         return
     text, facts = draft.text, recent_facts(ReportScope.of_report(report))
     slots = parse(text).slots
     chosen = {
         slot.start: code
-        for start, end, code in _choices(reader_of(draft, facts), load_links(report.links))
+        for start, end, code in _choices(reader_of(draft, facts), document_of(report).links)
         for slot in slots
         if slot.start < end and start < slot.end
     }

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from django.db.models import QuerySet
 
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
-from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import (
     draft_of_report,
@@ -41,7 +40,7 @@ def repetitions_of(report: Report) -> list[RepeatedShare]:
 
 
 def _texts(reports: QuerySet[Report]) -> list[str]:
-    return [prose_of(from_stored(text)) for text in reports.values_list("paragraphs", flat=True)]
+    return [prose_of(draft_of_report(report)) for report in reports.only("document")]
 
 
 def _last_years_paper(report: Report) -> list[str]:

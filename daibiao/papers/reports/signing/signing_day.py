@@ -5,9 +5,9 @@ from datetime import date
 
 from daibiao.lib.date_text import format_day
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.margin_notes import stored_notes
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import document_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 
 _DATE_LINE = "issued_on"
@@ -22,7 +22,7 @@ def dated_on(day: date, draft: Draft, report: Report) -> Draft:
     form = BY_SLUG.get(report.form)
     if not (report.is_described or (form and form.scope != "event")):
         return draft
-    notes = own_notes(draft, stored_notes(report.paragraphs)).values()
+    notes = own_notes(draft, document_of(report).notes).values()
     typed = {note.paragraph for note in notes if note.is_by_person}
     paragraphs = [*draft.paragraphs]
     for index, paragraph in enumerate(paragraphs):

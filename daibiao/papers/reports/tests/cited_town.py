@@ -14,7 +14,7 @@ from daibiao.papers.reports.assistant.returned_texts import (
 from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection, drafted
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
@@ -101,7 +101,7 @@ def with_numbers(report: Report, answer: str) -> str:
 def answered(report: Report, answer: str, model: str = PASTED) -> Report:
     text = with_numbers(report, answer)
     report.refresh_from_db()
-    origin = TextOrigin(part=range(len(report.paragraphs)), model=model)
+    origin = TextOrigin(part=range(len(draft_of_report(report).paragraphs)), model=model)
     changes = compare_pasted(report, text, origin).changes
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
     return report

@@ -1,6 +1,5 @@
 """What a fact sheet holds, what never leaves the office, and how an answer is read."""
 
-import json
 from datetime import date
 
 import pytest
@@ -20,7 +19,7 @@ from daibiao.papers.reports.assistant.fact_sheets import (
     make_sheet,
 )
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, compare_pasted
-from daibiao.papers.reports.drafts.serialization import for_page, from_page
+from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
@@ -52,6 +51,7 @@ from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.models.suggestions import Fate
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
+from tests.support.editor_json import sent_draft
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -336,7 +336,7 @@ def test_an_answer_stays_text(report: Report) -> None:
     draft = draft_of_report(answered(report, hostile))
     (paragraph,) = (p for p in draft.paragraphs if "<script>" in p.text)
     assert (paragraph.kind, paragraph.pieces) == ("body", (paragraph.text,))
-    assert from_page(json.dumps(for_page(draft))) == draft
+    assert from_page(sent_draft(draft)).draft == draft
 
 
 @pytest.mark.parametrize(

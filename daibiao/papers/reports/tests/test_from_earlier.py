@@ -9,7 +9,7 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.serialization import from_lines
+from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, review_of

@@ -10,7 +10,6 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, code_of_row, join_cells, split_cells
-from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.lists.choices import (
     Change,
@@ -48,6 +47,7 @@ from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_to
 from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR, an_account
+from tests.support.editor_json import tree_of
 
 __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
@@ -107,7 +107,7 @@ class Form:
             first=YEAR.first,
             last=YEAR.last,
             edited_at=timezone.now(),
-            paragraphs=as_stored(self.draft),
+            document=tree_of(self.draft),
             lists=dump_lists(self.lists),
         )
 

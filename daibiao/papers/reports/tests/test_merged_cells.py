@@ -7,7 +7,8 @@ from docx.document import Document
 from docx.shared import Mm, Twips
 
 from daibiao.papers.reports.drafts.draft import MARKS
-from daibiao.papers.reports.drafts.serialization import as_stored, from_page, from_stored
+from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.table_text import paper_text
@@ -25,6 +26,7 @@ from daibiao.text.documents import html
 from daibiao.text.documents.paper import Paper
 from daibiao.text.documents.table_grid import grid_of
 from daibiao.text.documents.word_xml import val
+from tests.support.editor_json import sent_draft, sent_lines
 
 
 def with_two_heads(rows: int = 1) -> Document:
@@ -67,7 +69,7 @@ def test_merges_are_kept_by_a_template_a_stored_draft_and_the_page() -> None:
     past, draft = read(with_two_heads()), drafted(with_two_heads())
     assert load_structure({}, json.loads(json.dumps(past.carried.as_json))) == past.carried
     assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
-    assert from_page(json.dumps([[p.kind, p.tokens] for p in draft.paragraphs])) == draft
+    assert from_page(sent_draft(draft)).draft == draft
 
 
 def test_the_copy_for_publication_keeps_its_merges() -> None:
@@ -78,7 +80,7 @@ def test_the_copy_for_publication_keeps_its_merges() -> None:
 
 def test_words_typed_into_a_merged_place_are_not_lost() -> None:
     sent = [["row", "甲\t乙\t丙"], ["row", "合计\t【并左#】新\t【并左#】"]]
-    assert cells_of(paper_of(from_page(json.dumps(sent)))) == ["甲|乙|丙", "合计|新|新"]
+    assert cells_of(paper_of(from_page(sent_lines(sent)).draft)) == ["甲|乙|丙", "合计|新|新"]
 
 
 def test_a_row_of_one_cell_and_a_block_of_four_stay_in_the_table() -> None:

@@ -11,7 +11,7 @@ from daibiao.papers.reports import actions
 from daibiao.papers.reports.actions import NoNumber, TargetGone, VersionedSpan
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import NoDraft
+from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of

@@ -10,7 +10,6 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
-from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
 from daibiao.papers.reports.filling.rescoping import (
@@ -20,10 +19,10 @@ from daibiao.papers.reports.filling.rescoping import (
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.filling.value_table import SUGGESTED
-from daibiao.papers.reports.links import Link, LinkAuthor, Operand, load_links
+from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import first_half
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, template, town
 from daibiao.papers.reports.writing.facts.scope import ReportScope
@@ -71,7 +70,7 @@ def test_another_deputy_gets_her_numbers_and_is_offered_her_name(town: Township)
 def test_each_deputy_gets_a_paper_with_the_unknown_left_open(town: Township) -> None:
     scope = of_deputy(town, "周林")
     report = template(scope, OWN_REPORT.format("XXX", "XX", "XX"))
-    stored = load_links(report.links), load_places(report.places)
+    stored = document_of(report).links, document_of(report).places
     papers = SettledPaper(draft_of_report(report), ReportFacts(scope), *stored).papers()
     assert {one.file_name: (one.draft.text, one.open_words()) for one in papers} == {
         name: (OWN_REPORT.format(name, count, 3), ["我捐款XX元"])

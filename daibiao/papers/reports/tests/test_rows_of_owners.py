@@ -6,7 +6,6 @@ import pytest
 
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.drafts.template_places import load_places
 from daibiao.papers.reports.filling.blank_links import LinkGone
 from daibiao.papers.reports.filling.lists.choices import change_list, link_column
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, load_lists
@@ -14,9 +13,8 @@ from daibiao.papers.reports.filling.papers_for_each import SettledPaper
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
-from daibiao.papers.reports.links import load_links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
@@ -134,7 +132,7 @@ def test_each_card_has_its_own_values_and_those_typed_for_all(town: Township) ->
     report = started(scope, CARD)
     answer(report, {2: "木工", 3: "十八届"}, {})
     answer(report, {}, {3: "all"})
-    stored = (load_links(report.links), load_places(report.places), OPERATOR)
+    stored = (document_of(report).links, document_of(report).places, OPERATOR)
     papers = SettledPaper(draft_of_report(report), ReportFacts(scope), *stored).papers()
     assert {one.file_name: (one.draft.text, one.open_words()) for one in papers} == {
         name: (tabbed(f"代表登记卡/姓名|{name}|性别|{rest}件。"), still_open)

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from daibiao.core.files.actions import copy_attachments
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.export.word_files import store_word_file
 from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
 from daibiao.papers.reports.models import Report
@@ -14,6 +15,7 @@ from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.small_town import recorded_town, town
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
+from tests.support.editor_json import tree_of
 
 __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
@@ -36,7 +38,7 @@ def upgraded(town: Township, title: str | None, typed: dict[str, str]) -> Report
         last=date(2025, 12, 31),
         name="县里的表",
         edited_at=timezone.now(),
-        paragraphs=[{"kind": "title", "pieces": ["县里的表"]}],
+        document=tree_of(Draft((Paragraph("title", ("县里的表",)),))),
         sheet_cells={key: [["Sheet", *one] for one in cells[key].items()] for key in cells},
     )
     if title:

@@ -104,7 +104,7 @@ def _sent_reports(desk: Desk) -> Iterator[DeskDecision]:
         report=OuterRef("pk"), version__gte=OuterRef("approval_version")
     )
     drafts = Report.objects.filter(~Exists(signed), township=desk.town, approval=ApprovalStep.ASKED)
-    for report in drafts.defer("paragraphs", "pressed").order_by("-edited_at"):
+    for report in drafts.defer("document", "pressed").order_by("-edited_at"):
         yield DeskDecision(
             title=report.name,
             detail=f"{report.approval_by}请您审阅",

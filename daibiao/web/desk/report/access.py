@@ -9,12 +9,12 @@ from django.http import Http404, HttpRequest
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.margin_notes import stored_notes, with_notes
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.filling.lists.personal_cells import hidden_cells
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan
-from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.queries import document_of, draft_of_report, spans
 from daibiao.papers.reports.signing.confidential import withhold_confidential
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
@@ -40,7 +40,7 @@ def _withhold_confidential_words(report: Report) -> None:
     """A signed text does not follow the records, and neither do the quotations of an author."""
     stored = draft_of_report(report)
     if (shown := withhold_confidential(stored, report)) != stored:
-        report.paragraphs = with_notes(as_stored(shown), stored_notes(report.paragraphs))
+        report.document = dump_document(document_of(report).with_text(shown))
 
 
 def _find_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:

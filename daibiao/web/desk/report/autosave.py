@@ -22,8 +22,9 @@ from daibiao.papers.reports.assistant.revisions.draft_merge import (
     merge_drafts,
 )
 from daibiao.papers.reports.drafts.diff import ComparedText, compared_words
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.serialization import NoDraft, for_page, from_page
+from daibiao.papers.reports.drafts.typed_text import NoDraft, from_page
 from daibiao.papers.reports.editing.editing_lock import acquire_lock as take_hold
 from daibiao.papers.reports.editing.editing_lock import release_lock
 from daibiao.papers.reports.editing.storage import DraftConflict
@@ -33,7 +34,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.editor_payload import (
     build_editor_payload,
-    restore_hidden_people,
+    editor_tree,
     wants_json,
 )
 from daibiao.web.desk.report.text_forms import (
@@ -85,8 +86,7 @@ def update_edit_lock(request: HttpRequest, report: int) -> JsonResponse:
 
 
 def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    form = ReportTextForm(request.POST)
-    restore_hidden_people(form, draft_of_report(report))
+    form = ReportTextForm(request.POST, request.FILES)
     try:
         report.must_be_written_by(desk.author)
         if form.is_valid():
@@ -103,10 +103,11 @@ def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
 def _write(request: HttpRequest, desk: Desk, report: Report, form: ReportTextForm) -> HttpResponse:
     """Save the text, merged with what others have written since. Raises Refused."""
     current = draft_of_report(report)
-    draft = sent = form.edited_draft(current)
+    edited = form.edited(current)
+    draft = sent = edited.draft
     is_stale = form.cleaned_data["version"] != report.version
     if is_stale:
-        base = form.base_draft()
+        base = form.base_draft(current)
         merged = merge_drafts(base, current, sent)
         choices = _clash_choices(request, report, merged)
         if (merged.clashes or base is None) and not choices.is_valid():
@@ -114,7 +115,9 @@ def _write(request: HttpRequest, desk: Desk, report: Report, form: ReportTextFor
         draft = merged.settled([choices.cleaned_data[name] for name in choices.fields])
     try:
         if not is_stale or draft != current:
-            save_text(report=report, version=report.version, draft=draft, by=desk.author)
+            save_text(
+                report=report, version=report.version, draft=draft, by=desk.author, edited=edited
+            )
     except DraftConflict as error:  # another save got in since this request read the report
         return _write(request, desk, error.report, form)
     if wants_json(request):
@@ -138,7 +141,7 @@ def _text_page(
     lines = form["text"].value() or ""
     if sent := form["draft"].value():
         with suppress(NoDraft):  # the form's own error says so
-            lines = _as_lines(from_page(sent))
+            lines = _as_lines(from_page(sent).draft)
     context = {
         "desk": desk,
         "report": report,
@@ -162,8 +165,8 @@ def _conflict_response(
     if wants_json(request):
         return JsonResponse({"why": why}, status=HTTPStatus.CONFLICT)
     theirs = draft_of_report(report)
-    ours = form.edited_draft(theirs)
-    clashes = merge_drafts(form.base_draft(), theirs, ours).clashes
+    ours = form.edited(theirs).draft
+    clashes = merge_drafts(form.base_draft(theirs), theirs, ours).clashes
     context = {
         "desk": desk,
         "report": report,
@@ -186,7 +189,7 @@ def _sides(clash: MergeClash) -> list[list[ComparedText]]:
 
 
 def _as_json(draft: Draft) -> str:
-    return json.dumps(for_page(draft), ensure_ascii=False)
+    return json.dumps(editor_tree(Document(draft)), ensure_ascii=False, separators=(",", ":"))
 
 
 def _as_lines(draft: Draft) -> str:

@@ -137,14 +137,13 @@ class _Writer:
         return escape(self.shown[start:end])
 
     def _inset(self, inset: DraftInset) -> str:
-        attribute = f'data-inset="{inset.token}"'
         if inset.joins:
-            return f"<span {attribute}></span>"
+            return ""
         if not inset.key:
-            return f'<sup {attribute} title="脚注"></sup>'
+            return '<sup title="脚注"></sup>'
         source = reverse("report-picture", args=[self.report.pk, inset.key])
         width = round(inset.width * _DOTS_PER_MILLIMETRE)
-        return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
+        return f'<img src="{source}" width="{width}" alt="图片">'
 
     def _chip(self, placed: PlacedChip) -> str:
         chip, name = placed.chip, chip_label(placed.chip.code)

@@ -13,6 +13,7 @@ from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChang
 from daibiao.papers.reports.editing.paragraph_edits import ACTIONS, NOT_THERE, ParagraphDecision
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.web.form_input import ListField, PresenceField, cleaned_or_refused
 
 FILTER_PREFIX = "only."
@@ -128,7 +129,7 @@ class PartForm(forms.Form):
 
     def chosen_part(self, report: Report) -> range | None:
         """Return the paragraphs, or None if none were chosen. Raises Refused."""
-        cleaned, count = cleaned_or_refused(self), len(report.paragraphs)
+        cleaned, count = cleaned_or_refused(self), len(draft_of_report(report).paragraphs)
         if cleaned["part"] == "all":
             return range(count)
         if cleaned["part"]:

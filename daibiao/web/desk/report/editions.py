@@ -23,7 +23,7 @@ from daibiao.papers.reports.assistant.returned_texts import remember_export
 from daibiao.papers.reports.drafts.diff import diff_drafts
 from daibiao.papers.reports.drafts.draft import Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
-from daibiao.papers.reports.drafts.margin_notes import NoteKind, stored_notes
+from daibiao.papers.reports.drafts.margin_notes import NoteKind
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft
@@ -37,7 +37,7 @@ from daibiao.papers.reports.export.word_files import (
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import ListDrift, find_list_drifts
 from daibiao.papers.reports.models import Edition, Publication
-from daibiao.papers.reports.queries import dress_of
+from daibiao.papers.reports.queries import document_of, dress_of
 from daibiao.papers.reports.signing.caveats import residents_of
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
@@ -142,7 +142,7 @@ def _findings_for(desk: Desk, edition: Edition) -> list[dict[str, str]]:
     """The remarks on a draft are only for those who write the report."""
     if edition.report.is_written_by(desk.author):
         return list(edition.findings)
-    notes = stored_notes(edition.report.paragraphs)
+    notes = document_of(edition.report).notes
     remarks = [note.text for note in notes if note.kind == NoteKind.COMMENT]
     return [one for one in edition.findings if not any(text in one["message"] for text in remarks)]
 

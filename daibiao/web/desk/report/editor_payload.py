@@ -1,21 +1,20 @@
 """Serialize a report for the browser editor, on load and after each write."""
 
-import json
+from collections.abc import Sequence
 from typing import Any
 
 from django.http import HttpRequest
 
 from daibiao.lib.nested_texts import map_texts
 from daibiao.lib.starred_text import restore_starred
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.serialization import for_page
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
+from daibiao.papers.reports.export.word_files import column_widths_of
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.queries import document_of
 from daibiao.web.desk.report.draft_html import chip_label
-from daibiao.web.desk.report.text_forms import ReportTextForm
 from daibiao.web.readers import current_reader
-
-TEXT_FIELDS = frozenset({"draft", "base", "text"})
 
 
 def wants_json(request: HttpRequest) -> bool:
@@ -23,28 +22,27 @@ def wants_json(request: HttpRequest) -> bool:
 
 
 def build_editor_payload(report: Report) -> dict[str, Any]:
-    """The text comes back to be saved, so its masks are those that can be undone."""
-    draft, reader = draft_of_report(report), current_reader()
-    payload = {
-        "version": report.version,
-        "name": report.name,
-        "said": [placed.chip.text for placed in draft.chips],
-        "lines": for_page(draft),
-        "names": {placed.chip.code: chip_label(placed.chip.code) for placed in draft.chips},
-    }
-    cleared: dict[str, Any] = map_texts(reader.star, payload)
-    return cleared
+    """Return the report's version, name and tree, and the names of its chips."""
+    document = document_of(report)
+    has_table = any(paragraph.kind == "row" for paragraph in document.draft.paragraphs)
+    codes = dict.fromkeys(placed.chip.code for placed in document.draft.chips)
+    names = {"name": report.name, "names": {code: chip_label(code) for code in codes}}
+    tree = editor_tree(document, column_widths_of(report) if has_table else ())
+    return {"version": report.version, "document": tree, **_starred(names)}
 
 
-def restore_hidden_people(form: ReportTextForm, stored: Draft) -> None:
-    """Put back into a form, before it is cleaned, what was starred for this writer."""
-    reader = current_reader()
-    if reader.sees_everything:
-        return
-    as_lines = "\n".join(paragraph.tokens for paragraph in stored.paragraphs)
-    as_json = json.dumps(for_page(stored), ensure_ascii=False, separators=(",", ":"))
-    sent = {name: form.data[name] for name in form.data}
-    for name in TEXT_FIELDS & sent.keys():
-        whole = as_lines if name == "text" else as_json
-        sent[name] = restore_starred(sent[name], reader.star(whole), whole)
-    form.data = sent
+def editor_tree(document: Document, widths: Sequence[Sequence[float]] = ()) -> Any:
+    """Return the text and its fields. They come back to be saved, so any mask can be undone."""
+    return _starred(dump_document(Document(document.draft, document.fields), widths))
+
+
+def restore_hidden_people(sent: Draft, stored: Draft) -> Draft:
+    """Return an edited text with the words again that were starred for its writer."""
+    if current_reader().sees_everything or "*" not in sent.text:
+        return sent
+    shown = load_document(editor_tree(Document(stored))).draft
+    return sent.with_words(restore_starred(sent.text, shown.text, stored.text))
+
+
+def _starred(value: Any) -> Any:
+    return map_texts(current_reader().star, value)

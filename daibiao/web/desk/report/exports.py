@@ -22,7 +22,6 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
 from daibiao.papers.reports.drafts.review import open_places, unseen_cases
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
-from daibiao.papers.reports.drafts.template_places import left_spans
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
 from daibiao.papers.reports.export.pictures import pictures_of
@@ -36,6 +35,7 @@ from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import (
     check_report,
+    document_of,
     draft_of_report,
     dress_of,
     kept_of,
@@ -137,7 +137,7 @@ def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str
 
 def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> HttpResponse:
     draft = draft_of_report(row)
-    places = open_places(draft, left_spans(row.places))
+    places = open_places(draft, document_of(row).left_spans)
     masks, differing = MASK.findall(draft.text), _differing_values(row)
     if (places or masks or differing) and "anyway" not in request.GET:
         context = {

@@ -1,6 +1,7 @@
 """Find the figures and sentences that can be inserted into a paper."""
 
 from contextlib import suppress
+from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.views.decorators.http import require_safe
@@ -8,7 +9,8 @@ from django.views.decorators.http import require_safe
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.drafts.draft import chip
+from daibiao.papers.reports.drafts.draft import chip, merge_text
+from daibiao.papers.reports.drafts.tree import dump_pieces
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_for
 from daibiao.papers.reports.filling.value_choices import find_totals
 from daibiao.papers.reports.queries import draft_of_report, period_of
@@ -37,13 +39,13 @@ def find(request: HttpRequest, report: int) -> HttpResponse:
         facts,
     )
     sentences = [
-        {"name": name, "of": "", "unit": "", "said": new.text, "tokens": new.tokens}
+        {"name": name, "of": "", "unit": "", "said": new.text, "content": dump_pieces(new.pieces)}
         for name, new in offered
     ]
     return JsonResponse({"figures": figures, "sentences": sentences})
 
 
-def _offer(figure: Figure, text: str) -> dict[str, str]:
+def _offer(figure: Figure, text: str) -> dict[str, Any]:
     of, unit = subject_of(figure), unit_of(figure)
     return {
         "code": figure.code,
@@ -51,7 +53,7 @@ def _offer(figure: Figure, text: str) -> dict[str, str]:
         "of": of,
         "unit": unit,
         "said": text,
-        "tokens": chip(figure.code, text).token + unit,
+        "content": dump_pieces(merge_text([chip(figure.code, text), unit])),
     }
 
 

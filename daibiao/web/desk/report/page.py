@@ -10,13 +10,12 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
 
 from daibiao.core.registers.personal_data import PersonalData
-from daibiao.papers.reports.assistant.fact_sheets import form_of
+from daibiao.papers.reports.assistant.fact_sheets import form_of, has_fact_sheet
 from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
 from daibiao.papers.reports.editing.editing_lock import holder_of
 from daibiao.papers.reports.editing.from_records.case_choice import takes_cases
 from daibiao.papers.reports.editing.from_records.news_piece import account_of, has_unanswered_masks
 from daibiao.papers.reports.export.word_files import (
-    column_widths_of,
     has_formulas,
     own_ending,
     word_file_of,
@@ -57,7 +56,7 @@ def render_page(
         "period_name": describe_period(scope.period),
         "document": build_editor_payload(report),
         "sheet": render_draft(report, draft, evidence_url_builder(report)),
-        "column_widths": column_widths_of(report) if has_table else [],
+        "has_fact_sheet": has_fact_sheet(report),
         "has_formulas": has_table and has_formulas(report),
         "pressed": report.pressed if report.pressed.get("version") == report.version else None,
         "edition": report.editions.only("number", "version").first(),

@@ -1,13 +1,16 @@
 """The forms that save a report's whole text and settle a conflict between two writers."""
 
+from dataclasses import replace
 from typing import Any
 
 from django import forms
 
 from daibiao.papers.reports.assistant.revisions.draft_merge import MergeSide
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.serialization import from_lines, from_page
+from daibiao.papers.reports.drafts.typed_text import MAX_TREE_BYTES, from_lines, from_page
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
+from daibiao.web.desk.report.editor_payload import restore_hidden_people
 from daibiao.web.form_input import PresenceField
 
 KEEP_LABELS = {
@@ -22,25 +25,39 @@ class EditLockForm(forms.Form):
     take = PresenceField()
 
 
+class TreeInput(forms.HiddenInput):
+    """The editor sends its JSON as a file, since a long list outgrows the limit of a form."""
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
+        if file := files.get(name):
+            file.seek(0)
+            return file.read(MAX_TREE_BYTES + 1).decode(errors="replace")
+        return data.get(name)
+
+
 class ReportTextForm(VersionForm):
     """The editor sends `draft`, the plain box `text`.
 
     `base` is the text of `version`, in the format of `draft`. Without it nothing can be merged.
     """
 
-    base = forms.CharField(required=False, widget=forms.HiddenInput)
-    draft = forms.CharField(required=False, widget=forms.HiddenInput)
+    base = forms.CharField(required=False, widget=TreeInput)
+    draft = forms.CharField(required=False, widget=TreeInput)
     text = forms.CharField(label="正文", required=False, strip=False)
 
-    def base_draft(self) -> Draft | None:
-        """Raises NoDraft."""
-        return from_page(self.cleaned_data["base"]) if self.cleaned_data["base"] else None
+    def base_draft(self, current: Draft) -> Draft | None:
+        """Return the text that the edits began from, if it was sent. Raises NoDraft."""
+        sent = self.cleaned_data["base"]
+        return restore_hidden_people(from_page(sent).draft, current) if sent else None
 
-    def edited_draft(self, current: Draft) -> Draft:
-        """Raises NoDraft."""
+    def edited(self, current: Draft) -> Document:
+        """Return the edited text, with the fields that the editor marks in it. Raises NoDraft."""
         if self.cleaned_data["draft"]:
-            return from_page(self.cleaned_data["draft"])
-        return from_lines(self.cleaned_data["text"], self.base_draft() or current)
+            sent = from_page(self.cleaned_data["draft"])
+        else:
+            known = self.base_draft(current) or current
+            sent = Document(from_lines(self.cleaned_data["text"], known))
+        return replace(sent, draft=restore_hidden_people(sent.draft, current))
 
 
 class ComparedVersionForm(forms.Form):

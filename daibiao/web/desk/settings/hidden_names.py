@@ -65,7 +65,7 @@ class FilterForm(forms.Form):
 
     def __init__(self, request: HttpRequest, town: Township) -> None:
         super().__init__(request.GET)
-        reports = Report.objects.filter(township=town).defer("paragraphs", "pressed")
+        reports = Report.objects.filter(township=town).defer("document", "pressed")
         self.fields["report"].queryset = reports.order_by("-edited_at")  # type: ignore[attr-defined]
 
 

@@ -21,8 +21,9 @@ from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.series import by_part
 from daibiao.lib.periods import Period
 from daibiao.office.exports.sheet import sheet_of
+from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import drafted
@@ -516,7 +517,7 @@ def test_a_project_finished_after_signing_marks_no_signed_text(
     assert review_of(report).changed  # opening the unsigned draft would make it follow
     Edition.objects.create(
         report=report, number=1, version=report.version, name=report.name, first=report.first,
-        last=report.last, paragraphs=report.paragraphs, figures=[],
+        last=report.last, paragraphs=as_stored(draft_of_report(report)), figures=[],
         signed_at=timezone.now() - timedelta(days=1),
     )  # fmt: skip
     assert not any(line.item.chip for line in clerk.get(f"{page}side/").context["lines"])

@@ -25,7 +25,7 @@ from daibiao.papers.reports.drafts.draft import (
     merge_text,
 )
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.editing.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.papers.reports.export.insets import may_be_caption
 from daibiao.papers.reports.models import Report
@@ -198,8 +198,8 @@ def _masthead(scope: ReportScope) -> tuple[Paragraph, ...]:
     drafts = Report.objects.filter(township=scope.town, form=_DIGEST.slug, first__year=scope.year)
     issues = {
         (slug, row): paragraph.text
-        for slug, row, stored in drafts.order_by("pk").values_list("book", "row", "paragraphs")
-        for paragraph in from_stored(stored).paragraphs
+        for slug, row, stored in drafts.order_by("pk").values_list("book", "row", "document")
+        for paragraph in load_document(stored).draft.paragraphs
         if paragraph.kind == "number"
     }
     registered = confirmed("bulletins", replace(scope, period=Period.year(scope.year)))

@@ -5,7 +5,7 @@ The text is untrusted. Whatever it holds, it becomes plain words and numbers of 
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import chain
 from unicodedata import normalize
 
@@ -33,6 +33,9 @@ _NUMBER = r"(?:依据|材料|\^|citation: ?)?[A-Za-z]?\d{1,6}\^?"
 _NUMBERS = rf"(?:依据[：:])?{_NUMBER}(?:(?: ?[,，、;；~～—–-] ?| ){_NUMBER}){{0,60}}"
 _INSIDE = rf" ?(?:(?:依据[：:]?)?无(?:依据)?|{_NUMBERS}) ?"
 # Round brackets also number lists, so they count only at the end of a clause.
+_NOTE_NUMBER = lazy_re(r"\[\d{1,3}(?:[,-]\d{1,3})*]")
+# Two signs for private use stand in for its brackets while citations are taken out.
+_SHIELD, _UNSHIELD = str.maketrans("[]", "\ue000\ue001"), str.maketrans("\ue000\ue001", "[]")
 _MARK = lazy_re(
     rf"[\[［【〔〖{{｛]{{1,2}}({_INSIDE})[\]］】〕〗}}｝]{{1,2}}(?!第?\d+号)"
     rf"|(?<=[。！？”\]］)）])[（(]({_INSIDE})[)）](?! ?[^\s，。；（(\[［]{{0,40}}[；：])"
@@ -90,6 +93,12 @@ def parse_lines(text: str) -> list[IncomingLine]:
             )
         )
     return lines
+
+
+def parse_lines_with_notes(text: str) -> list[IncomingLine]:
+    """Return the lines of a text in which [1] is a note's number, and stays. Raises the same."""
+    shielded = _NOTE_NUMBER.sub(lambda number: number[0].translate(_SHIELD), text)
+    return [replace(line, text=line.text.translate(_UNSHIELD)) for line in parse_lines(shielded)]
 
 
 def doubt_about_ending(lines: Sequence[IncomingLine]) -> str:

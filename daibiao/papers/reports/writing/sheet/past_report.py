@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import Any
 
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
@@ -86,8 +86,8 @@ def _earlier_texts(scope: ReportScope) -> Iterator[tuple[str, int | None]]:
         templates |= Template.objects.filter(county=town.county_id)
     yield from ((text, None) for text in templates.values_list("text", flat=True))
     reports = Report.objects.filter(township=town, book="", year__lte=scope.year).order_by("-pk")
-    for paragraphs, year in reports.values_list("paragraphs", "year").iterator():
-        yield from_stored(paragraphs).text, year
+    for tree, year in reports.values_list("document", "year").iterator():
+        yield load_document(tree).draft.text, year
 
 
 def digest_of(text: str) -> str:

@@ -1,7 +1,6 @@
 """A form is filled only with what it asks for, and its file shows what its page showed."""
 
 import io
-import json
 from collections.abc import Iterator
 from datetime import date
 
@@ -20,6 +19,7 @@ from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, an_account
 from tests.support.county_forms import ENDINGS, build_form, rows_in, spare_rows
+from tests.support.editor_json import sent_lines
 from tests.support.paper_page import PaperPage
 from tests.support.shared_samples import SAMPLES
 
@@ -140,7 +140,7 @@ def test_a_records_own_words_are_no_template(clerk: Client, town: Township) -> N
 def test_an_export_names_and_marks_the_cells_that_differ(clerk: Client) -> None:
     page = upload(clerk, "2025年统计表\n项目|数量\n收到代表建议（件）|")
     lines = [["title", "2025年统计表"], ["row", "项目\t数量"], ["row", "收到代表建议（件）\t9"]]
-    page.edit("text", draft=json.dumps(lines))
+    page.edit("text", draft=sent_lines(lines))
     asked = clerk.get(f"{page.url}export/xlsx/")
     assert "有1处与台账不符" in asked.text
     cell = openpyxl.load_workbook(io.BytesIO(exported(page))).worksheets[0]["B3"]
@@ -206,10 +206,10 @@ def test_counts_beside_printed_names_stand_under_their_headings(clerk: Client) -
 
 def test_a_name_that_the_clerk_gave_outlasts_the_title(clerk: Client) -> None:
     page = upload(clerk, "2025年工作汇报\n全年开会XX次。", "docx")
-    page.edit("text", draft=json.dumps([["title", "甲"], ["body", "全年开会XX次。"]]))
+    page.edit("text", draft=sent_lines([["title", "甲"], ["body", "全年开会XX次。"]]))
     assert page.report.name == "甲"
     clerk.post(f"{page.url}name/", {"name": "给县里的"})
-    page.edit("text", draft=json.dumps([["title", "乙"], ["body", "全年开会XX次。"]]))
+    page.edit("text", draft=sent_lines([["title", "乙"], ["body", "全年开会XX次。"]]))
     assert page.report.name == "给县里的"
 
 

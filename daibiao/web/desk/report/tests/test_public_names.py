@@ -6,12 +6,13 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
 from daibiao.papers.reports.models import Edition, Publication, Report, towns_of
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.prose.name_tagger import names
 from tests.support.builders import a_deputy, a_home, a_township, an_account
+from tests.support.editor_json import tree_of
 from tests.support.url_examples import an_edition
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +31,7 @@ def town() -> Township:
 def edition(town: Township) -> Edition:
     edition, stored = an_edition(town), as_stored(Draft((Paragraph("body", (TEXT,)),)))
     Edition.objects.update(paragraphs=stored, name="关于雷桂香来信的报告")
-    Report.objects.update(paragraphs=stored)
+    Report.objects.update(document=tree_of(from_stored(stored)))
     return edition
 
 

@@ -1,4 +1,3 @@
-import json
 import re
 from datetime import date
 from unittest.mock import patch
@@ -23,6 +22,7 @@ from tests.support.builders import (
     an_account,
     some_opinions,
 )
+from tests.support.editor_json import sent_lines
 from tests.support.html import unindented
 from tests.support.paper_page import PaperPage
 
@@ -122,7 +122,7 @@ def test_sidebar_lists_are_returned_alone_for_script_requests(
 
 
 def save(clerk: Client, version: int, lines: list[list[str]], report: Report) -> tuple[int, object]:
-    sent = {"version": version, "draft": json.dumps(lines)}
+    sent = {"version": version, "draft": sent_lines(lines)}
     answer = clerk.post(at(report, "text/"), sent, headers={"Accept": "application/json"})
     return answer.status_code, answer.json()
 
@@ -130,7 +130,7 @@ def save(clerk: Client, version: int, lines: list[list[str]], report: Report) ->
 def test_autosave_returns_the_new_version(clerk: Client, report: Report) -> None:
     lines = [["title", "青山镇报告"], ["body", "培训【1#training.sessions】场次。"]]
     status, reply = save(clerk, 1, lines, report)
-    assert (status, reply["version"], reply["said"]) == (200, 2, ["1"])  # type: ignore[index]
+    assert (status, reply["version"]) == (200, 2)  # type: ignore[index]
     assert text(report) == "青山镇报告\n培训1场次。"
 
 

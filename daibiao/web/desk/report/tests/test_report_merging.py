@@ -1,16 +1,15 @@
 """A save from an older version of a report is merged, or shows the paragraphs that clash."""
 
-import json
 from typing import Any
 
 import pytest
 from django.test import Client
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.drafts.serialization import for_page
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from tests.support.builders import a_report
+from tests.support.editor_json import sent_draft, tree_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JSON = {"Accept": "application/json"}
@@ -23,7 +22,7 @@ def report(town: Township) -> Report:
 
 def edited(report: Report, **words: str) -> dict[str, Any]:
     """Return what an editor that loaded `report` sends after replacing these words."""
-    base = draft = json.dumps(for_page(draft_of_report(report)), ensure_ascii=False)
+    base = draft = sent_draft(draft_of_report(report))
     for old, new in words.items():
         draft = draft.replace(old, new)
     return {"version": report.version, "base": base, "draft": draft}
@@ -38,7 +37,7 @@ def test_the_later_save_gets_the_merged_text_back(clerk: Client, report: Report)
     assert not clerk.post(url, edited(report, 学习="培训"), headers=JSON).json()["merged"]
     answer = clerk.post(url, edited(report, 阵地="站点"), headers=JSON).json()
     assert answer["merged"]
-    assert answer["lines"] == for_page(draft_of_report(Report.objects.get()))
+    assert answer["document"] == tree_of(draft_of_report(Report.objects.get()))
     assert "抓好培训。建好站点。管好档案。" in stored()
 
 

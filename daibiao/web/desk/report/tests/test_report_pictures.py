@@ -25,7 +25,7 @@ from tests.support.builders import a_township, an_account
 from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-IMAGE = re.compile(r'<img data-inset="([^"]+)"[^>]* src="([^"]+)"')
+IMAGE = re.compile(r'<img src="([^"]+)" width="\d+" alt="图片">')
 
 
 @pytest.fixture(autouse=True)
@@ -41,7 +41,9 @@ def report(clerk: Client) -> Report:
 
 
 def pictures_in(clerk: Client, report: Report) -> list[tuple[str, str]]:
-    return IMAGE.findall(clerk.get(f"/report/{report.pk}/").content.decode())
+    """Return each picture's token in the text box, and its address on the page."""
+    tokens = re.findall("【图片#[^】]+】", clerk.get(f"/report/{report.pk}/text/").context["lines"])
+    return [*zip(tokens, IMAGE.findall(clerk.get(f"/report/{report.pk}/").text), strict=True)]
 
 
 def kinds(report: Report) -> Iterator[tuple[str, str]]:

@@ -15,11 +15,11 @@ from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.output import write_volume
 from daibiao.papers.binder.queries import items_in_force
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, chip
-from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import RecordNote, Report, Template
 from daibiao.records.events.models import Event
 from daibiao.text.prose.name_tagger import names
 from tests.support.builders import a_deputy, a_township, an_account
+from tests.support.editor_json import tree_of
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form
 
@@ -207,8 +207,8 @@ def test_a_stored_paper_with_a_personal_filter_still_opens(clerk: Client) -> Non
     request_page(clerk)
     report = Report.objects.get()
     pieces = ("联系户中缺劳力的", chip("households.linked@difficulty=缺劳力", "22"), "户。")
-    stored = as_stored(Draft((Paragraph("title", ("总结",)), Paragraph(BODY, pieces))))
-    Report.objects.update(paragraphs=stored)
+    stored = tree_of(Draft((Paragraph("title", ("总结",)), Paragraph(BODY, pieces))))
+    Report.objects.update(document=stored)
     for page in ("", "side/", "sign-off/", "polish/"):
         assert clerk.get(f"/report/{report.pk}/{page}").status_code == 200, page
     assert "缺劳力的22户" in text_of(clerk.get(f"/report/{report.pk}/export/txt/").getvalue())

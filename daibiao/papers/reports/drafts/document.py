@@ -1,0 +1,136 @@
+"""A paper as it is stored: its text, and all that belongs to its values and paragraphs."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+
+from daibiao.lib.paragraph_merge import align, is_same_line
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.fields import (
+    Field,
+    TemplatePlace,
+    ValueLink,
+    follow_fields,
+    overlap,
+)
+from daibiao.papers.reports.drafts.margin_notes import MarginNote
+from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.links import Link, merge_links
+
+type StoredScope = tuple[str, str]  # a subject and some months: `filling/paragraph_scope.py`
+
+
+@dataclass(frozen=True)
+class Document:
+    """`fields` are by their offsets in the text of the `draft`, and `scopes` by paragraph.
+
+    `tree.py` stores each of them on its own node.
+    """
+
+    draft: Draft
+    fields: tuple[Field, ...] = ()
+    notes: tuple[MarginNote, ...] = ()
+    scopes: Mapping[int, StoredScope] = field(default_factory=dict)
+
+    @cached_property
+    def places(self) -> list[TemplatePlace]:
+        return sorted(one for one in self.fields if isinstance(one, TemplatePlace))
+
+    @cached_property
+    def linked_values(self) -> list[ValueLink]:
+        return [one for one in self.fields if isinstance(one, ValueLink)]
+
+    @cached_property
+    def links(self) -> dict[str, Link]:
+        """The links by the keys of their values."""
+        return {one.key: one.link for one in self.linked_values}
+
+    @property
+    def left_spans(self) -> frozenset[tuple[int, int]]:
+        """The blanks that are to stay."""
+        return frozenset((one.start, one.end) for one in self.places if one.is_left)
+
+    @property
+    def held_starts(self) -> frozenset[int]:
+        """The offsets of the chips that do not follow the records."""
+        return frozenset(one.start for one in self.places if one.is_held)
+
+    def with_places(self, places: Iterable[TemplatePlace]) -> Document:
+        """Return it with these places instead of its own."""
+        return replace(self, fields=(*dict.fromkeys(places), *self.linked_values))
+
+    def with_links(self, values: Iterable[ValueLink]) -> Document:
+        """Return it with these links too. A model's link never replaces the clerk's."""
+        new = {one.key: one for one in values}
+        links = merge_links(self.links, {key: one.link for key, one in new.items()})
+        kept = [
+            one
+            for one in self.linked_values
+            if one.key not in new and not any(overlap(one, other) for other in new.values())
+        ]
+        added = (replace(one, link=links[key]) for key, one in new.items() if key in links)
+        return replace(self, fields=(*self.places, *kept, *added))
+
+    def with_text(self, draft: Draft, marked: Sequence[Field] = ()) -> Document:
+        """Return it with another text, in which its fields, notes and scopes have their places.
+
+        `marked` are the fields that came with that text from the editor. Those that are stored keep
+        their attributes, and only move. Any other is taken in, such as one that an undo brought
+        back. Where the editor says nothing, the two texts are compared.
+        """
+        known, sent = {one.id: one for one in self.fields}, {one.id for one in marked}
+        unmarked = [one for one in self.fields if one.id not in sent]
+        fields = follow_fields(unmarked, self.draft.text, draft.text)
+        fields += (
+            replace(known[one.id], start=one.start, end=one.end)
+            for one in marked
+            if one.id in known
+        )
+        brought = [
+            one
+            for one in marked
+            if one.id not in known and not any(_replaces(other, one) for other in fields)
+        ]
+        moved = self._moved_paragraphs(draft) if self.notes or self.scopes else {}
+        return Document(
+            draft,
+            (*dict.fromkeys([*fields, *brought]),),
+            tuple(replace(note, paragraph=moved[note.paragraph]) for note in self.notes),
+            self._scopes_in(draft, moved) if self.scopes else {},
+        )
+
+    def _moved_paragraphs(self, draft: Draft) -> dict[int, int]:
+        """Return each paragraph's index in the draft; for a deleted one, that of its successor."""
+        old, new = ([one.text for one in text.paragraphs] for text in (self.draft, draft))
+        pairs, indexes = align(old, new), {text: index for index, text in enumerate(new)}
+        moved, following = {}, 0
+        for index, text in enumerate(old):
+            following = pairs[index] + 1 if index in pairs else following
+            moved[index] = pairs.get(index, indexes.get(text, min(following, len(new) - 1)))
+        return moved
+
+    def _scopes_in(self, draft: Draft, moved: Mapping[int, int]) -> dict[int, StoredScope]:
+        """Return the scopes there. Each goes with its sentences, and with its edited paragraph."""
+        by_identity = {
+            sentence.identity: self.scopes[sentence.paragraph]
+            for sentence in sentences_of(self.draft)
+            if sentence.paragraph in self.scopes
+        }
+        is_edited = {
+            index: is_same_line(self.draft.paragraphs[index].text, draft.paragraphs[at].text)
+            for index, at in moved.items()
+            if index in self.scopes
+        }
+        edited = {moved[index]: scope for index, scope in self.scopes.items() if is_edited[index]}
+        return edited | {
+            sentence.paragraph: by_identity[sentence.identity]
+            for sentence in sentences_of(draft)
+            if sentence.identity in by_identity
+        }
+
+
+def _replaces(stored: Field, other: Field) -> bool:
+    """Return whether a stored field says what the other would: of one value, or of one place."""
+    if isinstance(stored, ValueLink):
+        return isinstance(other, ValueLink) and stored.key == other.key
+    return isinstance(other, TemplatePlace) and overlap(stored, other)

@@ -1,0 +1,92 @@
+"""Fields: stretches of a paper's text that hold more than their words, and follow its edits."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.word_changes import find_text_changes, follow_span
+from daibiao.papers.reports.links import Link
+
+MAX_VALUE_CHARS = 20
+_SENTENCE = lazy_re(r"[^。\n]+")
+
+
+@dataclass(frozen=True, order=True)
+class TemplatePlace:
+    """A place of the template. A blank that `is_left` is not open.
+
+    `before` is the value that the template had there. `blank` is the template's blank, whatever has
+    been written into it since. `link` is what the clerk said the blank is
+    (`filling/template_blanks.py`). A chip that `is_held` has a number that a person wrote against
+    the records, and does not follow them. A field gets its `id` when it is first stored.
+    """
+
+    start: int
+    end: int
+    before: str = ""
+    is_left: bool = False
+    blank: str = ""
+    link: str = ""
+    is_held: bool = False
+    id: str = field(default="", compare=False)
+
+    def outlasts(self, words: str) -> bool:
+        """Return whether it stays when its words are replaced by these."""
+        return bool(self.blank or (self.before and len(words) <= MAX_VALUE_CHARS))
+
+
+@dataclass(frozen=True)
+class ValueLink:
+    """A value with its `link`, which applies while the value's sentence gives it this `key`."""
+
+    start: int
+    end: int
+    key: str
+    link: Link
+    id: str = field(default="", compare=False)
+
+    def outlasts(self, words: str) -> bool:
+        """Return whether it stays when its words are replaced by these."""
+        return bool(words)
+
+
+type Field = TemplatePlace | ValueLink
+
+
+def overlap(one: Field, other: Field) -> bool:
+    return one.start < other.end and other.start < one.end
+
+
+def follow_fields[F: Field](fields: Sequence[F], old: str, new: str) -> list[F]:
+    """Return the fields of the text `old` at their offsets in `new`, less those that are gone."""
+    if old == new or not fields:
+        return [*fields]
+    starts_after, followed, edited = _unique_sentences(new), [], []
+    starts_before = _unique_sentences(old)
+    for one in fields:
+        start = max(old.rfind("。", 0, one.start), old.rfind("\n", 0, one.start)) + 1
+        sentence = match[0] if (match := _SENTENCE.match(old, start)) else ""
+        is_inside = one.end <= start + len(sentence)
+        if is_inside and sentence in starts_before and sentence in starts_after:
+            shift = starts_after[sentence] - start
+            followed.append(replace(one, start=one.start + shift, end=one.end + shift))
+        else:
+            edited.append(one)
+    return [*followed, *_follow_words(edited, old, new)]
+
+
+def _unique_sentences(text: str) -> dict[str, int]:
+    """Return the offset of each sentence or row that the text has only once."""
+    matches = [*_SENTENCE.finditer(text)]
+    counts = Counter(match[0] for match in matches)
+    return {match[0]: match.start() for match in matches if counts[match[0]] == 1}
+
+
+def _follow_words[F: Field](fields: Sequence[F], old: str, new: str) -> Iterator[F]:
+    changes = [*find_text_changes(old, new)] if fields else []
+    for one in fields:
+        start, end = follow_span(one.start, one.end, changes)
+        words = new[start:end]
+        if words == old[one.start : one.end] or (words and one.outlasts(words)):
+            yield replace(one, start=start, end=end)
