@@ -38,7 +38,7 @@ def has_id_number(text: str) -> bool:
 
 def has_id_number_in(value: Any) -> bool:
     """Return whether a text, or any string in a JSON value, holds a number."""
-    return any(map(has_id_number, texts_in(value)))
+    return any(map(has_id_number, {*texts_in(value)}))
 
 
 def mask_id_numbers_in(value: Any, spare: Spare = spare_none) -> Any:

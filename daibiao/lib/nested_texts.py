@@ -3,27 +3,33 @@
 Adjacent text nodes of an editor's tree are one string, since a mark may end inside a name.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from itertools import accumulate, groupby, pairwise
 from typing import Any
 
 type TextNodes = Sequence[dict[str, Any]]
 
 
-def texts_in(value: Any) -> Iterator[str]:
-    """Yield the strings in the order of sorted keys, since PostgreSQL does not keep theirs."""
+def texts_in(value: Any) -> list[str]:
+    """Return the strings in the order of sorted keys, since PostgreSQL does not keep theirs."""
+    texts: list[str] = []
+    _collect_texts(value, texts)
+    return texts
+
+
+def _collect_texts(value: Any, texts: list[str]) -> None:
     if isinstance(value, str):
-        yield value
+        texts.append(value)
     elif isinstance(value, dict):
         for key in sorted(value, key=str):
-            yield from texts_in(value[key])
+            _collect_texts(value[key], texts)
     elif isinstance(value, list | tuple):
         for is_text, group in groupby(value, key=_is_text_node):
             items = [*group]
             if is_text:
-                yield "".join(node["text"] for node in items)
+                texts.append("".join(node["text"] for node in items))
             for item in items:
-                yield from texts_in(item.get("marks") if is_text else item)
+                _collect_texts(item.get("marks") if is_text else item, texts)
 
 
 def joined_texts(value: Any) -> str:

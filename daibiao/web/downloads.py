@@ -1,8 +1,10 @@
 """Serve attachments and notice enclosures. The caller must have checked access."""
 
-from io import BytesIO
+from collections.abc import Buffer, Iterable, Iterator
+from io import BytesIO, RawIOBase
+from zipfile import ZipFile
 
-from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse, StreamingHttpResponse
 from django.utils.http import content_disposition_header
 
 from daibiao.core.files.models import Attachment
@@ -43,3 +45,33 @@ def download_response(name: str, content: bytes | memoryview) -> FileResponse:
         filename=name,
         content_type="application/octet-stream",
     )
+
+
+def zip_response(name: str, files: Iterable[tuple[str, bytes]]) -> StreamingHttpResponse:
+    """Return the download of a ZIP that sends each file, by its name, as soon as it is made."""
+
+    def chunks() -> Iterator[bytes]:
+        with ZipFile(pipe := _Pipe(), "w") as archive:
+            for file_name, content in files:
+                archive.writestr(file_name, content)
+                yield pipe.take()
+        yield pipe.take()
+
+    disposition = content_disposition_header(as_attachment=True, filename=name) or ""
+    headers = {"Content-Disposition": disposition, "X-Accel-Buffering": "no"}
+    return StreamingHttpResponse(chunks(), content_type="application/zip", headers=headers)
+
+
+class _Pipe(RawIOBase):
+    """A file that cannot seek, and forgets what has been taken from it."""
+
+    def __init__(self) -> None:
+        self._parts: list[bytes] = []
+
+    def write(self, data: Buffer) -> int:
+        self._parts.append(bytes(data))
+        return len(self._parts[-1])
+
+    def take(self) -> bytes:
+        parts, self._parts = self._parts, []
+        return b"".join(parts)

@@ -5,6 +5,7 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from daibiao.papers.reports.actions import set_report_deleted
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
@@ -27,6 +28,7 @@ from tests.stories.report_sheet import (
 )
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
+from tests.support.editor_json import tree_of
 
 FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 <style>p.MsoNormal {mso-style-parent:""}</style></head><body><!--StartFragment-->
@@ -72,6 +74,10 @@ def test_a_table_from_word_keeps_its_merged_cells(desk: Desk, tmp_path: Path) ->
         ("row", "村\t建议\t【并左#】"),
         ("row", "【并上#】\t收到\t办结"),
     ]
+    type_after(desk, "各村情况如下", "")
+    paste(desk, "，见注[1]。")
+    saved(desk)
+    assert ("body", "各村情况如下，见注[1]。") in stored()
     assert desk.complaints == []
 
 
@@ -156,3 +162,23 @@ def test_a_sheet_is_shown_with_its_spans_and_its_blanks_in_place(
     expect(cells.locator(".is-blank")).to_have_text(["__", "__"])
     report = Report.objects.latest("pk")
     assert is_as_stored(desk, report)
+
+
+def test_a_long_table_is_drawn_as_one_scrolls_and_saved_whole(desk: Desk) -> None:
+    report = Report.objects.filter(township__code="qingshan", editions=None).latest("pk")
+    rows = [Paragraph("row", ("甲\t乙",))] * 400
+    report.document = tree_of(Draft((Paragraph("title", ("题目",)), *rows)))
+    report.save()
+    desk.open("/report/")
+    desk.log_in("maxiaoyun")
+    desk.open(f"/report/{report.pk}/")
+    type_after(desk, "题目", "改")
+    saved(desk)
+    draft = draft_of_report(Report.objects.get(pk=report.pk))
+    assert (draft.title, len(draft.paragraphs)) == ("题目改", 401)
+    cells = sheet(desk).locator("td")
+    for drawn in (150, 300):
+        expect(cells).to_have_count(2 * drawn)
+        cells.last.scroll_into_view_if_needed()
+    expect(cells).to_have_count(800)
+    assert desk.complaints == []

@@ -4,6 +4,7 @@
   const PM = window.ProseMirror,
     { Decoration, DecorationSet, TextSelection } = PM;
   const { schema, serialize, blocksOf, characterPositions } = window.daibiao.reportDocument;
+  const { folding, unfold } = window.daibiao.reportFolding;
   const MIN_REWRITE_LENGTH = 20;
   const SOURCE_MARK = /[［[【](?:\d{1,3}(?:[,，、 ]+\d{1,3})*|无)[］\]】]/;
   const MAX_CAPTION_LENGTH = 40;
@@ -73,7 +74,10 @@
     if (node.isText) return node.text;
     if (!wordsByNode.has(node)) {
       const attrs = JSON.stringify({ ...node.attrs, recipe: null, widths: null });
-      wordsByNode.set(node, `<${node.type.name} ${attrs}>${node.children.map(wordsOf).join("")}</>`);
+      wordsByNode.set(
+        node,
+        `<${node.type.name} ${attrs}>${node.children.map(wordsOf).join("")}</>`,
+      );
     }
     return wordsByNode.get(node);
   }
@@ -145,6 +149,7 @@
         focused,
         calculated,
         layout,
+        folding,
       ];
       element.textContent = "";
       this.view = new PM.EditorView(
@@ -333,10 +338,28 @@
     boxOf(mark) {
       const own = this.decorationsOf(mark.key);
       if (!own.length) return null;
+      unfold(this.view, own[own.length - 1].to);
       if (own[0].spec.isBlock) return this.view.nodeDOM(own[0].from).getBoundingClientRect();
       const first = this.view.coordsAtPos(own[0].from, 1),
         last = this.view.coordsAtPos(own[own.length - 1].to, -1);
       return { top: first.top, bottom: last.bottom, left: Math.min(first.left, last.left) };
+    }
+
+    /* Scroll to the paragraph or row with the server's index. */
+    scrollTo(index) {
+      const block = blocksOf(this.state.doc)[index];
+      if (!block) return;
+      unfold(this.view, block.pos + 1);
+      this.view.nodeDOM(block.pos).scrollIntoView({ block: "center" });
+    }
+
+    /* Return how many chips stand before this one, drawn or not. */
+    chipIndex(element) {
+      let count = 0;
+      this.state.doc.nodesBetween(0, this.view.posAtDOM(element, 0), (node) => {
+        count += Number(node.type === schema.nodes.chip);
+      });
+      return count;
     }
 
     /* Return whether the text could take the caret. */

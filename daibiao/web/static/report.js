@@ -163,7 +163,7 @@
     if (isPhone()) closeDrawer();
     if (mayWrite) return places.open(mark, options);
     editor.focusMark(mark.key);
-    byId("p" + mark.paragraph)?.scrollIntoView({ block: "center" });
+    editor.scrollTo(mark.paragraph);
   }
 
   /* Tab stops at the end, so that it is no trap; the count goes round. */
@@ -198,7 +198,7 @@
 
   function openChip(chip) {
     const address = new URL(chip.href);
-    address.searchParams.set("n", Array.from(paper.querySelectorAll("[data-code]")).indexOf(chip));
+    address.searchParams.set("n", editor.chipIndex(chip));
     return openDrawer(address.href);
   }
 
@@ -206,7 +206,7 @@
     const mark = places.marks.find((one) => one.key && one.key === link.dataset.place);
     places.close();
     dialog.close();
-    return mark ? openPlace(mark) : byId(link.hash.slice(1))?.scrollIntoView({ block: "center" });
+    return mark ? openPlace(mark) : editor.scrollTo(link.hash.slice(2));
   }
 
   /* A refusal goes to its cause. */
@@ -312,6 +312,7 @@
     ["a[data-place]", goTo],
     ["a[data-dialog]", (link) => (!dialog.isOpen || dialog.mayDiscard()) && openDialog(link.href)],
     ["a[data-drawer]", (link) => openDrawer(link.href)],
+    ["a[data-copies]", (link) => void window.daibiao.downloadArchive(link)],
     ["a[data-after-save]", (link) => (location.href = link.href)],
     ["#steer", async () => (await showSentence()) && drawer.element.focus()],
     ["#ev [data-close]", closeDrawer],
@@ -366,7 +367,7 @@
     if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(() => reloadSide("?follow"));
   });
 
-  byId(location.hash.slice(1))?.scrollIntoView({ block: "center" });
+  editor.scrollTo(location.hash.slice(2));
   enqueue(async () => {
     await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
     const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;

@@ -38,7 +38,8 @@ class Document:
 
     @cached_property
     def linked_values(self) -> list[ValueLink]:
-        return [one for one in self.fields if isinstance(one, ValueLink)]
+        linked = (one for one in self.fields if isinstance(one, ValueLink))
+        return sorted(linked, key=lambda one: (one.start, one.key))
 
     @cached_property
     def links(self) -> dict[str, Link]:

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, replace
 from itertools import groupby, pairwise
 from typing import Any, cast
 
@@ -80,9 +79,8 @@ class _TreeWriter:
     def __init__(self, document: Document, widths: Sequence[Sequence[float]]) -> None:
         self._document, self._draft, self._widths = document, document.draft, [*widths]
         self._marks: dict[int, list[tuple[Field, Node]]] = defaultdict(list)
-        for field in sorted(
-            {*document.fields}, key=lambda one: (one.start, repr(replace(one, id="")))
-        ):
+        fields: list[Field] = [*document.places, *document.linked_values]
+        for field in dict.fromkeys(fields):
             words = self._draft.text[field.start : field.end]
             if words and "\t" not in words and "\n" not in words:
                 self._marks[self._draft.paragraph_at(field.start)].append((field, _mark(field)))
@@ -158,8 +156,12 @@ def _take_spans(grid: list[list[CellPieces | None]], top: int, left: int) -> tup
 
 def _node(name: str, attrs: Node, content: Sequence[Node] = ()) -> Node:
     """Return a node without the attributes that are empty."""
-    parts = {"attrs": {key: value for key, value in attrs.items() if value}, "content": content}
-    return {"type": name} | {key: part for key, part in parts.items() if part}
+    node: Node = {"type": name}
+    if filled := {key: value for key, value in attrs.items() if value}:
+        node["attrs"] = filled
+    if content:
+        node["content"] = content
+    return node
 
 
 def _inline_nodes(pieces: Sequence[Piece], at: int, marks: Marks) -> Iterator[Node]:
@@ -198,15 +200,13 @@ def _inline_node(piece: Piece) -> Node:
 
 
 def _mark(field: Field) -> Node:
-    attrs = {
-        "id": field.id or identity_of(repr(field))[:ID_LENGTH],
-        "size": field.end - field.start,
-    }
+    identity = field.id or identity_of(repr(field))[:ID_LENGTH]
+    attrs = {"id": identity, "size": field.end - field.start}
     if isinstance(field, TemplatePlace):
-        return _node("place", asdict(replace(field, start=0, end=0)) | attrs)
+        return _node("place", vars(field) | {"start": None, "end": None} | attrs)
     link = field.link
     plain = {"linker": link.linker.value, "operands": [[*one] for one in link.operands]}
-    return _node("link", attrs | {"key": field.key} | asdict(link) | plain)
+    return _node("link", attrs | {"key": field.key} | vars(link) | plain)
 
 
 def _read_field(mark: schema.Mark, start: int, end: int) -> Field:

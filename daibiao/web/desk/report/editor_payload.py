@@ -45,4 +45,5 @@ def restore_hidden_people(sent: Draft, stored: Draft) -> Draft:
 
 
 def _starred(value: Any) -> Any:
-    return map_texts(current_reader().star, value)
+    reader = current_reader()
+    return value if reader.sees_everything else map_texts(reader.star, value)

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_safe
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.assistant.fact_sheets import form_of, has_fact_sheet
 from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
+from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.editing.editing_lock import holder_of
 from daibiao.papers.reports.editing.from_records.case_choice import takes_cases
 from daibiao.papers.reports.editing.from_records.news_piece import account_of, has_unanswered_masks
@@ -31,6 +32,8 @@ from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.draft_html import evidence_url_builder, render_draft
 from daibiao.web.desk.report.editor_payload import build_editor_payload
 
+FIRST_ROWS = 150
+
 
 @require_safe
 def show_page(request: HttpRequest, report: int) -> HttpResponse:
@@ -48,16 +51,19 @@ def render_page(
 ) -> HttpResponse:
     """Render the page. `parts` may have the HTML of its `pane`, or of a `dialog` that is open."""
     scope, draft = ReportScope.of_report(report), draft_of_report(report)
-    has_table = any(paragraph.kind == "row" for paragraph in draft.paragraphs)
+    rows = [index for index, paragraph in enumerate(draft.paragraphs) if paragraph.kind == "row"]
+    # The script draws the rest, as the reader scrolls.
+    first_part = Draft(draft.paragraphs[: rows[FIRST_ROWS]]) if rows[FIRST_ROWS:] else draft
     context = {
         "desk": desk,
         "report": report,
         "scope": scope,
         "period_name": describe_period(scope.period),
         "document": build_editor_payload(report),
-        "sheet": render_draft(report, draft, evidence_url_builder(report)),
+        "sheet": render_draft(report, first_part, evidence_url_builder(report)),
+        "hidden_rows": len(draft.paragraphs) - len(first_part.paragraphs),
         "has_fact_sheet": has_fact_sheet(report),
-        "has_formulas": has_table and has_formulas(report),
+        "has_formulas": bool(rows) and has_formulas(report),
         "pressed": report.pressed if report.pressed.get("version") == report.version else None,
         "edition": report.editions.only("number", "version").first(),
         "holder": holder_of(report, desk.author),

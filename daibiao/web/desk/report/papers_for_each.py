@@ -1,10 +1,9 @@
 """各填一份: the papers that a settled one gives for all of its kind, to look at and download."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from io import BytesIO
+from contextvars import copy_context
 from typing import Any
-from zipfile import ZipFile
 
 from django import forms
 from django.http import HttpRequest, HttpResponse
@@ -32,7 +31,7 @@ from daibiao.text.documents.reader_xlsx import is_workbook
 from daibiao.web.desk.report.access import get_writable_report, hide_list_cells, parse_number
 from daibiao.web.desk.report.draft_html import evidence_url_builder, render_copy
 from daibiao.web.desk.report.page import render_part
-from daibiao.web.downloads import download_response
+from daibiao.web.downloads import zip_response
 from daibiao.web.form_input import describe_errors, posted_data
 from daibiao.web.readers import current_reader
 
@@ -97,18 +96,21 @@ def named_copies(papers: Sequence[PaperForOne]) -> Copies:
 
 
 def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> HttpResponseBase:
-    """Return the download of a ZIP with a Word file for each copy."""
+    """Return the download of a ZIP with a file for each copy, which is made as it is sent."""
     report = paper.report if isinstance(paper, Edition) else paper
-    file = BytesIO()
-    with ZipFile(file, "w") as archive:
-        for name, draft in copies:
-            content = _word_file(report, paper, draft)
-            archive.writestr(f"{name}.{'xlsx' if is_workbook(content) else 'docx'}", content)
     number = f"第{paper.number}版，" if isinstance(paper, Edition) else ""
     ending = f"（{number}{len(copies)}份）.zip"
     note_export(report=report, ending=ending, by=by)
+    # The files are made after the view has returned, and still need its reader's masks.
+    context = copy_context()
+
+    def files() -> Iterator[tuple[str, bytes]]:
+        for name, draft in copies:
+            content = context.run(_word_file, report, paper, draft)
+            yield f"{name}.{'xlsx' if is_workbook(content) else 'docx'}", content
+
     name = safe_file_name(f"{report.year}年各{KINDS_BY_SLUG[report.book].label}")
-    return download_response(name + ending, file.getvalue())
+    return zip_response(name + ending, files())
 
 
 def _word_file(report: Report, paper: Report | Edition, draft: Draft) -> bytes:
