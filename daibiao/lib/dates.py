@@ -1,4 +1,4 @@
-"""Parse dates as people write them.
+"""Parse the dates of a cell, where 3.4, 3-4 and 20250304 are days too.
 
 `read(value)` returns a `ParsedDates` with the days and months in a cell. A missing year stays None
 for the caller to resolve.
@@ -11,8 +11,25 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from daibiao.lib.cell_text import half_width, is_nothing
+from daibiao.lib.date_ranges import Month
+from daibiao.lib.date_tokens import (
+    ANY_DAY,
+    ANY_MONTH,
+    ANY_YEAR_NUMBER,
+    CLOCK,
+    DAY_IN_CELL,
+    DAY_NUMBER,
+    ENGLISH_MONTH,
+    MONTH_NUMBER,
+    PART_OF_MONTH,
+    RANGE_MARK,
+    WEEKDAY,
+    DateForms,
+    parse_numeral,
+)
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
+from daibiao.lib.numerals import ONE_TO_TEN
+from daibiao.lib.periods import Period
 
 EPOCH = dt.date(1899, 12, 30)
 MONTHS = 12
@@ -27,6 +44,29 @@ class PartialDate(NamedTuple):
     month: int | None = None
     day: int | None = None
     part: str = ""
+
+    @property
+    def in_words(self) -> str:
+        """The numbers that are known, as 2025年3月4日 or 3月, which reads back as the same."""
+        year, month, day, _ = self
+        words = f"{year}年" if year else ""
+        words += f"{month}月" if month else ""
+        return f"{words}{day}日" if day else words
+
+    def period(self, default_year: int) -> Period:
+        """Return the days that it stands for: one, the ten of a 旬, a month or a year.
+
+        29 February is the month's last day in any year.
+        """
+        year = self.year or default_year
+        if self.month is None:
+            return Period.year(year)
+        month = Month(year, self.month, self.part)
+        if self.day:
+            day = month.first.replace(day=min(self.day, month.last.day))
+            return Period(day, day)
+        days = month.as_span() or month
+        return Period(days.first, days.last)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,65 +95,59 @@ _CHINESE = lazy_re(
 _DONE_ON = lazy_re(r"(已[^\d（()）]{1,8})[（(]([^（()）]*\d[^（()）]*)[)）]")  # 已反馈（4月15日）
 _BRACKET = lazy_re(r"[（(\[【][^）)\]】]*[）)\]】]")
 _NOISE = lazy_re(
-    r"(星期|礼拜|周)[一二三四五六日天]|(上|下|中)午|早上|晚上|晚|凌晨|\d{1,2}[:：]\d{2}(:\d{2})?|"
+    f"{WEEKDAY}|[上下中]午|早上|晚上|晚|凌晨|{CLOCK}|"
     r"^(?:准备|计划|预计|打算|拟|定)[于在]?(?=[\d元])|(?<=[日号月\d])(?:召?开|举[行办])$|"
-    r"\d{1,2}[时点](\d{1,2}分|整|半)?|左右|前后|以前|之前|开始|当天|(?<=[日号月\d])[前起止]$"
+    r"左右|前后|以前|之前|开始|当天|(?<=[日号月\d])[前起止]$"
 )
 _SEP = r"\s*[年./\-—–·、,，。]\s*"
-_PART = r"\s*(?P<part>上旬|中旬|下旬|底|末|初|上半月|下半月)?"
+_PART = rf"\s*(?P<part>{PART_OF_MONTH}|[上下]半月)?"
 _COMPACT = r"(?P<year>(?:19|20)\d{2})(?P<month>0[1-9]|1[0-2])"
 # as spreadsheets in English write it
 _YEAR_LAST = lazy_re(r"(\d{1,2})([./\-])(\d{1,2})\2((?:19|20)\d{2})(?!\d)")
-# The forms of a date in a cell. The first that matches wins.
-_CELL_FORMS = (
-    lazy_re(
-        rf"(?P<year>\d{{4}}){_SEP}(?P<month>\d{{1,2}})"
-        r"(?:\s*[月./\-—–·、,，。]\s*|\s+(?=\d+\s*[日号]))(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
-    ),
-    lazy_re(rf"{_COMPACT}(?P<day>[0-3]\d)(?!\d)"),
-    lazy_re(  # 23.5.6 is a day, 12.1-12.3 are two
-        r"(?P<year>\d{2})\s*(?:年\s*|([./\-、])(?=\d{1,2}\2))(?P<month>\d{1,2})\s*[月./\-、]\s*"
-        r"(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
-    ),
+_FORMS = DateForms(
+    rf"(?P<year>\d{{4}}){_SEP}(?P<month>\d{{1,2}})"
+    r"(?:\s*[月./\-—–·、,，。]\s*|\s+(?=\d+\s*[日号]))(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?",
+    rf"{_COMPACT}(?P<day>[0-3]\d)(?!\d)",
+    # 23.5.6 is a day, 12.1-12.3 are two
+    r"(?P<year>\d{2})\s*(?:年\s*|([./\-、])(?=\d{1,2}\2))(?P<month>\d{1,2})\s*[月./\-、]\s*"
+    r"(?P<day>\d{1,2})(?!\d|\s*月)(?:\s*[日号])?",
     # 24年3月份; 2年3个月 is how long something takes
-    lazy_re(rf"(?<!\d)(?P<year>[0-3]\d)\s*年\s*(?P<month>\d{{1,2}})\s*月份?{_PART}"),
-    lazy_re(rf"(?P<year>\d{{4}})\s*[年./\-—·]\s*(?P<month>\d{{1,2}})(?!\d)\s*月?份?{_PART}"),
-    lazy_re(rf"{_COMPACT}(?!\d)"),
-    lazy_re(r"(?P<month>\d{1,2})\s*[月./\-·]\s*(?P<day>\d{1,2})(?!\d)(?:\s*[日号])?(?!月)"),
-    lazy_re(rf"(?P<month>\d{{1,2}})\s*月份?{_PART}"),
+    rf"(?<!\d)(?P<year>[0-3]\d)\s*年\s*(?P<month>\d{{1,2}})\s*月份?{_PART}",
+    rf"(?P<year>\d{{4}})\s*[年./\-—·]\s*(?P<month>\d{{1,2}})(?!\d)\s*月?份?{_PART}",
+    rf"{_COMPACT}(?!\d)",
+    r"(?P<month>\d{1,2})\s*[月./\-·]\s*(?P<day>\d{1,2})(?!\d)(?:\s*[日号])?(?!月)",
+    rf"(?P<month>\d{{1,2}})\s*月份?{_PART}",
 )
-_DAY = lazy_re(r"(?P<day>\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
-_YEAR = lazy_re(r"(?P<year>(?:19|20)\d{2})\s*年?度?$")
-_BETWEEN = lazy_re(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
-_RANGE = lazy_re(r"[-—–―~～－至到]")
+_FURTHER_DAY = DateForms(r"(?P<day>\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
+_YEAR_ALONE = DateForms(r"(?P<year>(?:19|20)\d{2})\s*年?度?$")
+_MONTH_ALONE = DateForms(
+    rf"(?:(?P<year>\d{{4}})年)?(?P<month>{MONTH_NUMBER}|十[一二]|[{ONE_TO_TEN}元])月份?"
+)
+_BETWEEN = lazy_re(rf"\s*{RANGE_MARK}+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
+_RANGE = lazy_re(RANGE_MARK)
 _THIS_YEAR = lazy_re(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
 _LUNAR = lazy_re(rf"农历|阴历|旧历|[正腊冬]月|闰.月|月初[{ONE_TO_TEN}]")
 _NUMERALS = lazy_re(r"[〇零一二三四五六七八九十廿]+")
 _ALL_NUMERALS = lazy_re(r"[〇零一二三四五六七八九十廿]+([./\-][〇零一二三四五六七八九十廿]+){1,2}")
 _SPACED = lazy_re(r"(?<=\d{4}) +(\d{1,2}) +(?=\d{1,2}$)")
 _ENGLISH = lazy_re(
-    r"(?P<a>\d{1,2})?[\s-]*(?P<m>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[.\s-]*"
+    rf"(?P<a>\d{{1,2}})?[\s-]*(?P<m>{ENGLISH_MONTH})[a-z]*[.\s-]*"
     r"(?P<b>\d{1,2}(?!\d))?,?[\s-]*(?P<y>\d{4}|\d{2})?$",
     re.IGNORECASE,
 )
-_ENGLISH_MONTHS = "janfebmaraprmayjunjulaugsepoctnovdec"
 
 # One day in running text, from its first word: cutting 前年11月18日 short would change its year.
-_IN_A_DATE = "[0-9〇○零一二三四五六七八九十廿]"
 DAY_PHRASE = (
-    rf"(?:[农阴旧]历)?(?:(?:{_IN_A_DATE}{{4}}|[0-9]{{2}}|[前去今明后])年的? ?)?(?:[农阴旧]历)?"
-    rf"(?:{_IN_A_DATE}{{1,3}}|元)月{_IN_A_DATE}{{1,3}}[日号]"
+    f"(?:[农阴旧]历)?(?:(?:{ANY_YEAR_NUMBER}|[0-9]{{2}}|[前去今明后])年的? ?)?(?:[农阴旧]历)?"
+    f"{ANY_MONTH}{ANY_DAY}"
     r"|20[0-9]{2}[/.-][0-9]{1,2}[/.-][0-9]{1,2}"
-    r"|^(?:1[0-2]|0?[1-9])\.(?:[12][0-9]|3[01]|0?[1-9])(?=[，,日号晚]|[上中下]午)[日号]?"
+    rf"|^{MONTH_NUMBER}\.{DAY_NUMBER}(?=[，,日号晚]|[上中下]午)[日号]?"
 )
-
-# In a cell, unlike running text, 3.4 and 3-4 are days wherever they stand.
-DAY_IN_CELL = r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?"
 _DAY_AMONG_WORDS = lazy_re(rf"(?<!\d){DAY_IN_CELL}|20\d{{6}}(?!\d)")
 
 # Fast path for nearly all dates: 2025.3.4, 2025-03-04, 2025年3月4日, 3月4日.
 _COMMON_FORMAT = lazy_re(
-    r"(?:(20[0-4][0-9])[年./-]|(?=[0-9]+月))(0?[1-9]|1[0-2])[月./-](0?[1-9]|[12][0-9]|3[01])日?"
+    f"(?:(20[0-4][0-9])[年./-]|(?=[0-9]+月))({MONTH_NUMBER})[月./-]({DAY_NUMBER})日?"
 )
 
 
@@ -150,6 +184,12 @@ def _read_any(text: str) -> ParsedDates:
     turned = any(_is_order_ambiguous(match) for match in _YEAR_LAST.finditer(plain))
     rest = plain[at:].strip(" 。，,;；、前起止的")
     return ParsedDates(tuple(days), span=span, turned=turned, rest=rest)
+
+
+def read_month(text: str) -> PartialDate | None:
+    """Return the month that is the whole of a heading, or None: 3月份, 2025年十二月."""
+    token = _MONTH_ALONE.fullmatch(text)
+    return PartialDate(token.year, token.month) if token else None
 
 
 def find_day_in_cell(text: str) -> str:
@@ -199,14 +239,14 @@ def _normalize(text: str) -> str:
 
 def _from_english(match: re.Match[str]) -> str:
     """An English date in digits: 6-May-25 and May 6, 2025 as 2025.5.6."""
-    month = _ENGLISH_MONTHS.index(match["m"].lower()) // 3 + 1
+    month = parse_numeral(match["m"])
     year = match["y"] or (match["b"] if match["a"] else "") or ""
     year = f"20{year}" if len(year) == 2 else year
     return ".".join(str(part) for part in (year, month, match["a"] or match["b"]) if part)
 
 
 def _in_digits(numeral: re.Match[str]) -> str:
-    return str(to_chinese(numeral[0].replace("廿", "二十")) or numeral[0])
+    return str(parse_numeral(numeral[0]) or numeral[0])
 
 
 @lru_cache(maxsize=4096)
@@ -260,19 +300,16 @@ def _next_day(text: str, at: int, before: list[PartialDate]) -> tuple[PartialDat
         if month > MONTHS:
             month, day = day, month
         return PartialDate(int(match[4]), month, day), match.end()
-    last = before[-1] if before else None
-    alone = (_YEAR,) if last is None else (_DAY,) if last.day else ()
-    match = next(filter(None, (form.match(text, at) for form in (*_CELL_FORMS, *alone))), None)
-    if match is None:
+    last = before[-1] if before else PartialDate(None)
+    token = _FORMS.match(text, at)
+    if token is None and (last.day or not before):
+        token = (_FURTHER_DAY if before else _YEAR_ALONE).match(text, at)
+    if token is None:
         return None
-    written = match.groupdict()
-    numbers = {name: int(written[name]) for name in ("year", "month", "day") if name in written}
-    if len(written.get("year", "")) == 2:
-        numbers["year"] += 2000
     # 3月4日、5日: a later date takes what it leaves out from the one before.
-    implied = last or PartialDate(None)
-    when = numbers.get("year", implied.year), numbers.get("month", implied.month)
-    return PartialDate(*when, numbers.get("day"), written.get("part") or ""), match.end()
+    year = last.year if token.year is None else token.year
+    month = last.month if token.month is None else token.month
+    return PartialDate(year, month, token.day, token.part), token.end
 
 
 def _exists(day: PartialDate) -> bool:

@@ -1,19 +1,23 @@
 """Find a date in the name of a file: 3.18视察.docx, 排查20260609.docx, 督查1015, 5月 路灯.txt."""
 
-from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.date_tokens import DAY_NUMBER, MONTH_NUMBER, DateForms, month_group
+from daibiao.lib.dates import PartialDate
 
-DAY_IN_NAME = lazy_re(
-    r"(?<!\d)(?:(?P<year>20\d\d)[年._-]?)?(?P<month>1[0-2]|0?[1-9])"
+_FORMS = DateForms(
+    rf"(?<!\d)(?:(?P<year>20\d\d)[年._-]?)?(?P<month>{MONTH_NUMBER})"
     r"(?:[月._-]|(?<=20\d{4})|(?<=(?<![\d第])\d\d)(?=\d\d(?![\d期号名人户件元])))"  # or 1015
-    r"(?P<day>3[01]|[12]\d|0?[1-9])[日号]?(?!\d)"
+    rf"(?P<day>{DAY_NUMBER})[日号]?(?!\d)",
+    rf"(?<!\d)(?:(?P<year>20\d\d)年)?{month_group()}",
 )
-_MONTH_IN_NAME = lazy_re(r"(?<!\d)(?:(?P<year>20\d\d)年)?(?P<month>1[0-2]|0?[1-9])月")
+
+
+def find_day_in_name(name: str) -> str:
+    """Return the day as the name writes it, or ""."""
+    token = _FORMS.search(name)
+    return name[token.start : token.end] if token and token.day else ""
 
 
 def date_in_name(name: str) -> str:
     """Return the day or month as a text would write it, with its year if it has one; else ""."""
-    match = DAY_IN_NAME.search(name) or _MONTH_IN_NAME.search(name)
-    if match is None:
-        return ""
-    parts = zip(match.groups(), "年月日", strict=False)
-    return "".join(f"{int(number)}{unit}" for number, unit in parts if number)
+    token = _FORMS.search(name)
+    return PartialDate(token.year, token.month, token.day).in_words if token else ""

@@ -6,17 +6,16 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import RANGE_MARK, WEEKDAY, WEEKDAYS, parse_weekday
 
-WEEKDAYS = "一二三四五六日"
-WEEKEND_AS = str.maketrans("天末", "日日")
 YEAR = re.compile(r"(\d{4})年部分节假日")
 PART = re.compile(
     r"(?:^|\n|。)\s*[一二三四五六七八九十]+、\s*([^：:\n]{2,12})[：:](.*?)(?=(?:\n|。)\s*[一二三四五六七八九十]+、|\Z)",
     re.DOTALL,
 )
 DAY = r"(?:(?:(\d{4})年)?(\d{1,2})月)?(\d{1,2})日(?:[（(]([^）)]*)[）)])?"
-WEEKDAY = re.compile(r"(?:周|星期)([一二三四五六日天])")
-SPAN = re.compile(rf"{DAY}(?:\s*(?:至|—|－|-|~|～)\s*{DAY})?")
+_WEEKDAY = re.compile(WEEKDAY)
+SPAN = re.compile(rf"{DAY}(?:\s*{RANGE_MARK}\s*{DAY})?")
 COUNT = re.compile(r"共\s*(\d{1,2})\s*天")
 MAX_HOLIDAY_DAYS = 30
 
@@ -102,10 +101,10 @@ def _date(notice: Notice, name: str, year: int, month: int, day: int) -> date | 
 
 
 def _check_weekday(notice: Notice, name: str, day: date, remark: str | None) -> None:
-    real, match = WEEKDAYS[day.weekday()], WEEKDAY.search(remark or "")
-    if match and match[1].translate(WEEKEND_AS) != real:
-        words = format_day(day)
-        notice.doubts.append(f"{name}：{words}是周{real}，通知写的是周{match[1]}，年份可能不对。")
+    real, match = WEEKDAYS[day.weekday()], _WEEKDAY.search(remark or "")
+    if match and parse_weekday(match[0][-1]) != day.weekday():
+        words, written = format_day(day), match[0][-1]
+        notice.doubts.append(f"{name}：{words}是周{real}，通知写的是周{written}，年份可能不对。")
 
 
 def _expand_range(notice: Notice, name: str, first: date, last: date) -> Iterator[date]:

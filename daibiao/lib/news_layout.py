@@ -1,5 +1,6 @@
 """Recognise the parts of a news item that are not its prose: masthead, byline and headline."""
 
+from daibiao.lib.date_tokens import MONTH_OR_DAY
 from daibiao.lib.lazy_regex import lazy_re
 
 MAX_HEADLINE_LENGTH = 50
@@ -11,7 +12,7 @@ BYLINE = lazy_re(
 )
 MASTHEAD = lazy_re(
     r"(?:简报|信息|动态)$|^[（(]?(?:\d{4}年)?(?:总)?第.{1,4}期|编印?$|^内部"
-    r"|^(?:.{0,14}(?:办公室|主席团|人大|编))?(?:\d{4}年\d{1,2}月(?:\d{1,2}日)?)?$"
+    rf"|^(?:.{{0,14}}(?:办公室|主席团|人大|编))?(?:\d{{4}}年{MONTH_OR_DAY})?$"
 )
 _AUTHOR = lazy_re(r"[（(]?(?:作者|通讯员|供稿|撰稿)")
 _SENTENCE = lazy_re(r"。|[：:]$|^\S{2,4}[：:]\d|\d[日号].*，")

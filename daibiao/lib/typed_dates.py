@@ -3,7 +3,6 @@
 Imports do not use it; their dates take the workbook's year.
 """
 
-import re
 from calendar import monthrange
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,8 +14,8 @@ from enum import Enum, auto
 from daibiao.lib.cell_text import half_width, remove_spaces
 from daibiao.lib.date_ranges import Month
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import DateForms
 from daibiao.lib.dates import PartialDate, read_text
-from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 
 RELATIVE_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2, "大前天": -3, "大后天": 3}
@@ -28,8 +27,10 @@ EVENT_HORIZON = timedelta(days=92)
 # How long after a matter's start its other dates usually lie.
 MATTER_HORIZON = timedelta(days=183)
 
-_FOUR_DIGITS = re.compile(r"(0[1-9]|1[0-2])([0-3][0-9])")
-_WITH_FULL_STOP = lazy_re(r"(\d{1,2})。(\d{1,2})")  # an input method turns 3.5 into 3。5
+# A typed field has the forms of a cell, and these: 1118, and 3。5, as an input method writes 3.5.
+_SHORTHAND = DateForms(
+    "(?P<month>0[1-9]|1[0-2])(?P<day>[0-3][0-9])", r"(?P<month>\d{1,2})。(?P<day>\d{1,2})"
+)
 _completed: ContextVar[dict[str, str] | None] = ContextVar("completed_dates", default=None)
 
 
@@ -99,10 +100,8 @@ def expand_shorthand(text: str, today: date) -> str:
     year = ""
     if bare[:2] in RELATIVE_YEARS:
         year, bare = f"{today.year + RELATIVE_YEARS[bare[:2]]}年", bare[2:]
-    if match := _FOUR_DIGITS.fullmatch(bare):
-        return f"{year}{int(match[1])}月{int(match[2])}日"
-    if match := _WITH_FULL_STOP.fullmatch(bare):
-        return f"{year}{match[1]}月{match[2]}日"
+    if token := _SHORTHAND.fullmatch(bare):
+        return f"{year}{token.month}月{token.day}日"
     return year + bare if year else text
 
 

@@ -7,8 +7,10 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from daibiao.lib.date_text import format_day, format_month, format_month_day
+from daibiao.lib.date_tokens import WEEKDAYS, parse_weekday
 from daibiao.lib.dates import DAY_PHRASE
-from daibiao.lib.file_name_dates import DAY_IN_NAME, date_in_name
+from daibiao.lib.file_name_dates import date_in_name, find_day_in_name
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.typed_dates import (
     RELATIVE_DAYS,
     DateContext,
@@ -20,14 +22,13 @@ from daibiao.lib.typed_dates import (
 from daibiao.news.findings import Finding
 from daibiao.news.source import LEADING_SENTENCES, Source
 
-WEEKDAYS = "一二三四五六日"
 WEEKS = {"上": -1, "本": 0, "这": 0, "下": 1}
 MAX_NOTICE_DAYS = 45  # a day without a year that lies further away may be that of an old notice
-_DATE = re.compile(
+_DATE = lazy_re(
     rf"(?P<written>{DAY_PHRASE})"
-    r"(?:[（(]?(?:本?周|星期)(?P<named>[一二三四五六日天])[）)]?)?"
+    f"(?:[（(]?(?:本?周|星期)(?P<named>[{WEEKDAYS}天])[）)]?)?"
     r"|(?P<relative>大[前后]天|[今明昨后前]天|[今明昨]晚)"
-    r"|(?<![上下])(?P<week>[上本这下])个?(?:周|星期)(?P<weekday>[一二三四五六日天])"
+    f"|(?<![上下])(?P<week>[上本这下])个?(?:周|星期)(?P<weekday>[{WEEKDAYS}天])"
 )
 # Words that make a date the deadline, the former day or the day of something else.
 _OTHER_BEFORE = re.compile(
@@ -123,10 +124,10 @@ def _as_offers(days: Iterable[FoundDay]) -> tuple[Finding, ...]:
 
 def _offers_from_outside(source: Source, name: str, context: DateContext) -> Iterator[Finding]:
     """Offer a day in the file's name (3.18视察.docx), and the month in which the text appeared."""
-    if match := DAY_IN_NAME.search(name):
+    if written := find_day_in_name(name):
         with suppress(InvalidDate):
             day = _parse_written(date_in_name(name), replace(context, timing=Timing.PAST))
-            yield Finding("day", format_day(day), f"文件名里的{match[0]}", is_offer=True)
+            yield Finding("day", format_day(day), f"文件名里的{written}", is_offer=True)
     if source.issued_on and source.is_news:
         words = f"{format_month_day(source.issued_on)}刊发"
         for day in (source.issued_on - RECENTLY, source.issued_on):
@@ -162,11 +163,11 @@ def _day_of(match: re.Match[str], context: DateContext) -> date:
     if match["relative"]:
         return today + timedelta(RELATIVE_DAYS[match["relative"].replace("晚", "天")])
     if match["week"]:
-        offset = 7 * WEEKS[match["week"]] + _weekday(match["weekday"]) - today.weekday()
+        offset = 7 * WEEKS[match["week"]] + parse_weekday(match["weekday"]) - today.weekday()
         return today + timedelta(offset)
     written = match["written"].replace("号", "日").replace("的", "")
     day = _parse_written(written, context)
-    if match["named"] and _weekday(match["named"]) != day.weekday():
+    if match["named"] and parse_weekday(match["named"]) != day.weekday():
         raise InvalidDate(
             f"{day.year}年的{written}是周{WEEKDAYS[day.weekday()]}，和文中写的不一致，请核对。"
         )
@@ -188,7 +189,3 @@ def _parse_written(written: str, context: DateContext) -> date:
         if abs((day - today).days) <= MAX_NOTICE_DAYS:
             return day
     raise InvalidDate(f"文中的{written}是哪一年的？")
-
-
-def _weekday(word: str) -> int:
-    return WEEKDAYS.index(word.replace("天", "日"))

@@ -5,7 +5,7 @@ from datetime import date
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.lib.date_text import format_day
-from daibiao.news.days import WEEKDAYS
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.records.events.models import Event
 

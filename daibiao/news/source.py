@@ -2,11 +2,12 @@
 
 import re
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from itertools import takewhile
 
+from daibiao.lib.date_tokens import MONTH_AND_DAY, DateForms
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.news_layout import (
     BYLINE,
     MASTHEAD,
@@ -18,9 +19,9 @@ from daibiao.lib.news_layout import (
 from daibiao.lib.sign_up_chain import ChatMessage, is_chain, split_chain, split_chat
 from daibiao.text.prose.normalization.tidy import without_line_wraps
 
-_FULL_DATE = re.compile(r"(20\d\d)[年/.-](\d{1,2})[月/.-](\d{1,2})")
-_DATELINE = re.compile(
-    r"^[^，。]{2,16}?(?:(?:\d+月\d+日)?[讯电](?:[（(][^）)]*[）)]|[：:])|\d+月\d+日(?:讯|消息))"
+_FULL_DATE = DateForms(r"(?P<year>20\d\d)[年/.-](?P<month>\d{1,2})[月/.-](?P<day>\d{1,2})")
+_DATELINE = lazy_re(
+    f"^[^，。]{{2,16}}?(?:(?:{MONTH_AND_DAY})?[讯电](?:[（(][^）)]*[）)]|[：:])|{MONTH_AND_DAY}(?:讯|消息))"
 )
 _ADDRESSING = re.compile(r"^(?:@所有人|#接龙|通知[：:]|.{0,8}(?:代表|各村|同志)们?[：:])+")
 _SMILEY = re.compile(r"\[[^\[\]\s]{1,6}\]")
@@ -133,7 +134,5 @@ def _without_furniture(line: str) -> str:
 
 
 def _full_date(text: str) -> date | None:
-    if match := _FULL_DATE.search(re.sub(r"\s*([年月])\s*", r"\1", text)):
-        with suppress(ValueError):
-            return date(*map(int, match.groups()))
-    return None
+    token = _FULL_DATE.search(re.sub(r"\s*([年月])\s*", r"\1", text))
+    return token.to_date() if token else None

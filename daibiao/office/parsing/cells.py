@@ -8,6 +8,8 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.cell_text import as_written, is_nothing, remove_spaces
+from daibiao.lib.date_tokens import DAY, MONTH, YEAR_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import may_be_names
@@ -92,7 +94,7 @@ _TENTHS = re.compile(rf"(10|[{ONE_TO_TEN}\d])成")
 _UNFINISHED = re.compile(r"正在|预计|计划|明年|下年|即将|争取|拟|停工|停建|缓建|[还只][没差剩]")
 _PERCENT = re.compile(r"(\d+(?:\.\d+)?)\s*[%％]")
 MAX_PERCENT_LABEL = 4  # 工程进度 or 已完成 only names the number; more words are kept
-_DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")
+_DAY = lazy_re(rf"{MONTH}|{YEAR_IN_CELL}\d|\d{{1,2}}[./]{DAY}")
 _DAYS = re.compile(r"[天日周]")
 # 一批 and the like do not mean one person.
 _CROWD = re.compile(

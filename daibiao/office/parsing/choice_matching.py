@@ -4,6 +4,8 @@ import re
 from functools import lru_cache
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import DAY_IN_CELL, DAY_WITHOUT_YEAR, MONTH, YEAR_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.office.parsing.embedded_choices import find_embedded_choice, negated_codes
 from daibiao.office.parsing.schemas import choice_words, unsure_words
@@ -22,7 +24,7 @@ _STATE_CLASSES = frozenset(
 
 _SEPARATOR = re.compile(r"[、,，;；/|┋＋+\s和及与兼]+")
 _LIST_SEPARATOR = re.compile(r"\s*[、/|┋＋+和及与兼]\s*")
-_DATED_ACTION = re.compile(r"\d{1,2}月\d{1,2}日?[一-鿿]{1,4}了")  # 11月19日催过了
+_DATED_ACTION = lazy_re(rf"{MONTH}\d{{1,2}}[日号]?[一-鿿]{{1,4}}了")  # 11月19日催过了
 # C类-所提问题列入计划解决
 _LEADING_CLASS = re.compile(r"([A-Da-d甲乙丙丁][类等级件])\s*[-—－:：、（(]")
 _LETTER = re.compile(r"(?<![A-Za-z\d])[A-D](?![A-Za-z\d])")
@@ -31,12 +33,10 @@ _BY_SOMEBODY = re.compile(r"^由(?:代表)?[一-鿿]{2,3}(?=[写提])")  # 由�
 _BRACKETS = re.compile(r"[（）()\[\]【】“”\"]")
 _NOT_YET = re.compile(r"^(?:[还尚暂仍]?没有?|[还尚暂仍]未)(?=..)")  # 还没验收 is 未验收
 _PERFECTIVE = re.compile(r"(?<=[^\W不])了(?=[^\W了])|了$")  # 挂了牌 is 挂牌
-_TRAILING_DATE = re.compile(r"(?<=.{2})\s*20\d{2}[./年-]\d{1,2}[./月-]\d{1,2}日?$")  # 书面 2026/1/6
+_TRAILING_DATE = lazy_re(rf"(?<=.{{2}})\s*{YEAR_IN_CELL}{DAY_WITHOUT_YEAR}$")  # 书面 2026/1/6
 # 书面 10/21; after 完成 it may be a fraction
-_TRAILING_SHORT_DATE = re.compile(r"(?<=[一-鿿]{2})\s*\d{1,2}[./月-]\d{1,2}日?$")
-_LEADING_DATE = re.compile(
-    r"^(?:(?:20\d{2}[./年-])?\d{1,2}[./月-]\d{1,2}日?|20\d{2}年(?:\d{1,2}月)?)\s*(?=[^\d\s])"
-)
+_TRAILING_SHORT_DATE = lazy_re(rf"(?<=[一-鿿]{{2}})\s*{DAY_WITHOUT_YEAR}$")
+_LEADING_DATE = lazy_re(rf"^(?:{DAY_IN_CELL}|20\d{{2}}年(?:{MONTH})?)\s*(?=[^\d\s])")
 _SUBCATEGORY = re.compile(r"(?<=[一-鿿]{2})[-－—·:：][一-鿿]{2,8}$")  # 培训-惠民政策
 _TYPE_INFIX = re.compile(r"(?<=..)[性式型](?=..)|(?<=.)本(?=级)")  # 专题性调研, 村本级
 # 事假未出席 counts as leave; 未请假缺席 does not.

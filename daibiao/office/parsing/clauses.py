@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
-from daibiao.lib.dates import DAY_IN_CELL
+from daibiao.lib.date_tokens import DAY_IN_CELL, MONTH
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.office.parsing.choice_matching import match_choice_codes
@@ -25,15 +26,14 @@ _LIST_MARK = re.compile(
     r"[（(]?[\d一二三四五六七八九十]{1,2}[)）.、．]"
     r"|(?:议题|议程|事项)(?:[一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"
 )
-_DAY = rf"(?:{DAY_IN_CELL}|元月\d{{1,2}}[日号]?)"
-_ON_A_DAY = re.compile(rf"[于在]?({_DAY})(?![之以]?前)(?:上午|下午|晚上?)?([^\d]+)")
+_ON_A_DAY = lazy_re(rf"[于在]?({DAY_IN_CELL})(?![之以]?前)(?:上午|下午|晚上?)?([^\d]+)")
 # The actor, place and manner are dropped: 乡政府回了话, 大会上提的, 一起交办
 _CIRCUMSTANCES = re.compile(
     r"^(?:[一-鿿]{0,10}?(?:政府|部门|单位|中心|公司|会上|会后|期间|[所站办局校院])(?=[一-鿿]{2}))?"
     r"(?:一起|统一|集中|正式|全部)*(?=[一-鿿]{2})"
 )
 _SAME_DAY = re.compile(r"^(?:当天|当日|同一?天|同日)[就便]?")
-_DEADLINE = re.compile(rf"都?(?:限|要求)[定期在于]*({_DAY})[之以]?前(?:答复|办结|办完|完成)?")
+_DEADLINE = lazy_re(f"都?(?:限|要求)[定期在于]*({DAY_IN_CELL})[之以]?前(?:答复|办结|办完|完成)?")
 _COUNT = re.compile(
     r"([一-鿿]{0,10}?)(\d+(?:\.\d+)?|[数几]十?|若干|十[几多])(个?(?:人次|万元|人|条|件|份|票|户|元|块钱|次|张|名|位)|个)"
 )
@@ -54,7 +54,7 @@ _ABSENT = re.compile(
     r"(?:没有?(?:请假|打招呼|说一?声)[也就又]?)?没有?[来到]的?|无故(?:没来|不来|缺席)的?|缺席的?"
 )
 _SUM = re.compile(r"([一-鿿、]{2,8})(\d+(?:\.\d+)?)")
-_BORN = re.compile(r"((?:19|20)\d\d年?(?:\d{1,2}月)?)出?生(?:人|的)?")
+_BORN = lazy_re(rf"((?:19|20)\d\d年?(?:{MONTH})?)出?生(?:人|的)?")
 _EDUCATION = re.compile(
     r"((?:小学|初中|高中|中专|中师|大专|专科|本科|大学|研究生|硕士|博士|文盲)\w{0,2}?)"
     r"(?:文化|学历|毕业|程度)*"

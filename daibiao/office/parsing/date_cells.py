@@ -12,7 +12,15 @@ from daibiao.lib import dates
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.date_ranges import Month, Span, YearOnly
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import (
+    DATE_CHARACTERS,
+    ENGLISH_MONTH,
+    MONTH_NUMBER,
+    RANGE_MARK,
+    DateForms,
+)
 from daibiao.lib.dates import ParsedDates, PartialDate
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.choice_matching import parse_yes_no
 from daibiao.office.parsing.deadlines import resolve_deadline
@@ -31,16 +39,19 @@ from daibiao.office.parsing.years import (
 )
 
 _DAY_ALONE = re.compile(r"^(\d{1,2})\s*[日号]?$")
-_DAYS_ALONE = re.compile(r"^\d{1,2}\s*[日号]?\s*[-—–~～至到、，,/和]+\s*\d{1,2}\s*[日号]$")
-_YEAR_AND_MONTH = re.compile(r"['’]?(\d{2})\s*[.年/、-]\s*(0?[1-9]|1[0-2])月?(?:生|出生)?")
+_DAYS_ALONE = re.compile(
+    rf"^\d{{1,2}}\s*[日号]?\s*(?:{RANGE_MARK}|[、，,/和])+\s*\d{{1,2}}\s*[日号]$"
+)
 # Excel saves 1975-10 to a CSV file as Oct-75.
-_MONTH_AND_YEAR = re.compile(r"(?i)(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)-(\d{2})")
-MONTHS_PER_YEAR = 12
+_SAVED_FORM = rf"(?P<month>{ENGLISH_MONTH})-(?P<year>\d\d)"
+_SAVED_MONTH = DateForms(_SAVED_FORM)
+_HISTORIC_MONTH = DateForms(
+    rf"['’]?(?P<year>\d\d)\s*[.年/、-]\s*(?P<month>{MONTH_NUMBER})月?(?:生|出生)?", _SAVED_FORM
+)
 MAX_YEARS_BACK = 30
 MAX_YEARS_AHEAD = 15
 MAX_AGE = 105
 FIRST_HISTORIC_YEAR = 1949
-SPREADSHEET_EPOCH = dt.date(1899, 12, 30)
 CONTINUED_FACT = "goes_on"  # line fact: begun in an earlier year, with this year's progress
 TICKED = "ticked"  # line fact: date fields that have only a tick
 MAX_TICK_LENGTH = 4
@@ -48,7 +59,7 @@ MAX_ACTION_LENGTH = 8
 _ACTION = re.compile(r"[一-鿿]{3,8}")
 _INFORMED = re.compile(r"(?:说|讲|告诉|通知|打过?电话)过?了?$")
 _NOT_DONE = re.compile(r"[未没不待无]")
-_MONTH = re.compile(r"1[0-2]|0?[1-9]")
+_MONTH = lazy_re(MONTH_NUMBER)
 _TIME_SUFFIX = re.compile(r"(?:时间|日期|日)$")
 _ACTION_AND_DATE = re.compile(
     r"([一-鿿]{1,6})[:：，,]?\s*((?:\d{4}[年./-]|去年|今年)?(?:\d{1,2}[月./]|元月)\d{1,2}[日号]?)"
@@ -56,9 +67,9 @@ _ACTION_AND_DATE = re.compile(
 _NOT_YET = re.compile(
     r"^\s*(?:还(?:挂|用|在)[着用挂]?|(?:[还尚暂]?[未没]|[^\d，。；]{0,5}[，,]?[还尚][未没]|待(?!定)|正?在)\S{0,8}|[^\d]{0,6}(?:施工|实施|建设|办理)中)\s*$"
 )  # 未答复 under 答复时间
-_DEADLINE = re.compile(
+_DEADLINE = lazy_re(
     r"(?:要求|必?须|需|应|限|拟|计划|预计|定于|争取|力争|将|打算|准备)(?!已)[^已了]*(?:前|底|内|[报交办完成复落])"
-    r"|(?:拟|计划|预计|争取|力争|打算)[于在]?(?:[今明]年)?\d[\d年月日号./-]*(?:份|初|[上中下]旬)?"
+    rf"|(?:拟|计划|预计|争取|力争|打算)[于在]?(?:[今明]年)?\d[{DATE_CHARACTERS}]*(?:份|初|[上中下]旬)?"
 )  # 要求2月底前报 under 落实情况报告时间
 _OPEN_ENDED = re.compile(r"长期|持续|常年|常态|随时|立行立改|即知即改|[立马随即]即|马上|尽快")
 _HISTORIC_FIELDS = frozenset(
@@ -125,14 +136,12 @@ class DateCellReader:
 
     def _day_or_year_flaw(self, name: str, raw: Any) -> ValueFlaw | None:
         """Return a flaw for Nov-25, which is 25 November or, as Excel saves it, November 2025."""
-        saved = _MONTH_AND_YEAR.fullmatch(raw.strip()) if isinstance(raw, str) else None
+        saved = _SAVED_MONTH.fullmatch(raw.strip()) if isinstance(raw, str) else None
         if saved is None or is_historic_field(name):
             return None
-        year, month = 2000 + int(saved[2]), dates.read_text(f"1-{saved[1]}").days[0].month
-        is_near = abs(year - self.guide.year) <= 1
-        return ValueFlaw(
-            name, "day_or_year", raw, Month(year, month) if month and is_near else None
-        )
+        month = Month(saved.year or 0, saved.month or 0)
+        is_near = abs(month.year - self.guide.year) <= 1
+        return ValueFlaw(name, "day_or_year", raw, month if is_near else None)
 
     def _is_near(self, year: int) -> bool:
         """Whether any field may have a date of that year."""
@@ -149,7 +158,7 @@ class DateCellReader:
         flaw = ValueFlaw(
             column.name, "implausible_date", raw if type(raw) is str else format_day(day)
         )
-        typed = (day - SPREADSHEET_EPOCH).days  # 2025 in a date cell shows as 17 July 1905
+        typed = (day - dates.EPOCH).days  # 2025 in a date cell shows as 17 July 1905
         if column.kind is Kind.DATE and FIRST_HISTORIC_YEAR <= typed <= self.guide.year:
             flaw.likely = YearOnly.of(typed)
         return flaw
@@ -208,7 +217,7 @@ class DateCellReader:
             return ValueFlaw(
                 column.name, "impossible_date", note
             )  # the import's year is no guess here
-        if (month := day.month) and 1 <= month <= MONTHS_PER_YEAR:
+        if (month := day.month) and 1 <= month <= dates.MONTHS:
             last = Month(self._year(line, column.name, day._replace(day=1), section), month).last
             return ValueFlaw(
                 column.name, "impossible_date", note, last, f"{month}月最后一天是{last.day}日"
@@ -228,15 +237,10 @@ class DateCellReader:
         if month and month.month and isinstance(raw, str) and _DAYS_ALONE.match(raw.strip()):
             year = f"{month.year}年" if month.year else ""
             raw = f"{year}{month.month}月{raw.strip()}"  # 15日—16日 below 4月份
-        if is_historic_field(name) and (born := _YEAR_AND_MONTH.fullmatch(str(raw).strip())):
-            century = 19 if int(born[1]) > self.guide.year % 100 else 20
-            return ParsedDates(
-                (PartialDate(int(f"{century}{born[1]}"), int(born[2])),)
-            )  # 71.9 of a birth
-        if is_historic_field(name) and (saved := _MONTH_AND_YEAR.fullmatch(str(raw).strip())):
-            century = 19 if int(saved[2]) > self.guide.year % 100 else 20
-            days = dates.read_text(f"1-{saved[1]}").days
-            return ParsedDates((PartialDate(int(f"{century}{saved[2]}"), days[0].month),))
+        born = _HISTORIC_MONTH.fullmatch(str(raw).strip()) if is_historic_field(name) else None
+        if born and born.year:  # 71.9 of a birth
+            past_year = born.year - 100 if born.year > self.guide.year else born.year
+            return ParsedDates((PartialDate(past_year, born.month),))
         written = dates.read(raw)
         if (
             not written.days

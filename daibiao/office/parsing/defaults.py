@@ -11,6 +11,8 @@ from django.db.models import TextChoices
 from daibiao.core.registers.import_defaults import OTHER_COLUMNS, Basis, ImportDefault
 from daibiao.core.registers.register import Register
 from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.date_tokens import DATE_CHARACTERS
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.choice_guesses import guess_choice
 from daibiao.office.parsing.choice_matching import level_of, match_choice_codes
 from daibiao.office.parsing.lines import FILLED_DOWN, ImportLine, LineStanding, WorkbookContext
@@ -31,7 +33,7 @@ from daibiao.records.catalogue import BY_CODE
 _NOTICE_CODES = ("read_as", "usual", FILLED_DOWN)
 MAX_QUOTED_LENGTH = 40
 _CLAUSE_END = re.compile(r"[，,；;。（()）\s]+")
-_DATE = re.compile(r"^\d[\d年月日号./-]*")
+_DATE = lazy_re(rf"^\d[{DATE_CHARACTERS}]*")
 _NEGATION = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
 
 

@@ -6,13 +6,15 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
 
+from daibiao.lib.date_tokens import WEEKDAY
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing import remarks
 from daibiao.office.parsing.lines import LineStanding
 from daibiao.office.parsing.remarks import EMPTY_REMARK, ParsedRemark
 
 _CONDITION = re.compile(r"(?:[遇逢如若]).{1,8}(?:顺延|延期|改期|推迟|取消)")  # a rule, not a report
-_DATE_TOKEN = re.compile(
-    r"(?:星期|礼拜|周)[一二三四五六日天]|"
+_DATE_TOKEN = lazy_re(
+    f"{WEEKDAY}|"
     r"[\d\s年月日号时点分旬.．/\-—–~～至到、,，:：（()）〇一二三四五六七八九十上中下午晚早]"
 )
 

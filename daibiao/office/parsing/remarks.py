@@ -8,28 +8,31 @@ from typing import Any
 
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import (
+    ANY_DAY,
+    ANY_MONTH,
+    ANY_YEAR_NUMBER,
+    DATE_CHARACTERS,
+    DAY_OR_MONTH_IN_CELL,
+    MONTH,
+)
 from daibiao.lib.dates import PartialDate
-from daibiao.lib.numerals import ONE_TO_TEN
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.departed_people import DIED
 from daibiao.office.parsing.lines import LineStanding
 
-_DAY = (
-    r"(?:\d{4}\s*[年./-])?\s*\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?"
-    r"|(?:\d{4}\s*[年./-])?\s*\d{1,2}\s*月"
-)
-_TENS = f"[{ONE_TO_TEN}]"
-_CN_DAY = rf"(?:[一二〇○零三四五六七八九]{{4}}年)?{_TENS}{{1,2}}月{_TENS}{{1,3}}[日号]"
-_ANY_DAY = rf"({_DAY}|{_CN_DAY})"
+_DAY = f"{DAY_OR_MONTH_IN_CELL}|(?:{ANY_YEAR_NUMBER}年)?{ANY_MONTH}{ANY_DAY}"
+_ANY_DAY = f"({_DAY})"
 _SHOULD_BE = r"(?:应为|应是|实为|实际为|实际是|更正为|改为|改正为|应系|系|是|即|为)"
 _YEAR = re.compile(
     rf"(?:年份|年度|年)[^\d]{{0,8}}(?:笔误|有误|写错|错误|误写|填错)?[^\d]{{0,6}}{_SHOULD_BE}\s*(\d{{4}})年?(?!\s*\d)"
 )
-_DATE = re.compile(
+_DATE = lazy_re(
     rf"(?:笔误|有误|写错|误写|填错|错误|更正|日期|时间|实际|补[记登录填][:：])[^\d一二三四五六七八九十]{{0,10}}?{_ANY_DAY}"
 )
-_ON_A_DAY = re.compile(rf"[于自从在格务](\d{{4}}年\d{{1,2}}月(?!\d)|{_DAY}|{_CN_DAY})")
-_DATE_IS = re.compile(rf"{_SHOULD_BE}\s*{_ANY_DAY}")
-_DONE_ON = re.compile(
+_ON_A_DAY = lazy_re(rf"[于自从在格务](\d{{4}}年{MONTH}(?!\d)|{_DAY})")
+_DATE_IS = lazy_re(rf"{_SHOULD_BE}\s*{_ANY_DAY}")
+_DONE_ON = lazy_re(
     rf"(?:于|在)?\s*{_ANY_DAY}\s*(?:达成|签订|签署|化解|调结|办结|完成|召开|开展|举行|举办|补开|补办|进行|答复|实施)"
 )
 _HEAD_COUNT = re.compile(
@@ -51,7 +54,7 @@ _SEE_SUGGESTION = re.compile(
     r"(?:见|转|已转|列为)[^，。；]{0,8}?建议[^\d]{0,6}(?:第)?([\d\-〔〕]+)\s*号?"
 )
 _MONTHS = re.compile(r"期限[^\d]{0,4}(\d{1,2})\s*个?月|(\d{1,2})个月(?:内)?(?:答复|办理)")
-_EXTENDED_DEADLINE = re.compile(rf"{_ANY_DAY}(?:以前|之前|前)(?:书面)?答复")
+_EXTENDED_DEADLINE = lazy_re(rf"{_ANY_DAY}(?:以前|之前|前)(?:书面)?答复")
 _SESSIONS = re.compile(r"共\s*(\d+|[一二两三四五六七八九十]+)\s*(?:场|次|期|天|讲|课)")
 _BY_ELECTION = re.compile(r"([^，。；,;]*?)(?<![待拟未])补选(?:[（(]([^）)]*))?")
 _PAIRING = (
@@ -113,7 +116,7 @@ _PARTIAL_EXCEPTION = re.compile(
 _WORK_AHEAD = re.compile(
     r"预计[^，。；]{0,10}(?:[完开竣]工|完成|建成|办结|答复|解决|交付|验收|通车)"
 )
-_FIRST_PLANNED = re.compile(rf"原(?:定|计划)[于在]?{_ANY_DAY}")
+_FIRST_PLANNED = lazy_re(rf"原(?:定|计划)[于在]?{_ANY_DAY}")
 _RESCHEDULED = re.compile(
     r"改期|延期|延[后迟缓]|[押压挪移]后|后[推挪移]|改[天日](?!期)|另[定择选](?:时间|日期)|(?:时间|日期)另定|推迟|顺延|改至|改到|改在|改于|另行(?:通知|安排|召开)|择期|缓(?:开|办)|暂缓|后延|延至|调整[至到]|提前[至到]|推后|往后[推挪延]"
 )
@@ -138,10 +141,10 @@ _CARRIED_OVER = re.compile(
     r"(?:上年|去年|上年度|\d{4}年)(?:结转|遗留|延续|转入|跨年|续建|接转|项目)|结转(?:项目|案件)?|(?:今年|本年)续建|上年(?:未结|续办)"
     r"|(?:[上去]年|上一?年度)(?:[就已]?定[下了的]|票决|[没未][干做建完]|留下|开始)"
 )
-_TAKEN_DOWN = re.compile(
+_TAKEN_DOWN = lazy_re(
     r"已经?(?:拆|撤下|撤换|撤除|取下|换下|摘)"
     # 2024.5.14取下: the date shows that it was done; 取下旧的 is about another board
-    r"|^于?\d[\d年月日号./-]{2,10}[^，。；前拟将待要未没不计]{0,4}(?:[撤取换摘拆]下|[撤拆]除)了?(?=$|[，,。；;（(])"
+    rf"|^于?\d[{DATE_CHARACTERS}]{{2,10}}[^，。；前拟将待要未没不计]{{0,4}}(?:[撤取换摘拆]下|[撤拆]除)了?(?=$|[，,。；;（(])"
 )
 _DISSOLVED = re.compile(r"撤(?![换回])|并入|解散|散了|停用|不再设")
 

@@ -3,6 +3,8 @@
 import re
 from functools import lru_cache
 
+from daibiao.lib.date_tokens import DAY_OR_MONTH_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.choice_matching import match_choice_codes, without_incidentals
 from daibiao.office.parsing.origins import WHOLE_CELL, ValueOrigin, part_of
 from daibiao.office.parsing.schemas import choice_words, unsure_words
@@ -22,9 +24,7 @@ _COMPANIONS = ("Satisfaction",)
 _TENTATIVE = re.compile(r"拟|部分|一半|大半|(?<![接招对])待|预计|预算|计划|准备|打算|争取|暂")
 _QUALIFIER = re.compile(rf"{_TENTATIVE.pattern}|[未没不退欠]")
 _CLAUSES = re.compile(r"[，,；;。、（）()\[\]【】:：\-—\s]+|并且?")
-_WHEN = re.compile(
-    r"于?(?:\d{4}[年./-])?(?:\d{1,2}[./-]\d{1,2}|\d{1,2}月份?(?:\d{1,2})?)[日号底初]?"
-)
+_WHEN = lazy_re(f"于?{DAY_OR_MONTH_IN_CELL}份?[底初]?")
 _UNFINISHED = re.compile(
     r"(?:[还尚暂]?(?:未|没有?)|[正还]在|预计|计划|即将|明年|继续|拟|待)[^已了]{1,10}"
     r"|[^已了]{2,6}中|在建|已?[开动停]工|缓建|停建"

@@ -5,6 +5,7 @@ from datetime import date
 from django.utils import timezone
 
 from daibiao.core.people.models import Person
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.papers.meetings.decisions import describe_adoption
@@ -33,7 +34,6 @@ from daibiao.records.events.models import Event
 from daibiao.records.supervision.models import LivelihoodProject
 
 NAMES_PER_LINE = 5
-WEEKDAYS = "一二三四五六日"
 
 
 def stated_hour(facts: MeetingFacts) -> str:

@@ -7,12 +7,12 @@ from django.utils import timezone
 
 from daibiao.core.places.models import Home
 from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.papers.walls.queries import is_private
 from daibiao.records.homes.models import Reception
 from daibiao.text.documents import pdf
 from daibiao.text.documents.paper import Block, Kind, Paper, body, line
 
-WEEKDAYS = "一二三四五六日"
 COLUMN_SHARES = (8, 5, 7)
 INVITATION = (
     "为方便群众反映意见建议，{home}安排人大代表接待群众，时间和代表如下。欢迎前来，不用预约。"

@@ -7,9 +7,9 @@ from datetime import date
 from itertools import groupby
 
 from daibiao.lib.date_ranges import format_days
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.lib.periods import Period
 
-WEEKDAYS = "一二三四五六日"
 ORDINALS = "一二三四五"
 DAYS_OF_A_WEEK = 7
 MIN_PATTERN_DAYS = 3  # a pattern must also cover three quarters of all days

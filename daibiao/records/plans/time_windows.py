@@ -1,9 +1,7 @@
 """Parse when a plan item is due from free text: 11月下旬, 一季度, 3—4月."""
 
 import re
-from datetime import date
 
-from daibiao.lib.date_ranges import Month
 from daibiao.lib.dates import MONTHS, PartialDate, read_text
 from daibiao.lib.periods import Period
 from daibiao.text.prose.periods import read_period
@@ -17,8 +15,7 @@ _DEADLINE = re.compile("(?<=季度|半年)[底末]?[之以]?前")
 def parse_time_window(text: str, year: int) -> Period | None:
     """Return the period that the text describes, or None if it names no time in `year`."""
     if _YEAR_END in text:
-        december = Month(year, MONTHS)
-        return Period(december.first, december.last)
+        return PartialDate(year, MONTHS).period(year)
     if any(word in text for word in _WHOLE_YEAR):
         return Period.year(year)
     # What is due 三季度前 is looked for in that quarter.
@@ -33,17 +30,6 @@ def _parse_dates(text: str, year: int) -> Period | None:
     written = read_text(text)
     if not written.days or written.impossible:
         return None
-    periods = [_to_period(day, year) for day in written.days]
+    periods = [day.period(year) for day in written.days]
     first, last = min(p.first for p in periods), max(p.last for p in periods)
     return Period(first, last) if first.year == last.year == year else None
-
-
-def _to_period(day: PartialDate, year: int) -> Period:
-    actual_year = day.year or year
-    if day.month is None:
-        return Period.year(actual_year)
-    if day.day is not None:
-        return Period(date(actual_year, day.month, day.day), date(actual_year, day.month, day.day))
-    month = Month(actual_year, day.month, day.part)
-    span = month.as_span()
-    return Period(span.first, span.last) if span else Period(month.first, month.last)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from daibiao.lib.date_tokens import ANY_DAY, ANY_MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.documents.outline import is_heading, parse_numbering
 from daibiao.text.documents.paper import Part
@@ -16,7 +17,7 @@ _NUMERALS = "一二三四五六七八九十〇零○"
 _COUNT = rf"[\d{_NUMERALS}]{{1,3}}"
 DATE = lazy_re(
     rf"[{_BLANK}\s]{{1,8}}年[{_BLANK}\s]{{1,4}}月(?:[{_BLANK}\s]{{1,4}}日)?"
-    rf"|[{_NUMERALS}]{{4}}年[{_NUMERALS}]{{1,3}}月(?:[{_NUMERALS}]{{1,3}}日)?"
+    f"|[{_NUMERALS}]{{4}}年{ANY_MONTH}(?:{ANY_DAY})?"
     r"|20\d\d\.\d{1,2}\.\d{1,2}"
 )
 BODY_NAME = lazy_re(

@@ -1,15 +1,14 @@
-"""Find dates that name at least a year and a month."""
+"""Find the dates of running text that name at least a year and a month."""
 
-import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from daibiao.lib.numerals import to_number
+from daibiao.lib.date_tokens import ANY_NUMBER, YEAR_NUMBER, parse_numeral
+from daibiao.lib.lazy_regex import lazy_re
 
-YEAR_DIGITS = r"(?:19|20)\d\d|二[〇○零][〇○零一二三四五六七八九]{2}"
-_NUMBER = r"[\d一二三四五六七八九十]{1,3}"
-_DATE = re.compile(rf"(?<!\d)({YEAR_DIGITS}) ?年 ?({_NUMBER}) ?月(?: ?{_NUMBER} ?日)?")
-_TO_ARABIC = str.maketrans("〇○零一二三四五六七八九", "000123456789")
+# Unlike a cell, running text needs the words 年 and 月: 2025.3 may be an amount.
+_DATE = lazy_re(rf"(?<!\d)({YEAR_NUMBER}) ?年 ?({ANY_NUMBER}|元) ?月(?: ?{ANY_NUMBER} ?[日号])?")
+parse_year = parse_numeral
 
 
 class Date(NamedTuple):
@@ -19,10 +18,6 @@ class Date(NamedTuple):
     month: int
 
 
-def parse_year(digits: str) -> int:
-    return int(digits.translate(_TO_ARABIC))
-
-
 def find_dates(text: str) -> Iterator[Date]:
     for match in _DATE.finditer(text):
-        yield Date(*match.span(), parse_year(match[1]), int(to_number(match[2]) or 0))
+        yield Date(*match.span(), parse_numeral(match[1]), parse_numeral(match[2]))

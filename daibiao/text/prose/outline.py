@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 
+from daibiao.lib.date_tokens import ANY_MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.text.prose.headings import heading_of
@@ -25,8 +26,7 @@ OPENING_CHARS = 1500
 _SINCE_A_YEAR = {"去年": 2, "前年": 3}  # the number of years in 去年以来
 _UP_TO_NOW = lazy_re("(?:近|过去|这|最近).年[来里间内中]?|.年[来间里]")
 _MAY_REVIEW = lazy_re("以来|届|任期|[四五45]年")  # spares most texts the reading of their words
-_DIGIT = "[0-9〇○零一二三四五六七八九十]"
-_DATED = lazy_re(rf"年{_DIGIT}{{1,3}}月")
+_DATED = lazy_re(f"年{ANY_MONTH}")
 _PLANS = lazy_re(
     r"打算|下一?步|明年|来年|下一?年度|下(?:一|半)?年度?(?:工作)?(?:安排|计划|打算|思路)|今后|工作(?:安排|计划|思路|要点|目标|设想)"
     r"|年的?(?:主席团|人大)?工作(?:意见|建议)|努力方向|主要任务|目标任务|重点任务|年的?重点工作|总体要求|年计划|活动计划|学习计划"

@@ -5,12 +5,10 @@ understood only in part is marked unclear, so that the caller asks instead of co
 """
 
 import re
-from calendar import monthrange
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 
-from daibiao.lib.date_ranges import Month
 from daibiao.lib.dates import MONTHS, PartialDate, read_text
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
@@ -91,7 +89,7 @@ class NamedPeriod:
         """Return the named days in `year`, or None where no part of a year is named."""
         if self.ends is None:
             return None
-        first, last = (_days_of(end, year) for end in self.ends)
+        first, last = (end.period(year) for end in self.ends)
         return Period(first.first, last.last)
 
 
@@ -240,15 +238,4 @@ def _near_today(words: str, today: date) -> tuple[PartialDate, PartialDate]:
 
 def _are_in_order(first: PartialDate, last: PartialDate) -> bool:
     leap_year = 2024
-    return _days_of(first, leap_year).first <= _days_of(last, leap_year).last
-
-
-def _days_of(end: PartialDate, year: int) -> Period:
-    year, month = end.year or year, end.month or 1
-    if end.day:
-        # 29 February is the month's last day in any year.
-        day = date(year, month, min(end.day, monthrange(year, month)[1]))
-        return Period(day, day)
-    whole = Month(year, month, end.part)
-    days = whole.as_span() or whole
-    return Period(days.first, days.last)
+    return first.period(leap_year).first <= last.period(leap_year).last

@@ -5,8 +5,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
 
+from daibiao.lib.date_tokens import YEAR_NUMBER, parse_numeral
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.text.prose.dates import YEAR_DIGITS, Date, parse_year
+from daibiao.text.prose.dates import Date
 from daibiao.text.prose.spans import Span
 
 HEAD_LINES = 8
@@ -16,7 +17,7 @@ LAST_SESSION_MONTH = 6
 BODY_SHARE = 0.75
 MAX_TITLE_LENGTH = 30
 
-YEAR = lazy_re(rf"(?<!\d)({YEAR_DIGITS})(?=\s?年)")
+YEAR = lazy_re(rf"(?<!\d)({YEAR_NUMBER})(?=\s?年)")
 _YEAR = rf"{YEAR.pattern}\s?年度?"
 _REVIEW = "总结|报告|汇报|回顾|述职|小结|情况|通报|简报|纪实"
 _PLAN = "计划|打算|要点|安排|预案|方案"
@@ -120,7 +121,7 @@ def _own_date(text: str, dates: Sequence[Date]) -> tuple[Date | None, bool]:
 
 
 def _first_year(pattern: re.Pattern[str], lines: Iterable[Span]) -> int | None:
-    return next((parse_year(m[1]) for line in lines if (m := pattern.search(line.text))), None)
+    return next((parse_numeral(m[1]) for line in lines if (m := pattern.search(line.text))), None)
 
 
 def _explicit_year(title: str, lines: Sequence[Span], delivery: Date | None) -> int | None:
@@ -132,7 +133,7 @@ def _explicit_year(title: str, lines: Sequence[Span], delivery: Date | None) -> 
     found = filter(None, (YEAR.search(title), _BARE_YEAR.search(title)))
     named = [one for one in found if not title.startswith("年以来", one.end())]
     if named and _GENRE.search(title) and not _BODY.search(title):
-        year = parse_year(min(named, key=lambda match: match.start())[1])
+        year = parse_numeral(min(named, key=lambda match: match.start())[1])
         # A report to a session is commonly titled by the year of that session.
         return year - ("报告" in title and year - 1 in {reviewed, year_before_delivery})
     opening = _first_year(_REPORTS_ON, lines[:HEAD_LINES]) or _first_year(_SUBTITLE, lines[1:3])
@@ -141,10 +142,10 @@ def _explicit_year(title: str, lines: Sequence[Span], delivery: Date | None) -> 
 
 def _inferred_year(text: str, title: str, date: Date | None) -> int | None:
     if named := SINGLE_YEAR.search(title):
-        return parse_year(named[1])
-    latest = max(map(parse_year, YEAR.findall(text)), default=0)
-    accounts = (year for year in map(parse_year, _ACCOUNT.findall(text)) if year + 1 >= latest)
-    has_outlook = latest in map(parse_year, _OUTLOOK.findall(text, MAX_TITLE_LENGTH))
+        return parse_numeral(named[1])
+    latest = max(map(parse_numeral, YEAR.findall(text)), default=0)
+    accounts = (year for year in map(parse_numeral, _ACCOUNT.findall(text)) if year + 1 >= latest)
+    has_outlook = latest in map(parse_numeral, _OUTLOOK.findall(text, MAX_TITLE_LENGTH))
     year = next(accounts, latest - 1 if has_outlook else None)
     if date is None or _BLANK_YEAR.search(title):
         return year
@@ -157,7 +158,7 @@ def _mentioned_year(text: str) -> int | None:
     is_term = _TERM.search(text, 0, OPENING_LENGTH)
     body = int(BODY_SHARE * len(text)) if len(text) > OPENING_LENGTH else 0
     counted = _WITH_A_COUNT.findall(text, 0, len(text) if is_term else body)
-    return max(map(parse_year, (*SINGLE_YEAR.findall(text)[:1], *counted)), default=None)
+    return max(map(parse_numeral, (*SINGLE_YEAR.findall(text)[:1], *counted)), default=None)
 
 
 def is_title_of_plan(title: str) -> bool:

@@ -9,24 +9,21 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
+from daibiao.lib.date_tokens import ANY_NUMBER, RANGE_MARK, YEAR_NUMBER, parse_numeral
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import RELATIVE_YEARS
-from daibiao.text.prose.dates import YEAR_DIGITS, parse_year
 from daibiao.text.prose.periods import read_period
 
-_NUMBER = rf"(?:\d{{1,2}}|[{ONE_TO_TEN}]{{1,3}})"
-_TO = "[至到—－~～-]"
 _RELATIVE = "|".join(RELATIVE_YEARS)
 _ROUGH_PARTS = {"初": "一季度", "底": "11至12月", "末": "11至12月"}
 _TIME = lazy_re(
-    rf"(?<![\d.])(?:(?P<year>{YEAR_DIGITS})年度?|(?P<relative>{_RELATIVE})的?)?"
-    rf"(?:(?P<part>[上下]半年|[第前]?[一二三四1-4]季度|{_NUMBER}{_TO}{_NUMBER}月|{_NUMBER}月[上中下]旬)"
-    rf"|(?P<month>{_NUMBER}|元)(?:月|(?=(?:[、和]{_NUMBER}){{1,6}}月))"
-    rf"(?:(?P<day>{_NUMBER})(?:[日号]?{_TO}(?P<last_day>{_NUMBER}))?[日号])?)"
-    rf"|(?<![\d.])(?P<only_year>{YEAR_DIGITS})(?:年度?|(?={_TO}(?:{YEAR_DIGITS})年))"
-    rf"|(?:(?P<rough_year>{_RELATIVE})年?|(?<![一全半当每])年)(?P<rough>[初底末])(?!以来)"
+    rf"(?<![\d.])(?:(?P<year>{YEAR_NUMBER})年度?|(?P<relative>{_RELATIVE})的?)?"
+    f"(?:(?P<months>[上下]半年|[第前]?[一二三四1-4]季度|{ANY_NUMBER}(?:{RANGE_MARK}{ANY_NUMBER}月|月[上中下]旬))"
+    f"|(?P<month>{ANY_NUMBER}|元)(?:月|(?=(?:[、和]{ANY_NUMBER}){{1,6}}月))"
+    f"(?:(?P<day>{ANY_NUMBER})(?:[日号]?{RANGE_MARK}(?P<last_day>{ANY_NUMBER}))?[日号])?)"
+    rf"|(?<![\d.])(?P<only_year>{YEAR_NUMBER})(?:年度?|(?={RANGE_MARK}{YEAR_NUMBER}年))"
+    f"|(?:(?P<rough_year>{_RELATIVE})年?|(?<![一全半当每])年)(?P<rough>[初底末])(?!以来)"
 )
 
 
@@ -61,7 +58,7 @@ def find_time_mentions(text: str, this_year: int) -> Iterator[TimeMention]:
     for match in _TIME.finditer(text):
         year = this_year + RELATIVE_YEARS.get(match["relative"] or match["rough_year"], 0)
         if written := match["year"] or match["only_year"]:
-            year = parse_year(written)
+            year = parse_numeral(written)
         try:
             days = _days_of(match, year)
         except ValueError:  # 13月, 2月30日
@@ -72,17 +69,13 @@ def find_time_mentions(text: str, this_year: int) -> Iterator[TimeMention]:
 def _days_of(match: re.Match[str], year: int) -> Period | None:
     if match["only_year"]:
         return Period.year(year)
-    if part := match["part"] or _ROUGH_PARTS.get(match["rough"]):
+    if part := match["months"] or _ROUGH_PARTS.get(match["rough"]):
         return read_period(part).part_of(year)
-    month = 1 if match["month"] == "元" else _whole_number(match["month"])
+    month = parse_numeral(match["month"])
     first, last = 1, monthrange(year, month)[1]
     if match["day"]:
-        first = _whole_number(match["day"])
-        last = _whole_number(match["last_day"] or match["day"])
+        first = parse_numeral(match["day"])
+        last = parse_numeral(match["last_day"] or match["day"])
     if last < first:
         return None
     return Period(date(year, month, first), date(year, month, last))
-
-
-def _whole_number(words: str) -> int:
-    return int(to_number(words) or 0)

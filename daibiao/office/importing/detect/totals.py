@@ -4,6 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
+from daibiao.lib.date_tokens import ANY_MONTH, QUARTER
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
@@ -15,7 +17,7 @@ TOTALS = (
     "找不到登记表的，写报告时可把数直接填进文中，定稿时写明来源"
 )
 _HOW_OFTEN = re.compile(r"(?:次数|场次|天数|场数)$")
-_MONTH = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?|第?[一二三四1-4]季度")
+_MONTH = lazy_re(f"{ANY_MONTH}份?|{QUARTER}")
 _COUNT_HEADING = re.compile(r".+(?:[（(](?:次|件|条|场|天|户次?|人次)[)）]|次数|件数|户次|天数)$")
 _PLACE = re.compile(r"[^\d\s]{1,12}(?:村|社区|居委会|之家|联络站|小组|选区|片区|[镇乡所站办])")
 _NUMBERS = frozenset({"件数", "条数", "次数", "场次", "人数", "户数", "数量", "合计"})

@@ -1,7 +1,6 @@
 """The facts that decide a register's figures, where a table has no column for them."""
 
 import datetime as dt
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -11,6 +10,8 @@ from daibiao.core.registers.columns import Column, Kind
 from daibiao.lib import dates
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.execute.choices import NOT_READ
 from daibiao.office.importing.plan.model import TablePlan
 from daibiao.office.parsing.formatting import format_suggestion, labels_of
@@ -18,7 +19,7 @@ from daibiao.office.parsing.lines import ImportLine, ImportPage, LineStanding
 from daibiao.office.parsing.years import to_date_or_month
 from daibiao.records.catalogue import BY_CODE
 
-_DAY = re.compile(dates.DAY_IN_CELL)
+_DAY = lazy_re(DAY_IN_CELL)
 BY_ROW = "各行不同"
 DAY_NOT_USED = "不使用"
 

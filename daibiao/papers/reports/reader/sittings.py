@@ -5,15 +5,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 
+from daibiao.lib.date_tokens import ANY_NUMBER, ANY_YEAR_NUMBER, read_token
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.lib.periods import a_year_before
 from daibiao.text.prose.document import parse
-from daibiao.text.prose.lexicon.times import SESSION, year_of
+from daibiao.text.prose.lexicon.times import SESSION
 
 SESSION_NAME = lazy_re(SESSION)
-_N = "[0-9〇○零一二三四五六七八九十]"
-DAY_BEFORE = lazy_re(rf"({_N}{{4}})年({_N}{{1,2}})月({_N}{{1,3}})日[^，。\n]{{0,12}}$")
+DAY_BEFORE = lazy_re(
+    f"(?P<year>{ANY_YEAR_NUMBER})年(?P<month>{ANY_NUMBER})月(?P<day>{ANY_NUMBER})日"
+    r"[^，。\n]{0,12}$"
+)
 MAX_LOOKBACK = 30
 # 县第十八届人民代表大会 is not the town's
 _OF_OTHERS = lazy_re("[市县区省国]$")
@@ -56,20 +59,13 @@ def successor_of(
         return None
     day = DAY_BEFORE.search(before)
     return sitting_a_year_later(
-        _term_and_number(named), _parse_day(day) if day else None, held, cut_off
+        _term_and_number(named), read_token(day).to_date() if day else None, held, cut_off
     )
 
 
 def _term_and_number(match: re.Match[str]) -> tuple[int, int]:
     term, number = (int(to_number(match[part]) or 0) for part in ("term", "number"))
     return term, number
-
-
-def _parse_day(match: re.Match[str]) -> date | None:
-    try:
-        return date(year_of(match[1]), *(int(to_number(match[part]) or 0) for part in (2, 3)))
-    except ValueError:
-        return None
 
 
 def _extrapolate_successor(

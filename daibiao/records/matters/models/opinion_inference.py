@@ -8,13 +8,14 @@ from daibiao.core.registers.import_hints import ChoiceEvidence
 from daibiao.core.registers.masking import ANONYMOUS
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.date_ranges import YearOnly
+from daibiao.lib.date_tokens import DATE_CHARACTERS
 from daibiao.lib.secrecy_wishes import asks_for_secrecy, fears_being_named, waives_secrecy
 from daibiao.records.matters.models.opinion_choices import Channel, Result, Route, Told
 from daibiao.records.matters.models.satisfaction import Satisfaction
 
 # A correction of the row's day or village, or a reference to the suggestion that it became.
 _BOOKKEEPING = re.compile(
-    r"(?:日期|年份|时间)?(?:笔误|有误)|(?:应为|实为|更正为|实际(?:时间|日期)为?)[\d年月日号./-]+"
+    f"(?:日期|年份|时间)?(?:笔误|有误)|(?:应为|实为|更正为|实际(?:时间|日期)为?)[{DATE_CHARACTERS}]+"
     r"|系.{1,6}(?:村|社区)|见(?:代表)?建议第?\d+号"
 )
 

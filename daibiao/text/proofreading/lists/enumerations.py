@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from daibiao.lib.date_tokens import DAY, MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.text.proofreading.page import Page
@@ -62,7 +63,7 @@ _SHORT_CLAUSES = lazy_re(
 )
 # 五项监督活动：3月视察码头，6月检查渔船，9月调研卫生院
 _BY_MONTH = lazy_re(
-    rf"(?P<at>{_NUMBER}[项次场个件][{_HAN}]{{1,10}})[：:](?P<list>\d{{1,2}}月[^，。；\n]{{2,20}}(?:[，；]\d{{1,2}}月[^，。；\n]{{2,20}}){{1,9}})(?=[。\n])"
+    rf"(?P<at>{_NUMBER}[项次场个件][{_HAN}]{{1,10}})[：:](?P<list>{MONTH}[^，。；\n]{{2,20}}(?:[，；]{MONTH}[^，。；\n]{{2,20}}){{1,9}})(?=[。\n])"
 )
 # 以上三项制度, 这三点: the list has ended
 _CLOSING_COUNT = lazy_re(
@@ -75,7 +76,7 @@ _COUNT_THEN_CLAUSES = lazy_re(
 )
 # 本月共有三个接待日，分别是5日、12日、19日、26日
 _DAYS = lazy_re(
-    rf"(?P<at>{_NUMBER}[个次场天期][{_HAN}]{{1,8}})，(?:分别)?(?:是|为|在|定在)(?:每月)?(?P<list>(?:\d{{1,2}}月)?\d{{1,2}}[日号](?:[、和](?:\d{{1,2}}月)?\d{{1,2}}[日号]){{1,9}}|\d{{1,2}}月(?:[、和]\d{{1,2}}月){{1,9}})(?=[。，；]|[举进开召])"
+    f"(?P<at>{_NUMBER}[个次场天期][{_HAN}]{{1,8}})，(?:分别)?(?:是|为|在|定在)(?:每月)?(?P<list>(?:{MONTH})?{DAY}(?:[、和](?:{MONTH})?{DAY}){{1,9}}|{MONTH}(?:[、和]{MONTH}){{1,9}})(?=[。，；]|[举进开召])"
 )
 # “三清单”制度即任务清单、问题清单
 _SHARED_SUFFIX = lazy_re(

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from functools import lru_cache
 
+from daibiao.lib.date_tokens import DAY_WITHOUT_YEAR, WEEKDAY, YEAR_IN_CELL
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.checks.by_line import by_line
 from daibiao.text.proofreading.checks.patterns import span_check
@@ -48,8 +49,8 @@ _CHAT = lazy_re(
     r"|[\[［【](?:图片|文件|语音|视频|链接|位置|红包|转账|名片|动画表情|表情|聊天记录|微笑|呲牙|抱拳|玫瑰|强|握手|合十|鼓掌|OK|爱心|捂脸|偷笑|流泪|庆祝|太阳|咖啡|胜利|赞)[\]］】]"
     r"|[^。，\n]{0,12}(?:撤回了一条消息|加入了?群聊|移出了?群聊|修改群名为|拍了拍|以下是?新消息|以上是打招呼的内容|你已添加了|开启了朋友验证|领取了你的红包|消息已发出)[^\n。]{0,20}"
     rf"|(?:^"
-    rf"|(?<=\n)){_NAME}[ \u3000:：]+(?:\d{{4}}[-/年.]\d{{1,2}}[-/月.]\d{{1,2}}日?"
-    rf"|昨天|前天|今天|星期[一二三四五六日]|周[一二三四五六日])[ \u3000]*(?:[上下]午"
+    rf"|(?<=\n)){_NAME}[ \u3000:：]+(?:{YEAR_IN_CELL}{DAY_WITHOUT_YEAR}"
+    rf"|昨天|前天|今天|{WEEKDAY})[ \u3000]*(?:[上下]午"
     rf"|晚上|凌晨)?[ \u3000]?\d{{1,2}}[:：]\d{{2}}(?:[:：]\d{{2}})?(?=\n|$)"
     rf"|(?:^|(?<=\n))(?:{_NAME}[ \u3000])?(?:昨天|前天|凌晨|星期[一二三四五六日]"
     rf"|\d{{4}}[-/]\d{{1,2}}[-/]\d{{1,2}})[ \u3000]?\d{{1,2}}:\d{{2}}(?::\d{{2}})?(?=\n"

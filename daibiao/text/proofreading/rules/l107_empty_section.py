@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from daibiao.lib.date_tokens import MONTH_AND_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Hit, Level, Rule
@@ -16,7 +17,7 @@ _LEVEL_ORDER = ("part", "headline", "bracketed", "digit")
 _ENDS_A_SENTENCE = tuple("。！？；：;:，,")
 # in a programme these stand over the next items, not below the last
 _SCHEDULE_LABEL = lazy_re(
-    rf"\d{{1,2}}月\d{{1,2}}日[^，。]{{0,12}}$|[上下]午[^，。]{{0,12}}$|第{_NUMERAL}次(?:全体)?会议$|主持人?："
+    f"{MONTH_AND_DAY}[^，。]{{0,12}}$|[上下]午[^，。]{{0,12}}$|第{_NUMERAL}次(?:全体)?会议$|主持人?："
 )
 _MAX_HEADING_LENGTH = 26
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
+from daibiao.lib.date_tokens import MONTH, MONTH_AND_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.helpers.glued_ranges import find_glued_ranges
 from daibiao.text.proofreading.page import Page
@@ -76,8 +77,8 @@ _DATE = lazy_re(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather on
 _HOURS = lazy_re(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
 # 20%30%, 9月10日10月5日: both ends are whole
 _TWO_ENDS = lazy_re(
-    r"(?<![\d.])(\d{1,2}%)(\d{1,3}%)|(?<![\d年])(\d{1,2}月\d{1,2}日)(\d{1,2}月\d{1,2}日)"
-    r"|(?<![\d年])(\d{1,2}月)(\d{1,2}月)(?=期间|之间|间)"
+    rf"(?<![\d.])(\d{{1,2}}%)(\d{{1,3}}%)|(?<![\d年])({MONTH_AND_DAY})({MONTH_AND_DAY})"
+    rf"|(?<![\d年])({MONTH})({MONTH})(?=期间|之间|间)"
 )
 # 每次安排2 3名代表: a space is left of it
 _SPACED = lazy_re(r"(?<=[\u4e00-\u9fff])(\d{1,2}) (\d{1,2})(?=[名人个天次件条户分月日]|小时)")

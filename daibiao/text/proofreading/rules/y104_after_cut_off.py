@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from daibiao.lib.date_text import format_month_day
+from daibiao.lib.date_tokens import MONTH_OR_DAY, RANGE_MARK, day_group, month_group, read_token
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.facts import Facts
 from daibiao.text.proofreading.page import Page
@@ -13,8 +14,8 @@ from daibiao.text.proofreading.rule import Hit, Level, Rule
 from daibiao.text.prose.spans import Span
 
 _DAY = lazy_re(
-    r"(?:(?P<year>20\d\d)年)?(?<![\d—－–~～-])(?P<month>\d{1,2})月"
-    r"(?:(?P<day>\d{1,2})日|份|[上中下]旬|[初底]|(?=[，,])|(?<=年\d月)|(?<=年\d\d月))"
+    rf"(?:(?P<year>20\d\d)年)?(?<![\d—－–~～-]){month_group()}"
+    rf"(?:{day_group()}|份|[上中下]旬|[初底]|(?=[，,])|(?<=年\d月)|(?<=年\d\d月))"
 )
 # in a sentence that names its period a month needs no more: 9月视察校园
 _MONTH = lazy_re(
@@ -24,7 +25,7 @@ _FUTURE_CUE = lazy_re(
     r"计划|拟|将(?!前|今|上|本|第|一)|预计|准备|打算|安排在|定于|公示期|起施行|起实施|之?前(?![三两半])|以前|届时|截止|去年|上年|力争|争取|[到至]$"
 )
 _AS_OF = lazy_re(
-    r"(?:截至|截止到|到)(?:今年)?(?:(?P<month>\d{1,2})月(?:(?P<day>\d{1,2})日|[底末])|年[底末])"
+    f"(?:截至|截止到|到)(?:今年)?(?:{month_group()}(?:{day_group()}|[底末])|年[底末])"
     r"(?=，?[^。；，]{0,10}(?:已|共|累计))"
 )
 _NEXT = "下一步|下步|下一?阶段|接下来|今后"
@@ -37,12 +38,12 @@ _PLANS_START = lazy_re(rf"(?:^|[。；])[^，。；]{{0,4}}(?:{_NEXT})[^。；]{
 _SECOND_HALF_START = lazy_re(r"(?:^|[。；])[^，。；]{0,4}下半年")
 # the day of the session under the title, the day below the signature
 _DATE_LINE = lazy_re(
-    r"^(?:[—－–-]{1,2}.*|[（(]?[^，。；]{0,30}?(?:20\d\d年)?\d{1,2}月(?:\d{1,2}日)?[^，。；]{0,4})$"
+    rf"^(?:[—－–-]{{1,2}}.*|[（(]?[^，。；]{{0,30}}?(?:20\d\d年)?{MONTH_OR_DAY}[^，。；]{{0,4}})$"
 )
 _PERIODS = (
-    (lazy_re(r"上半年|1[—－–~～至-]6月|二季度"), 6),
-    (lazy_re(r"一季度|1[—－–~～至-]3月"), 3),
-    (lazy_re(r"三季度|1[—－–~～至-]9月"), 9),
+    (lazy_re(f"上半年|1{RANGE_MARK}6月|二季度"), 6),
+    (lazy_re(f"一季度|1{RANGE_MARK}3月"), 3),
+    (lazy_re(f"三季度|1{RANGE_MARK}9月"), 9),
 )
 
 
@@ -68,7 +69,7 @@ def check(page: Page) -> Iterator[Hit]:
         for match in _DAY.finditer(line.text, 0, until):
             if match["year"] and int(match["year"]) - cut_off.year not in {0, 1}:
                 continue  # a distant year is a typo, which other rules report
-            day = _date(int(match["year"] or cut_off.year), match)
+            day = read_token(match).to_date(cut_off.year)
             near = line.text[max(0, match.start() - 12) : match.start()]
             after = line.text[match.end() : match.end() + 16]
             if (
@@ -107,7 +108,7 @@ def _check_sentences(page: Page) -> Iterator[Hit]:
             for match in _MONTH.finditer(
                 page.text, opening.end(), stop if stop > 0 else len(page.text)
             ):
-                day = _date(int(match["year"] or year), match)
+                day = read_token(match).to_date(year)
                 near = page.text[max(0, match.start() - 12) : match.start()]
                 after = page.text[match.end() : match.end() + 8]
                 is_ahead = _FUTURE_CUE.search(near) or _FUTURE_CUE.search(after)
@@ -133,18 +134,18 @@ def _find_cut_off(page: Page) -> date | None:
 
 _DECLARED_CUT_OFF = lazy_re(
     r"(?:统计|报告|总结|考核|数据)?(?:时间|期间|口径|范围|截止|区间)[为是：]?[^。；\n]{0,24}?(?:至|到|截至)(?:20\d\d年)?"
-    r"(?P<month>\d{1,2})月(?:(?P<day>\d{1,2})日|底)"
+    f"{month_group()}(?:{day_group()}|底)"
 )
 # 2023年第三季度，各小组…; 截至9月30日，已完成…
 _OPENING_PERIOD = lazy_re(
-    r"(?:^|[\n。])(?:(?P<year>20\d\d)年|今年)?(?P<words>上半年|第?[一二三]季度|前[两二三]个?季度|1[—－–~～至-][369]月)(?:以来|里|中|期间)?，"
+    rf"(?:^|[\n。])(?:(?P<year>20\d\d)年|今年)?(?P<words>上半年|第?[一二三]季度|前[两二三]个?季度|1{RANGE_MARK}[369]月)(?:以来|里|中|期间)?，"
 )
 _UNTIL = lazy_re(
-    r"(?:^|[\n。])(?:截至|截止|到)(?:(?P<year>20\d\d)年|今年|目前)?(?P<month>\d{1,2})月(?:(?P<day>\d{1,2})日|底|末)，"
+    rf"(?:^|[\n。])(?:截至|截止|到)(?:(?P<year>20\d\d)年|今年|目前)?{month_group()}(?:{day_group()}|底|末)，"
 )
 _OPENING_REVIEW = lazy_re(r"(?:^|[\n。])(?:回顾|总结)(?P<year>20\d\d)年")
 _DECLARED_PERIOD = lazy_re(
-    r"(?:现将|现就|下面|以上是|以上为|本报告|本总结)[^。；\n]{0,16}?(?P<words>上半年|[一三]季度|前三季度|1[—－–~～至-][369]月)[^。；\n]{0,24}(?:如下|汇报|报告|情况|总结|工作)"
+    rf"(?:现将|现就|下面|以上是|以上为|本报告|本总结)[^。；\n]{{0,16}}?(?P<words>上半年|[一三]季度|前三季度|1{RANGE_MARK}[369]月)[^。；\n]{{0,24}}(?:如下|汇报|报告|情况|总结|工作)"
 )
 
 
@@ -164,14 +165,6 @@ def _end_of(year: int, month: int, day: int = 0) -> date | None:
     if not (1 <= month <= MONTHS and day <= monthrange(year, month)[1]):
         return None
     return date(year, month, day or monthrange(year, month)[1])
-
-
-def _date(year: int, match: re.Match[str]) -> date | None:
-    """Return the date, defaulting to the month's first day, or None if it is invalid."""
-    try:
-        return date(year, int(match["month"]), int(match["day"] or 1))
-    except ValueError:
-        return None
 
 
 def _example(text: str) -> Page:

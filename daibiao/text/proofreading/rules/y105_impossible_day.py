@@ -4,6 +4,15 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
+from daibiao.lib.date_tokens import (
+    DAY,
+    RANGE_MARK,
+    WEEKDAYS,
+    day_group,
+    month_group,
+    parse_weekday,
+    read_token,
+)
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.text.proofreading.page import Page
@@ -11,24 +20,25 @@ from daibiao.text.proofreading.rule import Hit, Level, Rule
 from daibiao.text.proofreading.times.years import YEAR, year_near
 
 _DAY = lazy_re(
-    r"(?:(?P<year>(?:19|20)\d\d)年)?(?<![\d—－–~～-])(?P<month>1[0-2]|0?[1-9])月(?P<day>\d{1,2})日"
-    r"(?:[（(]?(?:星期|周)(?P<weekday>[一二三四五六日天])[）)]?)?"
+    rf"(?:(?P<year>(?:19|20)\d\d)年)?(?<![\d—－–~～-]){month_group()}{day_group()}"
+    f"(?:[（(]?(?:星期|周)(?P<weekday>[{WEEKDAYS}天])[）)]?)?"
 )
+_LAST_DAY = f"(?:{month_group('other')})?{day_group('last')}"
+_DAYS = rf"{month_group()}(?P<first>\d{{1,2}})[日号]?{RANGE_MARK}{_LAST_DAY}"
 _SPAN = lazy_re(
     r"(?:(?:为期|历时|会期|用时)(?P<ahead>\d{1,3}|[一二两三四五六七八九十]{1,3})天[^。；\n]{0,10}?)?"
-    r"(?<!\d)(?P<month>1[0-2]|[1-9])月(?P<first>\d{1,2})日?(?:至|到|—|－|–|-|~|～)(?:(?P<other>1[0-2]|[1-9])月)?(?P<last>\d{1,2})日"
+    f"{_DAYS}"
     r"(?:[^。；\n]{0,24}?(?:为期|历时|会期|用时)(?P<long>\d{1,3}|[一二两三四五六七八九十]{1,3})天)?"
 )
 # 公示期为7天，自5月6日至5月10日
 _NOTICE_PERIOD = lazy_re(
     r"(?:公示|公告|报名|征求意见)(?:期限?|时间)(?:为|是|共)?(?P<ahead>\d{1,2}|[一二两三四五六七八九十]{1,2})天[^。；\n]{0,8}?"
-    r"(?<!\d)(?P<month>1[0-2]|[1-9])月(?P<first>\d{1,2})日?(?:至|到|—|－|–|-|~|～)(?:(?P<other>1[0-2]|[1-9])月)?(?P<last>\d{1,2})日"
+    f"{_DAYS}"
 )
-_WEEK = "一二三四五六日"
 # 逢周三接待选民，具体为2025年5月14日、21日和29日
 _EACH_WEEK = lazy_re(
-    r"(?:逢|每)(?:周|星期)(?P<weekday>[一二三四五六日天])(?![、和及至到—])[^。；\n]{0,24}?(?P<year>20\d\d)年(?P<month>1[0-2]|[1-9])月"
-    r"(?P<days>\d{1,2}日(?:[、和及]\d{1,2}日)+)"
+    rf"(?:逢|每)(?:周|星期)(?P<weekday>[{WEEKDAYS}天])(?![、和及至到—])[^。；\n]{{0,24}}?(?P<year>20\d\d)年{month_group()}"
+    f"(?P<days>{DAY}(?:[、和及]{DAY})+)"
 )
 
 
@@ -54,26 +64,25 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _check_weekly_dates(text: str) -> Iterator[Hit]:
     for match in _EACH_WEEK.finditer(text):
-        weekday = _WEEK.index(match["weekday"].replace("天", "日"))
-        for day_match in re.finditer(r"(\d{1,2})日", match["days"]):
+        weekday = parse_weekday(match["weekday"])
+        for day_match in re.finditer(day_group(), match["days"]):
             try:
                 day = date(int(match["year"]), int(match["month"]), int(day_match[1]))
             except ValueError:
                 continue  # invalid dates are not this check's concern
             if day.weekday() != weekday:
                 start = match.start("days") + day_match.start()
-                params = {"quote": day_match[0], "why": f"这一天是星期{_WEEK[day.weekday()]}"}
+                params = {"quote": day_match[0], "why": f"这一天是星期{WEEKDAYS[day.weekday()]}"}
                 yield Hit(start, start + len(day_match[0]), params)
 
 
 def _explain_wrong_date(year: int, match: re.Match[str], *, has_year: bool) -> str | None:
-    try:
-        day = date(year, int(match["month"]), int(match["day"]))
-    except ValueError:
+    day = read_token(match)._replace(year=year).to_date()
+    if day is None:
         # 2月30日 is wrong in any year, and Y101 reports it.
         return f"{year}年2月没有29日" if (match["month"], match["day"]) == ("2", "29") else None
     weekday = (match["weekday"] or "").replace("天", "日")
-    right = _WEEK[day.weekday()]
+    right = WEEKDAYS[day.weekday()]
     return f"这一天是星期{right}" if has_year and weekday and weekday != right else None
 
 

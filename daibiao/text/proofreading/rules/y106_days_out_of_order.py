@@ -3,30 +3,40 @@
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import (
+    DAY,
+    MONTH,
+    MONTH_OR_DAY,
+    RANGE_MARK,
+    clock_group,
+    day_group,
+    month_group,
+    read_clock,
+)
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Hit, Level, Rule
 from daibiao.text.prose.spans import Span
 
-_MONTH = r"(?:1[0-2]|0?[1-9])"
-_DAY = r"\d{1,2}"
+_DAY = month_group() + day_group()
+_LAST_DAY = f"(?:{month_group('to')})?{day_group('end')}"
 _FROM_TO = lazy_re(
-    rf"(?<!\d)(?P<month>{_MONTH})月(?P<day>{_DAY})日(?:开始|启动|起|开幕)?，?[^，。；\d]{{0,8}}?"
-    rf"(?:持续到|延续到|进行到|[到至])(?P<last>(?:(?P<to>{_MONTH})月)?(?P<end>{_DAY})日)(?!前)"
+    rf"{_DAY}(?:开始|启动|起|开幕)?，?[^，。；\d]{{0,8}}?"
+    f"(?:持续到|延续到|进行到|[到至])(?P<last>{_LAST_DAY})(?!前)"
 )
 _DUE = lazy_re(
-    r"(?P<year>20\d\d)年(?P<month>\d{1,2})月(?:\d{1,2}日)?[^。；\d]{0,8}(?:交办|转交|下发|印发|收到|召开|提出|开工|动工|启动|部署|立项)"
-    r"(?:(?!\d年|[比较])[^。；\n]){0,40}(?P<at>(?P<then>20\d\d)年(?P<until>\d{1,2})月(?:\d{1,2}日|底)?"
+    rf"(?P<year>20\d\d)年{month_group()}(?:{DAY})?[^。；\d]{{0,8}}(?:交办|转交|下发|印发|收到|召开|提出|开工|动工|启动|部署|立项)"
+    rf"(?:(?!\d年|[比较])[^。；\n]){{0,40}}(?P<at>(?P<then>20\d\d)年{month_group('until')}(?:{DAY}|底)?"
     r"(?:[之以]?前(?!的)|(?=[^，。；\d的]{0,6}(?:答复|办结|完[工成]|竣工|建成|验收|闭幕|结束|投入使用|通[车水]|交付)(?!的))))"
 )
 # 2021年当选，2019年连任
 _IN_YEARS = lazy_re(
-    r"(?P<year>20\d\d)年(?:\d{1,2}月)?(?:起|[^，。；\d]{0,4}(?:当选|立项|开工|动工|启动)[^，。；\d]{0,6})，[到至于]?"
-    r"(?P<at>(?P<then>20\d\d)年)(?:\d{1,2}月|底)?(?:连任|届满|开工|完[工成]|竣工|建成|结束|止)(?!的)"
+    rf"(?P<year>20\d\d)年(?:{MONTH})?(?:起|[^，。；\d]{{0,4}}(?:当选|立项|开工|动工|启动)[^，。；\d]{{0,6}})，[到至于]?"
+    rf"(?P<at>(?P<then>20\d\d)年)(?:{MONTH}|底)?(?:连任|届满|开工|完[工成]|竣工|建成|结束|止)(?!的)"
 )
 _WITH_YEARS = lazy_re(
-    r"(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?起?[至到—－–~～-](?P<at>(?P<then>20\d\d)年)\d{1,2}月"
+    rf"(?P<year>20\d\d)年{MONTH_OR_DAY}起?{RANGE_MARK}(?P<at>(?P<then>20\d\d)年){MONTH}"
 )
 # 交办日期：2024年3月12日, and below it 答复期限：2023年6月12日
 _IN_A_FORM = lazy_re(
@@ -37,30 +47,27 @@ _NEXT_YEAR = lazy_re(
 )
 _DURATION = lazy_re(
     rf"(?:会期|为期|历时|前后)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天(?!半)，[^，。；\d]{{0,6}}"
-    rf"(?P<at>(?P<month>{_MONTH})月(?P<day>{_DAY})日[至到—－–-](?P<end>{_DAY})日)"
+    f"(?P<at>{_DAY}{RANGE_MARK}{day_group('end')})"
 )
 # 1月8日上午开幕，1月7日下午闭幕
 _OPENS_AND_CLOSES = lazy_re(
-    rf"(?<!\d)(?P<month>{_MONTH})月(?P<day>{_DAY})日[^。；\d]{{0,8}}(?:开幕|开始|启动|召开|动工|开工|出发|报到)[^。；\d]{{0,8}}"
-    rf"(?P<last>(?:(?P<to>{_MONTH})月)?(?P<end>{_DAY})日)[^。；\d]{{0,6}}(?:闭幕|结束|完工|竣工|返回)"
+    rf"{_DAY}[^。；\d]{{0,8}}(?:开幕|开始|启动|召开|动工|开工|出发|报到)[^。；\d]{{0,8}}"
+    rf"(?P<last>{_LAST_DAY})[^。；\d]{{0,6}}(?:闭幕|结束|完工|竣工|返回)"
 )
 # 7时30分集合，7时发车
-_CLOCK = r"(?P<{0}>\d{{1,2}})(?:[:：]|[时点])(?:(?P<{1}>\d{{2}})分?|(?P<{2}>半))?"
 _MEETS_AND_LEAVES = lazy_re(
-    _CLOCK.format("hour", "minute", "half")
-    + r"[^。；\d]{0,14}(?:集合|报到|签到|入场|集中)[^。；\d下晚次]{0,12}(?P<at>"
-    + _CLOCK.format("then", "minutes", "halves")
-    + r")[^。；\d]{0,6}(?:出发|发车|开会|开始|开幕|召开|举行|动身)"
+    rf"{clock_group('hour')}[^。；\d]{{0,14}}(?:集合|报到|签到|入场|集中)[^。；\d下晚次]{{0,12}}"
+    rf"(?P<at>{clock_group('then')})[^。；\d]{{0,6}}(?:出发|发车|开会|开始|开幕|召开|举行|动身)"
 )
 # 2024年5月开工，同年3月竣工
 _SAME_YEAR = lazy_re(
-    rf"(?<!\d)(?P<month>{_MONTH})月[^。；\d]{{0,20}}，(?:同年|当年)(?P<at>(?P<end>{_MONTH})月)"
+    rf"{month_group()}[^。；\d]{{0,20}}，(?:同年|当年)(?P<at>{month_group('end')})"
 )
 # 为期三天，从9月10日开始，到9月15日结束
 _DURATION_FROM_TO = lazy_re(
     rf"(?:会期|为期|历时)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天，[^，。；\d]{{0,6}}"
-    rf"(?P<month>{_MONTH})月(?P<day>{_DAY})日(?:开始|开幕|开班|起)?，?[到至]"
-    rf"(?P<at>(?:(?P=month)月)?(?P<end>{_DAY})日)(?:结束|闭幕|结业|止)"
+    f"{_DAY}(?:开始|开幕|开班|起)?，?[到至]"
+    f"(?P<at>(?:(?P=month)月)?{day_group('end')})(?:结束|闭幕|结业|止)"
 )
 _PARTS_OF_DAY = ("早上", "上午", "中午", "下午", "晚上")
 _BEGINS_AND_ENDS = lazy_re(
@@ -71,34 +78,27 @@ _FIRST_AUTUMN_MONTH = 9
 _LAST_SPRING_MONTH = 4
 _MORNING_HOUR = 9
 # 时间为19时30分至18时
-_OPEN_FROM_TO = lazy_re(
-    _CLOCK.format("hour", "minute", "half")
-    + r"[至到—－–~～-](?P<at>"
-    + _CLOCK.format("then", "minutes", "halves")
-    + ")"
-)
+_OPEN_FROM_TO = lazy_re(f"{clock_group('hour')}{RANGE_MARK}(?P<at>{clock_group('then')})")
 # 3月4日提出，2月26日交办，4月15日答复
 _STEP = lazy_re(
-    rf"(?<!\d)(?P<at>(?P<month>{_MONTH})月(?P<day>{_DAY})日)(?P<done>提出|收到|受理|登记|交办|转办|转交|答复|办结|办理完毕|回访)"
+    f"(?P<at>{_DAY})(?P<done>提出|收到|受理|登记|交办|转办|转交|答复|办结|办理完毕|回访)"
 )
 # 5月18日交办，承办单位在5月9日作出答复
 _LATER_STEP = lazy_re(
-    rf"(?<!\d)(?P<month>{_MONTH})月(?P<day>{_DAY})日(?:提出|收到|受理|交办|转办|转交)[^。；\d]{{0,20}}[在于](?P<last>(?:(?P<to>{_MONTH})月)?(?P<end>{_DAY})日)"
+    rf"{_DAY}(?:提出|收到|受理|交办|转办|转交)[^。；\d]{{0,20}}[在于](?P<last>{_LAST_DAY})"
     r"(?!前)[^，。；\d]{0,8}(?:答复|办结|回访|回复|办理完毕)"
 )
 # 12月8日上午开幕，12月9日下午报到
 _LATE_CHECK_IN = lazy_re(
-    rf"(?<!\d)(?P<month>{_MONTH})月(?P<day>{_DAY})日[^。；\d]{{0,8}}(?:开幕|召开|开会|开始)[^。；\d]{{0,24}}"
-    rf"(?P<last>(?P<to>{_MONTH})月(?P<end>{_DAY})日)[^，。；\d]{{0,16}}报到"
+    rf"{_DAY}[^。；\d]{{0,8}}(?:开幕|召开|开会|开始)[^。；\d]{{0,24}}"
+    rf"(?P<last>{month_group('to')}{day_group('end')})[^，。；\d]{{0,16}}报到"
 )
 _AFTERNOON = lazy_re(
-    r"(?:下午|晚上)(?P<hour>\d{1,2})[时点](?:半|\d{1,2}分)?[至到—－–~～-](?P<at>(?P<then>\d{1,2})[时点](?:半|\d{1,2}分)?)"
+    rf"(?:下午|晚上)(?P<hour>\d{{1,2}})[时点](?:半|\d{{1,2}}分)?{RANGE_MARK}(?P<at>(?P<then>\d{{1,2}})[时点](?:半|\d{{1,2}}分)?)"
 )
 _EVENING_HOUR = 6
 # 时间：7月16日上午9时 … 会议于上午8时40分结束
-_TIME_OF_DAY = (
-    r"(?P<part>上午|下午)(?P<hour>\d{1,2})(?:[:：]|[时点])(?:(?P<minute>\d{2})分?|(?P<half>半))?"
-)
+_TIME_OF_DAY = f"(?P<part>上午|下午){clock_group('hour')}"
 _STARTED_AT = lazy_re(rf"(?:^|(?<=\n))[^\n。]{{0,4}}时间[：:][^\n。]{{0,16}}?{_TIME_OF_DAY}")
 _ENDED_AT = lazy_re(
     rf"(?:会议|活动|座谈会|大会)[于在]?(?P<at>{_TIME_OF_DAY})(?:准时)?(?:结束|散会|闭会|闭幕)"
@@ -184,9 +184,7 @@ def _check_clock_times(text: str) -> Iterator[Hit]:
         if int(match["then"]) < int(match["hour"]) < _EVENING_HOUR:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比开始的时间还早"})
     for match in _MEETS_AND_LEAVES.finditer(text):
-        first = int(match["hour"]), 30 if match["half"] else int(match["minute"] or 0)
-        then = int(match["then"]), 30 if match["halves"] else int(match["minutes"] or 0)
-        if then < first:
+        if read_clock(match, "then") < read_clock(match, "hour"):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比集合的时间还早"})
 
 
@@ -200,10 +198,8 @@ def _check_meeting_times(text: str) -> Iterator[Hit]:
 
 
 def _minutes_since_midnight(match: re.Match[str]) -> int:
-    hour = int(match["hour"]) % _NOON
-    if match["part"] == "下午":
-        hour += _NOON
-    return hour * 60 + (30 if match["half"] else int(match["minute"] or 0))
+    hour, minute = read_clock(match, "hour")
+    return (hour % _NOON + (_NOON if match["part"] == "下午" else 0)) * 60 + minute
 
 
 def _is_backwards(match: re.Match[str]) -> bool:
@@ -233,6 +229,7 @@ RULE = Rule(
         "镇人代会会期两天，1月8日上午开幕，1月7日下午闭幕。",
         "当天7时30分在镇政府门口集合，7时准时发车前往水库。",
         "走访活动从9月20日开始，到9月10日结束。",
+        "走访活动从9月20号开始，到9月10号结束。",
         "建议于2024年3月15日交办，要求承办单位在2023年6月15日前答复。",
         "会期两天，1月9日至11日在镇政府举行。",
         "便民桥于2024年5月开工建设，同年3月竣工通车。",
@@ -240,6 +237,7 @@ RULE = Rule(
     ),
     good=(
         "会议于上午8时开始，中午12时结束。",
+        "3月15日，代表到2号楼走访。",
         "走访活动从9月10日开始，到9月20日结束。",
         "接待活动从12月25日持续到1月5日。",
         "会期两天，1月9日至10日在镇政府举行。",

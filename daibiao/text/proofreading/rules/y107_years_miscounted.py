@@ -3,6 +3,14 @@
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import (
+    MONTH,
+    RANGE_MARK,
+    clock_group,
+    day_group,
+    month_group,
+    read_clock,
+)
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.text.proofreading.page import Page
@@ -16,28 +24,28 @@ _ELAPSED_YEARS = lazy_re(
     r"(?:已经?(?:使用|运行|坚持|担任|工作|从教|从医|经营)?了?满?|已有|已达|整整|正好|刚好|刚满|年满|有|了)(?P<at>(?P<long>\d{1,3})(?P<unit>岁|年(?!级|[前代度底]|\d)))"
 )
 _BORN = lazy_re(
-    rf"(?P<then>{_YEAR})年(?:\d{{1,2}}月)?(?:出生|生)[^。；\d\n]{{0,20}}?(?P<now>20\d\d)年(?:\d{{1,2}}月)?[^。；\d\n]{{0,10}}?"
+    rf"(?P<then>{_YEAR})年(?:{MONTH})?(?:出生|生)[^。；\d\n]{{0,20}}?(?P<now>20\d\d)年(?:{MONTH})?[^。；\d\n]{{0,10}}?"
     r"(?P<at>(?P<long>\d{1,3})(?P<unit>岁))"
 )
 _NUMBER = r"(?:\d{1,2}|[一二两三四五六七八九十]{1,3})"
 _MONTHS = lazy_re(
-    rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^。；\d\n]{{0,12}}?[至到](?P<at>(?P<to>{_YEAR})年(?P<end>\d{{1,2}})月)(?!前)"
+    rf"(?P<year>{_YEAR})年{month_group()}[^。；\d\n]{{0,12}}?[至到](?P<at>(?P<to>{_YEAR})年{month_group('end')})(?!前)"
     rf"(?:[^。；\d\n]{{0,10}}?(?P<lasts>(?:历时|为期|工期|用时|前后)(?P<long>{_NUMBER})个月))?"
 )
 # 2024年5月开工，2024年2月竣工
 _START_AND_END_MONTH = lazy_re(
-    rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^，。；\d\n]{{0,8}}(?:开工|动工|启动|立项|开始|交办|受理)[^，。；\d\n]{{0,4}}，[^，。；\d\n]{{0,6}}"
-    rf"(?P<at>(?P<to>{_YEAR})年(?P<end>\d{{1,2}})月)[^，。；\d\n]{{0,6}}(?:完工|竣工|验收|结束|建成|投入使用|通水|通车|办结|答复)"
+    rf"(?P<year>{_YEAR})年{month_group()}[^，。；\d\n]{{0,8}}(?:开工|动工|启动|立项|开始|交办|受理)[^，。；\d\n]{{0,4}}，[^，。；\d\n]{{0,6}}"
+    rf"(?P<at>(?P<to>{_YEAR})年{month_group('end')})[^，。；\d\n]{{0,6}}(?:完工|竣工|验收|结束|建成|投入使用|通水|通车|办结|答复)"
 )
 # 从2021年10月到2024年10月，整整四年
 _WHOLE_YEARS = lazy_re(
-    rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^。；\d\n]{{0,12}}?[至到](?P<to>{_YEAR})年(?P<end>\d{{1,2}})月"
+    rf"(?P<year>{_YEAR})年{month_group()}[^。；\d\n]{{0,12}}?[至到](?P<to>{_YEAR})年{month_group('end')}"
     rf"[^。；\d\n]{{0,20}}?(?:整整|正好|刚好|历时|满|已经?|共|为期|任期)(?P<at>(?P<long>{_NUMBER})年)(?!级|[前代度底])"
 )
 _QUARTER = lazy_re(
-    r"第?(?P<quarter>[一二三四])季度(?:，(?:也就是|即)|[（(])(?P<at>(?P<first>\d{1,2})月?[至到—–~～-](?P<last>\d{1,2})月)"
+    rf"第?(?P<quarter>[一二三四])季度(?:，(?:也就是|即)|[（(])(?P<at>(?P<first>\d{{1,2}})月?{RANGE_MARK}{month_group('last')})"
 )
-_IN_A_QUARTER = lazy_re(r"第?(?P<quarter>[一二三四])季度的(?P<at>(?P<month>\d{1,2})月)")
+_IN_A_QUARTER = lazy_re(f"第?(?P<quarter>[一二三四])季度的(?P<at>{month_group()})")
 _FROM_TO = lazy_re(rf"[从自](?P<year>{_YEAR})年[至到](?P<at>(?P<to>{_YEAR})年)(?!前)")
 # 上午9时开到8时30分
 _HOURS = lazy_re(
@@ -45,13 +53,13 @@ _HOURS = lazy_re(
 )
 # 4月1日开始，到4月30日结束，历时两个月
 _DAYS_AND_MONTHS = lazy_re(
-    r"(?<!\d)(?P<month>\d{1,2})月(?P<day>\d{1,2})日[^。；\d\n]{0,12}[至到—](?P<end>\d{1,2})月(?P<last>\d{1,2})日"
+    rf"{month_group()}{day_group()}[^。；\d\n]{{0,12}}[至到—]{month_group('end')}{day_group('last')}"
     rf"[^。；\d\n]{{0,10}}?(?P<at>(?:历时|为期|前后)(?P<long>{_NUMBER})个月)"
 )
 # 上午9时开始，8时30分结束
 _START_AND_END_TIME = lazy_re(
-    r"(?:上午|下午|早上|晚上)(?P<hour>\d{1,2})(?:时|点|:|：)(?:(?P<minute>\d{2})分?)?[^。；\d\n]{0,4}(?:开始|开会|召开|集合)，[^。；\d\n下晚次]{0,6}"
-    r"(?P<at>(?P<end>\d{1,2})(?:时|点|:|：)(?:(?P<to>\d{2})分?)?)[^。；\d\n]{0,4}(?:结束|散会|闭会|完毕)"
+    rf"(?:上午|下午|早上|晚上){clock_group('hour')}[^。；\d\n]{{0,4}}(?:开始|开会|召开|集合)，[^。；\d\n下晚次]{{0,6}}"
+    rf"(?P<at>{clock_group('end')})[^。；\d\n]{{0,4}}(?:结束|散会|闭会|完毕)"
 )
 _LUNAR_FESTIVALS = {
     "春节": "正月初一",
@@ -157,8 +165,7 @@ def _check_hours(text: str) -> Iterator[Hit]:
 
 def _check_time_order(text: str) -> Iterator[Hit]:
     for match in _START_AND_END_TIME.finditer(text):
-        begun = int(match["hour"]), int(match["minute"] or 0)
-        end = int(match["end"]), int(match["to"] or 0)
+        begun, end = read_clock(match, "hour"), read_clock(match, "end")
         # 上午9时开始，5时结束 is over in the afternoon
         if end < begun and begun[0] - end[0] < _HALF_A_DAY - _MAX_MEETING_HOURS + 1:
             yield _hit(match, "at", "比开始的时候还早")
@@ -169,9 +176,9 @@ def _check_festivals(text: str) -> Iterator[Hit]:
     for name, month, day in rows("days"):
         if name in text:
             pattern = lazy_re(
-                r"(?<!\d)(?P<at>(?P<month>\d{1,2})月(?P<day>\d{1,2})日)(?:是|恰逢|正值|适逢|，?[（(])"
+                f"(?P<at>{month_group()}{day_group()})(?:是|恰逢|正值|适逢|，?[（(])"
                 rf"[^，。；\d）)]{{0,12}}{name}(?![前期假后来活])"
-                rf"|(?<!\d)(?P<on>(?P<in>\d{{1,2}})月(?P<the>\d{{1,2}})日)，?[^，。；\d]{{0,10}}{name}(?:当天|当日|这天)"
+                rf"|(?P<on>{month_group('in')}{day_group('the')})，?[^，。；\d]{{0,10}}{name}(?:当天|当日|这天)"
             )
             for match in pattern.finditer(text):
                 written_day = match["month"] or match["in"], match["day"] or match["the"]

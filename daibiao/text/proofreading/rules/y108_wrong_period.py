@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import DAY, RANGE_MARK, month_group
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.text.proofreading.page import Page
@@ -16,11 +17,11 @@ _PLAN = lazy_re(
 # 2025年是谋划“十五五”的关键之年
 # “十五五”时期（2026—2030年）
 _FIVE_YEARS = lazy_re(
-    r"十(?P<plan>[一二三四五六])五[”\"]?(?:规划|时期|期间)*[（(，]?(?P<at>(?P<first>20\d\d)年?(?:至|到|—|－|–|-|~|～)+(?P<last>20\d\d)年)"
+    rf"十(?P<plan>[一二三四五六])五[”\"]?(?:规划|时期|期间)*[（(，]?(?P<at>(?P<first>20\d\d)年?{RANGE_MARK}+(?P<last>20\d\d)年)"
 )
 # 刚刚过去的2024年 in a paper signed in January 2026
 _PAST_WHEN_SIGNED = lazy_re(
-    r"(?:刚刚过去的|即将过去的|过去的)(?P<at>(?P<gone>20\d\d)年)[\s\S]*?\n\s*(?P<signed>20\d\d)年(?P<month>\d{1,2})月\d{1,2}日\s*\Z"
+    rf"(?:刚刚过去的|即将过去的|过去的)(?P<at>(?P<gone>20\d\d)年)[\s\S]*?\n\s*(?P<signed>20\d\d)年{month_group()}{DAY}\s*\Z"
 )
 _LAST_SPRING_MONTH = 3
 # 2023年接待210人次，与2023年相比增加20人次
@@ -49,10 +50,10 @@ _PAST_YEAR_AS_FUTURE = lazy_re(
 )
 # 上半年（1月至7月）
 _PERIOD_WITH_MONTHS = lazy_re(
-    r"(?P<part>[上下]半年|[第]?[一二三四]季度)[（(](?P<at>(?P<first>\d{1,2})月?[至到—－–~～-](?P<last>\d{1,2})月)(?:份)?[）)]"
+    rf"(?P<part>[上下]半年|[第]?[一二三四]季度)[（(](?P<at>(?P<first>\d{{1,2}})月?{RANGE_MARK}{month_group('last')})(?:份)?[）)]"
 )
 # 上半年工作总结 with 1月至9月
-_YEAR_TO_MONTH = lazy_re(r"(?<!\d)1月份?(?:至|到|—|－|–|-|~|～)+(?P<last>\d{1,2})月")
+_YEAR_TO_MONTH = lazy_re(rf"(?<!\d)1月份?{RANGE_MARK}+{month_group('last')}")
 _HALF_A_YEAR = 6
 _MONTHS = {
     "上半年": (1, 6),

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 from functools import cache
 
+from daibiao.lib.date_tokens import DAY, MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.text.proofreading.page import Page
@@ -15,7 +16,7 @@ from daibiao.text.proofreading.times.years import year_near
 from daibiao.text.proofreading.words import rows
 
 _NUMBER = r"(?P<at>(?P<number>\d{1,3}|[一二三四五六七八九十百]{1,5})(?=周年))"
-_ON_THE_DAY = r"(?P<year>20[01]\d|202\d)年(?:\d{1,2}月)?(?:\d{1,2}日)?，?[^。；，\n\d]{0,10}?"
+_ON_THE_DAY = rf"(?P<year>20[01]\d|202\d)年(?:{MONTH})?(?:{DAY})?，?[^。；，\n\d]{{0,10}}?"
 _HELD = r"[^。；，\n]{0,8}(?:召开|闭幕|开幕|举行|通过|表决)"
 _PLENUM = lazy_re(
     rf"{_ON_THE_DAY}(?P<at>(?P<term>十[七八九]|二十)届(?P<number>[一二三四五六七])中全会){_HELD}"
@@ -24,7 +25,7 @@ _SESSION = lazy_re(
     rf"{_ON_THE_DAY}(?P<at>(?:第)?(?P<term>十[一二三四五])届全国人(?:大|民代表大会)第?(?P<number>[一二三四五])次会议){_HELD}"
 )
 _FOUNDING_YEAR = lazy_re(
-    r"(?P<at>19\d\d年)(?:\d{1,2}月)?(?:\d{1,2}日)?，?(?:(?P<in1954>第?一届全国人(?:大|民代表大会)第?一次会议)"
+    rf"(?P<at>19\d\d年)(?:{MONTH})?(?:{DAY})?，?(?:(?P<in1954>第?一届全国人(?:大|民代表大会)第?一次会议)"
     rf"|(?P<in1949>(?:新中国|中华人民共和国)成立)|(?P<in1921>中国共产党成立))(?![\d{ONE_TO_TEN}]|以?[前后]|初)"
 )
 # 十八届一中全会 to 七中全会, and so on

@@ -6,11 +6,12 @@ For example, the report on 2024 is signed in December 2023.
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import MONTH, MONTH_OR_DAY, day_group, month_group
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Hit, Level, Rule
 
-_SIGNED = lazy_re(r"^(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?$")
+_SIGNED = lazy_re(rf"^(?P<year>20\d\d)年{MONTH_OR_DAY}$")
 _QUARTER = lazy_re(r"(?P<quarter>[一二三四]季度)[^。\n]{0,8}(?:简报|总结|小结|报告|情况)$")
 _OPENING_QUARTER = lazy_re(r"^(?P<quarter>[一二三四]季度)(?:以来|，|里|中)")
 # 2024年总结, and 2023年，在镇党委的领导下
@@ -21,15 +22,15 @@ _OPENING_YEAR = lazy_re(
 _MAX_NOTICE_MONTHS = 9  # months between a notice and its meeting
 _NOTICE_TITLE = lazy_re("(?:通知|函|公告|邀请函?|预备通知)$")
 _MEETING_DATE = lazy_re(
-    r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
+    rf"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年{month_group()}{day_group()}"
 )
 _PAST_EVENT = lazy_re(
-    r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展|到会|听取|举行|参加)"
+    rf"(?<=[\n。])(?P<year>20\d\d)年{MONTH}[^。将拟计前\n]{{0,60}}(?:了|组织|召开|开展|到会|听取|举行|参加)"
 )
 _DUE = lazy_re(
-    r"[于在](?P<at>(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日)[之以]?前(?=[将把向报送交完])"
+    rf"[于在](?P<at>(?P<year>20\d\d)年{month_group()}{day_group()})[之以]?前(?=[将把向报送交完])"
 )
-_DATE_LINE = lazy_re(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
+_DATE_LINE = lazy_re(rf"^(?P<year>20\d\d)年{month_group()}{day_group()}$")
 
 
 def check(page: Page) -> Iterator[Hit]:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import MONTH, MONTH_AND_DAY, RANGE_MARK
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.text.proofreading.page import Page
@@ -13,12 +14,12 @@ _PLAN = lazy_re(
     rf"(?P<year>{_YEAR})年(?:度)?[^，。；\d\n]{{0,12}}(?:要点|计划|安排|打算|实施方案|任务清单)"
 )
 _DUE = lazy_re(
-    rf"(?P<at>(?P<due>{_YEAR})年)(?:年?底|末|\d{{1,2}}月底?|\d{{1,2}}月\d{{1,2}}日|[上下]半年)[之以]?前"
+    f"(?P<at>(?P<due>{_YEAR})年)(?:年?底|末|{MONTH}底?|{MONTH_AND_DAY}|[上下]半年)[之以]?前"
 )
 _PAST_CUE = lazy_re(r"[已了]|未能|原定|原计划|遗留|结转")
 # 2023年上半年（2022年1月至6月）
 _IN_BRACKETS = lazy_re(
-    rf"(?P<year>{_YEAR})年(?:[上下]半年|第?[一二三四]季度|\d{{1,2}}月份?)[（(](?:即|自|从)?(?P<at>(?P<then>{_YEAR})年)\d{{1,2}}月"
+    f"(?P<year>{_YEAR})年(?:[上下]半年|第?[一二三四]季度|{MONTH}份?)[（(](?:即|自|从)?(?P<at>(?P<then>{_YEAR})年){MONTH}"
 )
 # 于2021年换届产生，任期五年，将于2026年届满
 _TERM = lazy_re(
@@ -28,11 +29,9 @@ _TERM = lazy_re(
 _FROM_TO = lazy_re(
     rf"任期[^。；\d\n]{{0,6}}(?P<year>{_YEAR})年[^。；\d\n]{{0,8}}[至到—](?P<at>(?P<then>{_YEAR})年)"
 )
-_BACKWARDS = lazy_re(rf"(?P<year>{_YEAR})年?[至到—－–~～-](?P<at>(?P<then>{_YEAR})年)")
+_BACKWARDS = lazy_re(f"(?P<year>{_YEAR})年?{RANGE_MARK}(?P<at>(?P<then>{_YEAR})年)")
 # 2021年11月当选。现将2012年当选以来
-_SINCE = lazy_re(
-    rf"(?P<at>(?P<then>{_YEAR})年)(?:\d{{1,2}}月)?(?P<what>当选|换届|任职|建站|成立)以来"
-)
+_SINCE = lazy_re(f"(?P<at>(?P<then>{_YEAR})年)(?:{MONTH})?(?P<what>当选|换届|任职|建站|成立)以来")
 # 2025年已经结束，2025年我们将
 _OVER = lazy_re(
     rf"(?P<year>{_YEAR})年(?:已经?|即将|就要)?(?:结束|过去|收官)[^。\d\n]{{0,8}}[，。](?:展望)?(?P<at>(?P=year)年)"
@@ -61,7 +60,7 @@ def _check_periods(page: Page) -> Iterator[Hit]:
     """Check that "since" names the event's year, and that a range does not run backwards."""
     for since in _SINCE.finditer(page.text):
         years = re.findall(
-            rf"({_YEAR})年(?:\d{{1,2}}月)?，?(?:我|本人)?被?{since['what']}(?!以来)", page.text
+            f"({_YEAR})年(?:{MONTH})?，?(?:我|本人)?被?{since['what']}(?!以来)", page.text
         )
         if years and since["then"] not in years:
             yield _hit(since.span("at"), since["at"], f"文中说{since['what']}是在{years[0]}年")

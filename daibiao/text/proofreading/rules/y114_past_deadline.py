@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import DAY, MONTH, MONTH_AND_DAY, MONTH_OR_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.rule import Hit, Level, Rule
@@ -10,12 +11,12 @@ from daibiao.text.proofreading.rule import Hit, Level, Rule
 _YEAR = r"20\d\d"
 # The opening event is taken to be recent: 2024年5月14日，镇人大主席团组织
 _OPENING_EVENT = lazy_re(
-    rf"(?P<year>{_YEAR})(?:年\d{{1,2}}月(?:\d{{1,2}}日)?(?:[至—]\d{{1,2}}日)?[，,]|-\d\d-\d\d"
-    r"|年\d{1,2}月\d{1,2}日(?=[^，。]{0,16}(?:召开|举行|举办)))"
+    rf"(?P<year>{_YEAR})(?:年{MONTH_OR_DAY}(?:[至—]{DAY})?[，,]|-\d\d-\d\d"
+    f"|年{MONTH_AND_DAY}(?=[^，。]{{0,16}}(?:召开|举行|举办)))"
 )
 _DUE = lazy_re(
     rf"(?:(?P<will>(?<!原)(?:将|拟|定|下次[\u4e00-\u9fff]{{2,4}}于|计划|预计|力争|争取|确保)[于在到]?)|(?<![曾原])(?:请|须|要求|务必|应当?|建议)[^。\n]{{0,30}}?)"
-    rf"(?P<at>(?P<due>{_YEAR})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末|年内)(?(will)(?!的|以来)|[之以]?前)"
+    f"(?P<at>(?P<due>{_YEAR})年)(?:{MONTH}(?:{DAY}|底|末)?|年?底|年末|年内)(?(will)(?!的|以来)|[之以]?前)"
 )
 _REPORT_TITLE = lazy_re(rf"^(?P<year>{_YEAR})年(?:度)?[^，。；\n]{{0,20}}(?:述职|总结|报告|汇报)")
 _INTENDS = lazy_re(
@@ -25,11 +26,11 @@ _INTENDS = lazy_re(
 _PROMISED = lazy_re(
     rf"(?:^|(?<=[。\n]))(?![^。\n]*(?:[原曾未却但]|去年|已经?(?:建成|完[成工])|推迟|逾期|当时|[如按]期))"
     r"[^。\n]*?(?:(?:力争|争取|承诺|务必|将)[于在到]?|确保(?:[^，。]{0,10}[于在到])?)"
-    rf"(?P<at>(?P<due>{_YEAR})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末)[之以]?前(?!的)"
+    f"(?P<at>(?P<due>{_YEAR})年)(?:{MONTH}(?:{DAY}|底|末)?|年?底|年末)[之以]?前(?!的)"
 )
 _NEXT = lazy_re(rf"(?:下一?[次期]|明年)[\u4e00-\u9fff]{{0,8}}[定拟将]于(?P<at>(?P<due>{_YEAR})年)")
 _DOCUMENT_PERIOD = lazy_re(
-    rf"(?P<year>{_YEAR})年(?:\d{{1,2}}月|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报)|主要工作|的工作|[上下]半年)"
+    rf"(?P<year>{_YEAR})年(?:{MONTH}|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报)|主要工作|的工作|[上下]半年)"
 )
 _EXHORTATION = lazy_re(rf"为[^，。]{{0,6}}(?:完成|实现)(?P<at>(?P<due>{_YEAR})年)[^，。]{{2,12}}而")
 _NEW = lazy_re(rf"(?:新的|票决)(?P<at>(?P<due>{_YEAR})年)(?=[，里]|度?民生实事项目；)")
@@ -42,11 +43,11 @@ _DATED_AHEAD = lazy_re(
     rf"(?:^|(?<=[。\n，]))(?P<at>(?P<due>{_YEAR})年)(?:(?:[\d月日至—]{{2,8}}|[上下]半年|第[一二三四]季度)，(?:[镇乡]人大|主席团)?(?:将(?![^，。]*了)|拟|计划)"
     r"|(?:就要|即将|马上就要)(?:过去|结束))"
 )
-_TITLED = lazy_re(rf"(?P<year>{_YEAR})年(?:\d{{1,2}}月|第[一二三四]季度|[镇乡]人大工作总结)")
+_TITLED = lazy_re(f"(?P<year>{_YEAR})年(?:{MONTH}|第[一二三四]季度|[镇乡]人大工作总结)")
 # under a heading of a scheme for 2019: 2018年12月，对完成情况进行测评
 _SCHEME = lazy_re(rf"(?P<year>{_YEAR})年[^，。\d\n]{{0,16}}(?:方案|安排|计划|要点)$")
 _STEP = lazy_re(
-    rf"(?<=\n)(?P<at>(?P<due>{_YEAR})年)\d{{1,2}}月[上中下旬底初前]{{0,2}}，(?![^。]*[了已])[^。]*(?:完成情况|年终|总结|验收|测评)"
+    rf"(?<=\n)(?P<at>(?P<due>{_YEAR})年){MONTH}[上中下旬底初前]{{0,2}}，(?![^。]*[了已])[^。]*(?:完成情况|年终|总结|验收|测评)"
 )
 _MONTH = lazy_re(r"年(\d{1,2})月")
 _FIRST_LINES = 4

@@ -4,12 +4,13 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
+from daibiao.lib.date_tokens import RANGE_MARK, day_group, month_group
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 
 _NUMBER = r"(?:\d{1,3}|[一二两三四五六七八九十百]{1,4})"
-_DAY = r"(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
-_LAST_DAY = r"(?:(?P<end>\d{1,2})月)?(?P<last>\d{1,2})日"
+_DAY = month_group() + day_group()
+_LAST_DAY = f"(?:{month_group('end')})?{day_group('last')}"
 _DURATION_CUE = (
     "(?:共计?|一共|总共|历时|为期|历经|会期|工期|前后|整整|用时|耗时){1,2}"
     "(?:用了?|花了?|是|有|为|开了)?"
@@ -18,7 +19,7 @@ _BEGUN = "开工|动工|开始|启动|开幕|受理|交办|进场|出发|开会"
 _DONE = "完工|竣工|结束|完成|闭幕|办结|答复|收工|通车|通水|验收|返回"
 # 从6月1日到6月15日，共计15天; 3月10日开工，3月25日完工，前后用了16天
 _DATES_THEN_DURATION = lazy_re(
-    rf"(?<!\d){_DAY}(?:[^，。；\d\n]{{0,6}}(?:至|到|—|-|－|～)|[^，。；\d\n]{{0,6}}(?:{_BEGUN})，)(?:次年|当月)?{_LAST_DAY}"
+    rf"{_DAY}(?:[^，。；\d\n]{{0,6}}{RANGE_MARK}|[^，。；\d\n]{{0,6}}(?:{_BEGUN})，)(?:次年|当月)?{_LAST_DAY}"
     rf"(?:止|[^，。；\d\n]{{0,6}}(?:{_DONE})[^，。；\d\n]{{0,4}})?，(?P<at>{_DURATION_CUE}(?P<long>{_NUMBER})天(?P<half>半)?)"
 )
 # 会期三天，从11月3日到11月4日

@@ -6,6 +6,7 @@ Plans are the text under a plan heading, the whole of a planning document, and s
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 from daibiao.text.proofreading.times.years import YEAR, is_a_heading
@@ -19,7 +20,7 @@ _DATE_PREFIX = lazy_re(
     r"(?:^|[。；！：\n、）])\s*$|(?:确保|力争|争取|务必|现对|征集|谋划|编制|[在于到])$"
 )
 _DATE_SUFFIX = lazy_re(
-    r"度?(?:[，,是]|[上下]半年[，的]|[第一二三四]{1,2}季度|\d{1,2}月底?前|年?底前|至20\d\d年|民生实事候选)"
+    rf"度?(?:[，,是]|[上下]半年[，的]|[第一二三四]{{1,2}}季度|{MONTH}底?前|年?底前|至20\d\d年|民生实事候选)"
 )
 _PAST_CUE = lazy_re("[已曾了被获]|以来|原[定计]|遗留|结转|未能?[办完]|决算|回头看|比")
 # 将 as "will", not as the object marker in 将代表编入小组

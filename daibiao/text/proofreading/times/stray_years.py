@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import DAY, MONTH
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 from daibiao.text.prose.reported_year import ReportYear
 
 _YEAR = lazy_re(r"(?<![\d—－–~～.-])(?P<year>[12]\d{3})年(?:度)?")
-_DATED = lazy_re(r"(?<!\d)(20\d\d)年\d{1,2}月")
+_DATED = lazy_re(rf"(?<!\d)(20\d\d)年{MONTH}")
 _TARGET = lazy_re(
     r"(?:到|(?<!截)至|[列纳]入|前|底前|计划|规划|目标|力争|有效期|任期|届满|《[^》]*)$"
 )
@@ -36,7 +37,7 @@ _PLAN_OPENING = lazy_re(
 )
 _SUMMARY = lazy_re(r"^(?!.*(?:半年|季度|月|计划|打算|要点)).*总结")
 _DONE_ON_A_DAY = lazy_re(
-    r"\d{4}年[1-9]月(?:\d{1,2}日)?，(?:[镇乡]人大|主席团)*(?:组织|召开|开展|听取)(?P<rest>.*)"
+    rf"\d{{4}}年[1-9]月(?:{DAY})?，(?:[镇乡]人大|主席团)*(?:组织|召开|开展|听取)(?P<rest>.*)"
 )
 _SINCE_THEN = lazy_re(r"今年|本年|此后|以来|至今|\d{4}年")
 _MIN_YEARS_APART = 8

@@ -6,6 +6,7 @@ wrong.
 
 from collections.abc import Iterator
 
+from daibiao.lib.date_tokens import MONTH_OR_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.proofreading.page import Page
 
@@ -26,7 +27,7 @@ _NO_PAST = lazy_re(r"\d{4}年|[到至]|前|《[^》]*$|(?:规划|目标|力争)"
 _DISTANT_YEARS = 8
 _DECADE = 10
 
-_SIGNED = lazy_re(r"(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?$")
+_SIGNED = lazy_re(rf"(?P<year>20\d\d)年{MONTH_OR_DAY}$")
 _DATED_YEAR = lazy_re(r"(?<!\d)20\d\d(?=年)")
 _INTENDED = lazy_re(
     r"(?<![原曾初])(?:确保|力争|争取|务必|[定拟将]于|预计|计划)[在于到]?(?P<at>(?P<year>20\d\d)年)"

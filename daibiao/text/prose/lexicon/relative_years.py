@@ -2,6 +2,7 @@
 
 import re
 
+from daibiao.lib.date_tokens import DAY
 from daibiao.lib.lazy_regex import lazy_re
 
 _MARK = "[一二三四五六][、.．]|[（(][一二三四五六][)）]|第[一二三]部分"
@@ -19,8 +20,8 @@ _THIS_YEARS_PLANS = lazy_re(
 _REVIEW = lazy_re(rf"{_HEADING}(?:过去的?一年|20\d\d年){_WORK}工作的?(?:回顾|情况)?{_HEADING_END}")
 _OUTLOOK = lazy_re(rf"{_HEADING}今年的?(?:主要|重点)?(?:工作的?)?(?:主要)?{_PLANS}?{_HEADING_END}")
 # The line with a speech's day; a sentence that begins with a day tells of something else.
-_DELIVERED = lazy_re(r"^[\s—－–（(-]*20\d\d年0?[1-4]月\d{1,2}日(?!.*。)", re.MULTILINE)
-_SIGNED_IN_SPRING = lazy_re(r"\n\s*20\d\d年0?[1-3]月\d{1,2}日\s*\Z")
+_DELIVERED = lazy_re(rf"^[\s—－–（(-]*20\d\d年0?[1-4]月{DAY}(?!.*。)", re.MULTILINE)
+_SIGNED_IN_SPRING = lazy_re(rf"\n\s*20\d\d年0?[1-3]月{DAY}\s*\Z")
 _LAST_YEAR = lazy_re("(?<![比较与同])去年(?:以来)?(?!同期|结转|遗留|的\\d)")
 _COUNTED_THIS_YEAR = lazy_re(
     r"今年(?:(?!要|将|拟|计划|打算|争取|力争)[^。\n]){0,40}?\d[件条次名人场个起户期项]"

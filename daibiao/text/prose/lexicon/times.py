@@ -7,9 +7,8 @@ several years. Expressions without a number are listed in `words/roles/times.txt
 import re
 from collections.abc import Callable, Iterator
 
+from daibiao.lib.date_tokens import PART_OF_MONTH, RANGE_MARK, parse_numeral
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
-from daibiao.text.prose.dates import parse_year
 
 _DIGIT = "[0-9〇一二三四五六七八九十两]"
 _YEAR = r"(?:20\d\d|二[〇○零][〇一二三四五六七八九]{2})年"
@@ -34,24 +33,24 @@ _FIRST_LATE_MONTH = 10  # 截至11月20日 is the day of the report, not a part 
 
 
 def _until(match: re.Match[str]) -> str:
-    return f"1-{_number(match[1])}" if _number(match[1]) < _LAST_MONTH else "year"
+    return f"1-{parse_numeral(match[1])}" if parse_numeral(match[1]) < _LAST_MONTH else "year"
 
 
 def _until_quarter(match: re.Match[str]) -> str:
-    months = 3 * _number(match[match.lastindex or 1])
+    months = 3 * parse_numeral(match[match.lastindex or 1])
     return f"1-{months}" if months < _LAST_MONTH else "year"
 
 
 def _quarters(match: re.Match[str]) -> str:
     """Return the months of 一至三季度 or 一、二季度; 一、三季度 has a gap and is unclear."""
-    first, last = _number(match[1]), _number(match[2])
-    is_one = last == first + 1 or (last > first and re.search("[-—–~～至到]", match[0]))
+    first, last = parse_numeral(match[1]), parse_numeral(match[2])
+    is_one = last == first + 1 or (last > first and re.search(RANGE_MARK, match[0]))
     months = f"{3 * first - 2}-{3 * last}" if is_one else "unclear"
     return "year" if months == f"1-{_LAST_MONTH}" else months
 
 
 def _from_to(match: re.Match[str]) -> str:
-    months = f"{_number(match[1])}-{_number(match[2])}"
+    months = f"{parse_numeral(match[1])}-{parse_numeral(match[2])}"
     return "year" if months == f"1-{_LAST_MONTH}" else months
 
 
@@ -60,12 +59,7 @@ def _last_months(months: int) -> str:
 
 
 def _cut_off(match: re.Match[str]) -> str:
-    return "year" if _number(match[1]) >= _FIRST_LATE_MONTH else "event"
-
-
-def _number(numeral: str) -> int:
-    value = to_number(numeral)
-    return int(value) if isinstance(value, int | float) else 0
+    return "year" if parse_numeral(match[1]) >= _FIRST_LATE_MONTH else "event"
 
 
 _IN_WORDS = {months: words for words, months in reversed(_SPANS.items())}
@@ -78,7 +72,7 @@ def format_months(months: str) -> str:
 
 _QUARTERS = {n: f"{3 * n - 2}-{3 * n}" for n in range(1, 5)}
 _DAY = rf"{_DIGIT}{{1,3}}[日号]"
-_DAYS = rf"(?:{_DIGIT}{{1,3}}[至到—~～-]+)?{_DAY}"  # 15日, or 5—15日
+_DAYS = f"(?:{_DIGIT}{{1,3}}{RANGE_MARK}+)?{_DAY}"  # 15日, or 5—15日
 _SEVERAL = "[两三四五六七八九十几2-9]年"
 _AGO = rf"(?:{_DIGIT}{{1,3}}|几|好几|十几|多)年[以之]?前"
 Meaning = Callable[[re.Match[str]], str]
@@ -90,7 +84,7 @@ def _constant(code: str) -> Meaning:
 
 def year_of(text: str) -> int:
     """Return the year that a text begins with: 2024 for 2024年 and for 二〇二四年."""
-    return parse_year(text[:4])
+    return parse_numeral(text[:4])
 
 
 # The first pattern that matches at an offset wins.
@@ -101,7 +95,7 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         (rf"(?<![日号])[到至](?:{_YEAR})?{_MONTH}{_DAY}为?止", _cut_off),
         (rf"(?:截[至止]到?|到|至){_MONTH}[上中下]旬", _cut_off),
         (
-            rf"(?:{_YEAR})?{_DIGIT}{{1,3}}月{_DAYS}(?:[至到—-]+(?:{_DIGIT}{{1,3}}月)?{_DAY})?",
+            f"(?:{_YEAR})?{_DIGIT}{{1,3}}月{_DAYS}(?:{RANGE_MARK}+(?:{_DIGIT}{{1,3}}月)?{_DAY})?",
             _constant("event"),
         ),
         (rf"(?:截[至止]到?|到|至)(?:今年|当年|{_YEAR})?{_MONTH}(?:底|末)", _until),
@@ -111,11 +105,11 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
             _constant("unclear"),
         ),  # in it, or until then
         (
-            rf"({_DIGIT}{{1,3}})月?[-—–~～至到]+{_MONTH}份?",
+            f"({_DIGIT}{{1,3}})月?{RANGE_MARK}+{_MONTH}份?",
             _from_to,
         ),
         (r"(?<![^\n])\s*\d{1,2}日(?=[\s　，：:])", _constant("event")),  # a line of a chronicle
-        (rf"(?:{_YEAR})?{_DIGIT}{{1,3}}月(?:初|中旬|上旬|下旬|中|末|底)", _constant("event")),
+        (f"(?:{_YEAR})?{_DIGIT}{{1,3}}月(?:{PART_OF_MONTH}|中)", _constant("event")),
         (rf"[头前]({_DIGIT}{{1,3}})个月", _until),
         (
             r"(?:[两三四五六七八九十几]|\d{1,2})个多?(?:季度|月)(?:下来|里|间|以来|时间)",
@@ -123,29 +117,32 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         ),
         (
             r"([一二三四五六七八九])([二三四五六七八九])(?:两个?)?月份?",
-            lambda m: f"{_number(m[1])}-{_number(m[2])}",
+            lambda m: f"{parse_numeral(m[1])}-{parse_numeral(m[2])}",
         ),
-        (rf"{_MONTH}份?(?:以来|以后|之后|过后|开始|起(?!草|步))", lambda m: f"{_number(m[1])}-12"),
-        (rf"{_MONTH}份?", lambda m: str(_number(m[1]))),
+        (
+            rf"{_MONTH}份?(?:以来|以后|之后|过后|开始|起(?!草|步))",
+            lambda m: f"{parse_numeral(m[1])}-12",
+        ),
+        (rf"{_MONTH}份?", lambda m: str(parse_numeral(m[1]))),
         (r"(?<![\d万])元月份?", _constant("1")),
         (rf"(?:截[至止]到?|到|至){_QUARTER}(?:[末底]|结束)|截[至止]到?{_QUARTER}", _until_quarter),
         (
-            r"第?([一二三1-3])(?:(?:季度)?[-—–~～至到]|[、和])?第?([二三四2-4])两?个?季度(?!分别|依次)",
+            f"第?([一二三1-3])(?:(?:季度)?{RANGE_MARK}|[、和])?第?([二三四2-4])两?个?季度(?!分别|依次)",
             _quarters,
         ),
         ("[头前]([两二三2-3])个?季度?", _until_quarter),
-        ("最?后([两二三2-3])个?季度", lambda m: _last_months(3 * _number(m[1]))),
-        (rf"最?后({_DIGIT})个月", lambda m: _last_months(_number(m[1]))),
+        ("最?后([两二三2-3])个?季度", lambda m: _last_months(3 * parse_numeral(m[1]))),
+        (rf"最?后({_DIGIT})个月", lambda m: _last_months(parse_numeral(m[1]))),
         ("(?:开年|年初)?的?(?:[头首]一?个?季度?|第一个季度)", _constant(_QUARTERS[1])),
         ("(?:最后一?个?|末|收官)季度", _constant(_QUARTERS[4])),
         ("(?:开年|年初)的?(?:[头首]一?个?|第一个)月", _constant("1")),
-        ("第([二三四])个季度", lambda m: _QUARTERS[_number(m[1])]),
-        (_QUARTER, lambda m: _QUARTERS[_number(m[1])]),
+        ("第([二三四])个季度", lambda m: _QUARTERS[parse_numeral(m[1])]),
+        (_QUARTER, lambda m: _QUARTERS[parse_numeral(m[1])]),
         (
             rf"(?:{'|'.join(_SPANS)})(?!(?:国民经济|经济|财政|预算|计划)[^，。；、\d]{{0,14}}情况)",
             lambda m: _SPANS[m[0]],
         ),
-        (rf"[自从]?(?:{_YEAR}|20\d\d)[至到—~～-]+{_YEAR}", _constant("years")),
+        (rf"[自从]?(?:{_YEAR}|20\d\d){RANGE_MARK}+{_YEAR}", _constant("years")),
         (rf"[自从]?({_YEAR})(?:以来|至今|起)", lambda m: f"{year_of(m[1])}-"),
         ("[自从]?(?<![比较与同提以之目])[去前]年(?:以来|至今)", _constant("years")),
         (

@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.core.people.models import Person
 from daibiao.core.places.queries import parameter
 from daibiao.lib.date_text import format_month, format_month_day
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
@@ -24,7 +25,7 @@ from daibiao.records.homes.membership import members_of
 from daibiao.records.homes.models import Reception
 from daibiao.records.homes.queries import coming_days
 from daibiao.records.homes.reception_days import ReceptionDuty, arrange_rota, swap_duty
-from daibiao.records.homes.rota import WEEKDAYS, days_of_month, weekdays_of_month
+from daibiao.records.homes.rota import days_of_month, weekdays_of_month
 from daibiao.records.homes.rota_proposals import propose_rota
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import must_write

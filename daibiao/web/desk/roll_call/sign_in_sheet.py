@@ -9,13 +9,13 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.lib.qr import svg
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.office.entries.roll import Roll, roll_of
 from daibiao.papers.meetings.drafts import format_span
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.events.queries import code_of, may_check_in
-from daibiao.records.homes.rota import WEEKDAYS
 from daibiao.text.documents.sign_in_sheet import SignInGroup, SignInSheet, write
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event

@@ -27,6 +27,7 @@ from daibiao.core.places.models import Holiday
 from daibiao.core.places.queries import calendar
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.date_tokens import WEEKDAYS
 from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
@@ -155,7 +156,7 @@ def edit_day(request: HttpRequest, day: str) -> HttpResponse:
     context: dict[str, Any] = {
         "desk": desk,
         "day": chosen_day,
-        "weekday": "一二三四五六日"[chosen_day.weekday()],
+        "weekday": WEEKDAYS[chosen_day.weekday()],
         "form": form,
         "stored": stored,
         "seen": version_of(stored) if stored else 0,

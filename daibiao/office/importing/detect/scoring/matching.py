@@ -10,6 +10,8 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, dates
+from daibiao.lib.date_tokens import ANY_MONTH, DAY_IN_CELL, MONTH
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.office.importing.detect.scoring.arithmetic import (
     assign_by_arithmetic,
@@ -74,11 +76,9 @@ HOMES = "代表之家登记"
 _HOME = re.compile("(?:之家|联络[站点室]|工作[站室]|活动室)$")
 SUBJECT_BONUS = 0.4
 MAX_SUBJECTS = 3
-_MONTH_HEADING = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$")
-_DAY = r"(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?"
-# 2.26 五次大会, 七次会议（2月27日发）
-_DATED_HEADING = re.compile(
-    rf"{_DAY}\s*[一-鿿]{{2,}}|[一-鿿]{{3,}}\s+{_DAY}(?:\s|$)|(?:\d{{1,2}}月)?[一-鿿]{{2,}}\s*[（(][^）)]*{_DAY}"
+_MONTH_HEADING = lazy_re(f"{ANY_MONTH}份?$")
+_DATED_HEADING = lazy_re(
+    rf"{DAY_IN_CELL}\s*[一-鿿]{{2,}}|[一-鿿]{{3,}}\s+{DAY_IN_CELL}(?:\s|$)|(?:{MONTH})?[一-鿿]{{2,}}\s*[（(][^）)]*{DAY_IN_CELL}"
 )
 _TIME_HEADING = re.compile(rf"{_MONTH_HEADING.pattern}|{_DATED_HEADING.pattern}")
 MIN_MONTH_COLUMNS = 4

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.dates import DAY_IN_CELL
+from daibiao.lib.date_tokens import DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.detect.scoring.longest_text import wordiest
 from daibiao.office.importing.detect.scoring.matrices import names_home_or_thing
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
@@ -19,7 +20,7 @@ from daibiao.office.parsing.schemas import ImportField
 from daibiao.office.parsing.similarity import is_due, same_head_similarity
 from daibiao.records.catalogue import BY_CODE
 
-_DAY = re.compile(DAY_IN_CELL)
+_DAY = lazy_re(DAY_IN_CELL)
 _FILLER = re.compile(r"^(?:于|在|已经?|尚?未|[还暂]?没有?|未予)+|[了过]$|[（）()：:，,。\s]")
 _HANDED_IN = re.compile(r"^(?:[送报交递]来|收到|提交|上报|报送)了?(?=.{4})")  # 送来了落实情况报告
 _NOT_YET = re.compile(r"(?:还|尚|暂)?[没未]")

@@ -3,6 +3,8 @@
 import re
 
 from daibiao.core.registers.columns import Kind
+from daibiao.lib.date_tokens import DAY_WITHOUT_YEAR
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.detect.scoring.due_dates import (
     assign_months,
     fix_due_and_done,
@@ -76,7 +78,7 @@ _END_OR_PLAN_WORD = re.compile(
 _CLERICAL_WORD = re.compile(r"录入|登记|填|创建|更新|修改|提交|导出|打印|公示|反馈|回访|答复|报告")
 _FILE_METADATA_WORD = re.compile(r"录入|创建|更新|修改|导出|打印")
 _SERIAL_OR_TOTAL = re.compile(r"序号|顺序|^[合总小共]计$")
-_DATE_IN_HEADING = re.compile(r"\d{1,2}[月./-]\d{1,2}")
+_DATE_IN_HEADING = lazy_re(DAY_WITHOUT_YEAR)
 
 
 def guess_columns(match: RegisterMatch, cells: Cells) -> None:

@@ -6,6 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from daibiao.lib.date_tokens import ANY_MONTH
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.layouts.columns.rules import ColumnRuleSet
 from daibiao.office.parsing.clerical_columns import is_needless
 from daibiao.office.parsing.headings import ColumnHeading
@@ -14,9 +16,7 @@ from daibiao.office.parsing.schemas import REMARK, SEQ, ImportField, RegisterSch
 
 CONTENT_WEIGHT = 0.4
 MONEY_FIELDS = ("income", "expense")
-PERIOD_HEADING = re.compile(
-    r"季度$|[上下]半年$|^(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$|^第[一二三四五六\d]+次$"
-)
+PERIOD_HEADING = lazy_re(rf"季度$|[上下]半年$|^{ANY_MONTH}份?$|^第[一二三四五六\d]+次$")
 NAMED_BELOW = "表头一行"
 SIGNATURE = re.compile(r"签名|签到|签字|签章|签收|盖章")
 

@@ -7,6 +7,8 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib import dates
+from daibiao.lib.date_tokens import ANY_MONTH, DAY_WITHOUT_YEAR
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.tables.headers import TableHeader
@@ -18,8 +20,8 @@ from daibiao.office.parsing.headings import ColumnHeading
 from daibiao.office.parsing.spelling import plain
 
 _YEAR = re.compile(r"(20\d{2})年")
-_PERIOD = re.compile(
-    r"20\d{2}年|\d{1,2}[月./-]\d{1,2}|(?:\d{1,2}|[一二三四五六七八九十]{1,2})月|季度|[上下]半年|"
+_PERIOD = lazy_re(
+    rf"20\d{{2}}年|{DAY_WITHOUT_YEAR}|{ANY_MONTH}|季度|[上下]半年|"
     r"第[一二三四五六\d]+[轮次批期回]|[首初复][评次轮测]"
 )
 _DAY = "日期"

@@ -7,7 +7,8 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import dates
-from daibiao.lib.dates import DAY_IN_CELL
+from daibiao.lib.date_tokens import DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.table_body import TableBody
@@ -20,7 +21,7 @@ from daibiao.office.parsing.whole_cells import origin_of_words
 from daibiao.office.parsing.years import to_date_or_month
 
 _WORDS = re.compile(r"[一-鿿]{2,8}$")
-_DAY = re.compile(DAY_IN_CELL)
+_DAY = lazy_re(DAY_IN_CELL)
 MIN_CELLS = 3
 SAMPLE_ROWS = 200
 

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import DAY_OR_MONTH_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.parsing.date_cells import TICKED, DateCellReader
@@ -19,7 +21,7 @@ from daibiao.office.parsing.whole_cells import is_qualified
 
 _DESCRIBES_STEP = re.compile(r"(.{2,4})(?:情况|结果)")
 _DATE_SUFFIX = re.compile(r"(?:日期|时间)$")
-_DAY = re.compile(r"于?((?:\d{4}[年./-])?\d{1,2}(?:[月./-]\d{1,2}[日号]?|月))")
+_DAY = lazy_re(f"于?({DAY_OR_MONTH_IN_CELL})")
 _CLAUSES = re.compile(r"[，,；;。]")
 _FILLER = re.compile(r"已经?|[（）()：:]|了$")
 _STILL_TO_COME = re.compile(r"[拟未没待将]|要求|计划|准备|预计|定于|正在|^[限须应]|^[之以]?前|中$")

@@ -5,6 +5,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from daibiao.lib import dates
+from daibiao.lib.date_tokens import DATE_CHARACTERS, SPACED_DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.parsing import remarks
@@ -20,13 +22,13 @@ _CHANGED = re.compile(r"(?:变[动更化]|调整|减少|^)(?:时间|日期|年�
 _BY_ELECTION = re.compile(r"(?:届[中内]|中途|依法)?补选(?:产生|当选)?")  # under any heading
 _BARE_REASON_HEADINGS = ("原因", "事由")  # right of the day on which it ended
 _ELECTION_METHOD_HEADING = re.compile(r"(?:^|产生|当选|选举|当选代表|任职)(?:方式|途径|类型|形式)$")
-_GONE = re.compile(
-    r"(?:(?:20\d\d\s*+[年./-])?\s*+(?:\d{1,2}\s*+[月./-]?)?\s*+(?:\d{1,2}\s*+[日号]?)?)?[，,\s]*"
+_GONE = lazy_re(
+    rf"[{DATE_CHARACTERS}\s]*+[，,\s]*"
     r"(?:已经?|因[^，,。；;]{1,6}[，,]?|本人|主动|申请|被|于){0,6}"
     rf"(?:{DIED}|辞[职去]|调[离出走]|迁出|外迁|罢免|终止|不再担任|代表资格)"
 )
 VOID = "作废"
-_LEADING_DATE = re.compile(r"\s*(?:20\d\d\s*[年./-])?\s*\d{1,2}\s*[月./-]\s*\d{1,2}")
+_LEADING_DATE = lazy_re(rf"\s*{SPACED_DAY_IN_CELL}")
 _RETURNED = re.compile(
     r"(?:^|[，,。；;\s])(?:本人|钱)?已?经?(?:自愿)?(?:退回|退还|退款)(?:来|去)?了?(?:[，,、]?(?:未|没有?)领取?)?$"
 )

@@ -13,7 +13,8 @@ from daibiao.core.registers.register import Register
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import is_nothing
-from daibiao.lib.dates import DAY_IN_CELL
+from daibiao.lib.date_tokens import DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.names import read_name
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.parsers.equipment_notes import condition_from_notes
@@ -30,11 +31,11 @@ from daibiao.office.parsing.whole_cells import is_tentative, origin_of_choice
 from daibiao.office.parsing.years import to_date_or_month
 from daibiao.records.catalogue import BY_CODE
 
-_RENEWED = re.compile(
+_RENEWED = lazy_re(
     rf"\s*({DAY_IN_CELL})\s*[，,；;、]\s*({DAY_IN_CELL})\s*"
     r"(?:换新?|更换|更新|重做|换了新的?)(?:的|了)?\s*"
 )
-_DATE_WITH_QUANTITY = re.compile(rf"\s*({DAY_IN_CELL})\s*[（(]\s*(\d{{1,2}})\s*块\s*[)）]\s*")
+_DATE_WITH_QUANTITY = lazy_re(rf"\s*({DAY_IN_CELL})\s*[（(]\s*(\d{{1,2}})\s*块\s*[)）]\s*")
 _RENEWED_ON = "renewed_on"
 _QUANTITY = "quantity"
 

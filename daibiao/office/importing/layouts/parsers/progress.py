@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import PART_OF_MONTH
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.table_body import TableBody
 from daibiao.office.importing.layouts.tables import outcomes
@@ -22,7 +23,7 @@ from daibiao.records.catalogue import BY_CODE
 
 _DAY = re.compile(
     r"[（(]?(?:[于在从自至到]|截至)?(?:(?:19|20)\d{2}\s*[年./-]\s*(?:\d{1,2}\s*[月./-]?\s*(?:\d{1,2}\s*[日号]?)?)?"
-    r"|\d{1,2}\s*月\s*(?:\d{1,2}\s*[日号]?)?)(?:[初中底末]|[上中下]旬)?(?:起|以后|之后)?[）)]?"
+    rf"|\d{{1,2}}\s*月\s*(?:\d{{1,2}}\s*[日号]?)?)(?:{PART_OF_MONTH}|中)?(?:起|以后|之后)?[）)]?"
 )
 # what was done about the paper, not about the matter
 _PAPERWORK = re.compile(

@@ -7,6 +7,8 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import DATE_CHARACTERS
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.second_state import FATE
 from daibiao.office.parsing import remarks
@@ -33,8 +35,8 @@ _GROUPS = "groups"
 _AREA = "area"
 _DISSOLVED = "dissolved"
 # 2025年7月撤销，代表编入第二小组 where the members of a group are due
-_DISSOLUTION = re.compile(
-    r"[（(【]?(?:[本该此]组|小组)?[已于自从\d年月日.\-/起，,]*(?:撤销|撤[了掉并]|并入|合并(?!后|成立|组|而)|解散|散了|停用|不再设)"
+_DISSOLUTION = lazy_re(
+    f"[（(【]?(?:[本该此]组|小组)?[已于自从{DATE_CHARACTERS}起，,]*(?:撤销|撤[了掉并]|并入|合并(?!后|成立|组|而)|解散|散了|停用|不再设)"
 )
 
 

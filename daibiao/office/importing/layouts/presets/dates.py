@@ -8,6 +8,8 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import is_ditto
+from daibiao.lib.date_tokens import MONTH, MONTH_NUMBER
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.sheets import Sheet
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
@@ -27,7 +29,7 @@ _HEADING = "日期"
 _A_YEAR = re.compile(r"(20\d{2})年?度?$")
 _DAY_ALONE = ("日", "几号")  # 号 alone is a number
 _OTHER_DAYS = ("日期", "时间")
-_WITH_YEAR = re.compile(r"\s*(?:20)?(\d{2})\s*[年./-]\s*(0?[1-9]|1[0-2])\s*月?\s*")
+_WITH_YEAR = lazy_re(rf"\s*(?:20)?(\d{{2}})\s*[年./-]\s*({MONTH_NUMBER})\s*月?\s*")
 _OF_A_YEAR = re.compile(r"\s*(20\d\d)年")
 SAMPLE_ROWS = 50
 MAX_MONTH_LENGTH = 31
@@ -35,7 +37,7 @@ _INLINE_YEAR = -1
 
 _YEARS = frozenset({"年", "年度", "年份", "所属年度"})
 _YEAR_CELL = re.compile(r"(20\d\d)(?:\.0|年度?)?")
-_WITHOUT_YEAR = re.compile(r"\d{1,2}月\d{1,2}")
+_WITHOUT_YEAR = lazy_re(rf"{MONTH}\d{{1,2}}")
 
 MIN_DATES = 2
 MIN_DATED_SHARE = 0.8
@@ -262,5 +264,4 @@ def _day_in(row: Sequence[Any], column: int) -> str:
     words, days = split_day(text)
     if not days or not words or not _A_MEETING.search(words) or not (days[0].month and days[0].day):
         return ""
-    year = f"{days[0].year}年" if days[0].year else ""
-    return f"{year}{days[0].month}月{days[0].day}日"
+    return days[0].in_words

@@ -18,7 +18,6 @@ from daibiao.office.parsing.subjects import registers_named_by
 
 _REGISTERS = {"receptions": ("G14", "visitors", "event__home")}
 _PEOPLE = re.compile(r"人次|人数|几人|多少人|（人）|\(人\)|单位[:：]人")
-_MONTH = re.compile(r"(?:(20\d\d)年)?(1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九])月份?")
 _EACH_MONTH = re.compile(r"每个?月(?:的)?(\d{1,2})[日号](?![、，,和及]\s*\d)")
 _ONCE = re.compile(r"每个?月(?:开展|组织|接待|安排|搞)?[一1]次|一月一次")
 _A_PLACE = re.compile(r"[^，。；]{1,20}(?:之家|联络站|家站|工作站|活动室|接待点|接待站|村|社区)")
@@ -109,15 +108,12 @@ def _times(row: Sequence[Any]) -> dict[int, str]:
 
 
 def _time(cell: Any) -> str:
-    if isinstance(cell, str) and (match := _MONTH.fullmatch(remove_spaces(cell))):
-        return f"{match[1]}年{match[2]}月" if match[1] else f"{match[2]}月"
+    if isinstance(cell, str) and (month := dates.read_month(remove_spaces(cell))):
+        return month.in_words
     if cell in ("", None) or isinstance(cell, int | float):
         return ""
     days = dates.read(cell).days
-    if len(days) != 1 or not (days[0].month and days[0].day):
-        return ""
-    year = f"{days[0].year}年" if days[0].year else ""
-    return f"{year}{days[0].month}月{days[0].day}日"
+    return days[0].in_words if len(days) == 1 and days[0].month and days[0].day else ""
 
 
 def _has_day(time: str) -> bool:

@@ -7,6 +7,8 @@ from typing import Any
 
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import DAY_IN_CELL, DAY_WITHOUT_YEAR, RANGE_MARK
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
 from daibiao.office.importing.layouts.parsers.table import TableParser
 from daibiao.office.importing.layouts.tables.time_headings import is_month
@@ -19,8 +21,8 @@ _PAID = ("amount", "paid_on", "occasion")
 MIN_EVENTS = 2
 MIN_MONTHS = 4
 MIN_AGREEING_SHARE = 0.9
-_DAY = re.compile(
-    r"(?<![\d.])(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?(?:[-—~～至](?:\d{1,2}[月./-])?\d{1,2}日?)?(?:[，,]?\d天)?"
+_DAY = lazy_re(
+    rf"(?<![\d.]){DAY_IN_CELL}(?:{RANGE_MARK}(?:{DAY_WITHOUT_YEAR}|\d{{1,2}}[日号]?))?(?:[，,]?\d天)?"
 )
 _RETURNED_FACT = "returned"
 _RETURNED = re.compile(r"退回|退还|未领|没领|不领|放弃")

@@ -9,6 +9,8 @@ from typing import Any
 
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.date_tokens import ANY_MONTH, SPACED_DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.columns.match import PERIOD_HEADING, RegisterMatch
 from daibiao.office.importing.layouts.parsers.table import TableParser
@@ -23,16 +25,14 @@ HOUSEHOLDS = "G24"
 VISITS = "G23"
 _VISITED = re.compile(r"走访|入户|上门|看望|联系(?:记录|时间|日期|情况)")
 _IN_PERSON = re.compile("走访|入户|上门")
-_DAY = re.compile(
-    r"\s*((?:20\d\d\s*[年./-]\s*)?\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?)[\s，,（(]*(.*?)[)）]?\s*"
-)
+_DAY = lazy_re(rf"\s*({SPACED_DAY_IN_CELL})[\s，,（(]*(.*?)[)）]?\s*")
 _HOW_FIRST = re.compile(r"^(电话?|微信|视频|上门|入户|面)[:：]?(.*\d.*)$")  # 电6月9日
 _DAY_ALONE = re.compile(r"(\d{1,2})[日号]\s*[（(]?(.*?)[)）]?")
 _NUMBER_ALONE = re.compile(r"([^\d月.日号]{0,2})(\d{1,2})(?:\.0)?([^\d月.日号]{0,2})")
 # nobody goes to a household more often in a month
 MAX_MONTHLY_VISITS = 12
 LAST_DAY_OF_MONTH = 31
-_MONTH = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月")
+_MONTH = lazy_re(ANY_MONTH)
 _BETWEEN = re.compile(r"\s*[、,，;；\n]\s*")
 MIN_CELLS = 3
 MIN_DATED_SHARE = 0.8

@@ -6,11 +6,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import RANGE_MARK
 
 _OCLOCK = r"(?:[上下]午|早上|晚上|中午)?\d{1,2}(?:[:：.]\d{2}|[点时](?:\d{1,2}分?|半|整)?)"
-_A_TIME = re.compile(
-    rf"(?:{_OCLOCK}(?:(?:--?|[—–－~～至到]+){_OCLOCK})?|[上下]午|晚上)(?:开始|起)?"
-)
+_A_TIME = re.compile(f"(?:{_OCLOCK}(?:{RANGE_MARK}+{_OCLOCK})?|[上下]午|晚上)(?:开始|起)?")
 _WITH_A_POINT = re.compile(r"\d{1,2}\.\d{2}")  # 3.12 alone is a day
 _START_OF_TIME = re.compile(r"[上中下]午|早上|晚上|\d{1,2}[:：]\d{2}")
 _MIDNIGHT = re.compile(r"[ T]0?0:00(?::00)?$")  # a plain date, as some programs export it

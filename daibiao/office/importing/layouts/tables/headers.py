@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from typing import Any
 
+from daibiao.lib.date_tokens import DATE_CHARACTERS, MONTH_AND_DAY
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.rows import cell_at
 from daibiao.office.importing.layouts.tables.second_line import (
     are_days,
@@ -31,9 +33,9 @@ from daibiao.office.parsing.spelling import plain
 
 Row = Sequence[Any]
 MAX_HEADER_ROW = 50  # how far down a sheet its first header is looked for
-_MATRIX_HEADING = re.compile(
+_MATRIX_HEADING = lazy_re(
     r"之家$|联络站$|家站$|次会议$|人代会$|(培训|视察|调研|活动|检查|座谈会?|学习|述职|会议)[^\d]{0,12}$"
-    r"|^\d{1,2}月\d{1,2}日[一-鿿]{2,12}$"  # 3月4日清理河道
+    f"|^{MONTH_AND_DAY}[一-鿿]{{2,12}}$"  # 3月4日清理河道
 )
 
 
@@ -64,7 +66,7 @@ _UNIT = re.compile(
     r"[百千万亿]?元|人次?|名|[个张票件条次场户项块份天套本亩米%％㎡]|平方米|公里|台|年月?日?"
 )
 _NUMBERED = re.compile(r"(?<=[一-鿿]{2})[一二三四五六1-6]$")  # 议题一, 议题2
-_ONLY_A_DAY = re.compile(r"[\d年月日号./\-—~至\s（）()]+")
+_ONLY_A_DAY = lazy_re(rf"[{DATE_CHARACTERS}—~至\s（）()]+")
 _KNOWN_CACHE: dict[str, bool] = {}
 
 

@@ -7,6 +7,8 @@ import re
 from functools import cache, lru_cache
 
 from daibiao.lib.cell_text import is_nothing, remove_spaces
+from daibiao.lib.date_tokens import MONTH_AND_DAY, MONTH_OR_DAY
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.choice_matching import match_choice_codes
 from daibiao.office.parsing.schemas import unsure_words
 from daibiao.office.parsing.words import plain_cell
@@ -81,10 +83,10 @@ def is_refused(choices: str, text: str, read_as: str) -> bool:
     return answered == (read_as,) and infer_outcome(choices, text) not in (None, read_as)
 
 
-_DONE_ON_DATE = re.compile(
-    r"(?:推迟|延期|延后|改期|提前|调整|改)[到至在]?\d{1,2}月(?:\d{1,2}日)?(?:举[办行]|召开|开展|进行|完成)了?$"
+_DONE_ON_DATE = lazy_re(
+    f"(?:推迟|延期|延后|改期|提前|调整|改)[到至在]?{MONTH_OR_DAY}(?:举[办行]|召开|开展|进行|完成)了?$"
     # 1月20日走访8名: what has a day of its own was done then
-    r"|^[于在]?\d{1,2}月\d{1,2}日(?:[上下]午)?[^，。；,;前未没待拟将预计划定底]{2,12}$"
+    f"|^[于在]?{MONTH_AND_DAY}(?:[上下]午)?[^，。；,;前未没待拟将预计划定底]{{2,12}}$"
 )
 _OUTCOME_PATTERNS = (
     ("done", _DONE_ON_DATE),

@@ -7,7 +7,8 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.dates import DAY_IN_CELL
+from daibiao.lib.date_tokens import DAY_IN_CELL
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
@@ -55,7 +56,7 @@ _PLACEHOLDER = re.compile(
 )
 _COUNT = re.compile(r"[￥¥]?[\d,.]+(%|元|万元|人次|人|条|次|件|户|块|张)?")
 _SIDES = frozenset("借贷平")
-_DAY = re.compile(DAY_IN_CELL)
+_DAY = lazy_re(DAY_IN_CELL)
 _ADDS_UP = re.compile(r"[以上全年镇乡本]{0,3}[合总共累计和汇加算]{2,3}[数额值量项栏行]?")  # 总合
 _SUMS = ("合计", "总计", "共计")
 _HINT = re.compile(r"[例样勿×xX＊*某○示张写]")  # a character of all that follows, for a quick look

@@ -7,7 +7,9 @@ from typing import Any
 from daibiao.core.registers.columns import Kind
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import ANY_NUMBER, ANY_YEAR_NUMBER, WEEKDAY, parse_numeral
 from daibiao.lib.dates import PartialDate
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.office.importing.layouts.tables.title_dates import with_whole_years
@@ -30,7 +32,6 @@ _NUMBER = re.compile(
 _COUNT = re.compile(
     r"[（(][^（(）)]*?\d*[^（(）)]*[人条件项户次个名块起][)）]$|[：:]$|[（(]共?\d+[)）]$"
 )
-_MONTH = re.compile(r"^(?:(\d{4})年)?(1[0-2]|[1-9]|十[一二]?|[一二三四五六七八九]|元|正|腊)月份?$")
 _LAST_YEAR = re.compile("^(?:[去上]年度?|上一年度?)")  # 去年12月份
 _YEAR = re.compile(
     r"^(?:20\d{2}|[二两][〇○零O0][一二〇○零三四五六七八九]{2})年度?(?:[（(].*[)）])?$"
@@ -45,12 +46,8 @@ _NEGATED_LEVEL = re.compile(
 _BRACKETED = re.compile(r"[（(][^）)]*[）)]")  # 县人大代表（2名，不兼乡代表）
 _BRACKETS = re.compile(r"[（()）]")
 MAX_FRAGMENT_LENGTH = 2
-_TENS = "[一二三四五六七八九十]"
-_DAY = re.compile(
-    r"(?:(?:\d{4}|[一二〇○零三四五六七八九]{4})[年./-])?"
-    rf"(?:\d{{1,2}}|{_TENS}{{1,2}})[月./-](?:\d{{1,2}}|{_TENS}{{1,3}})[日号]?"
-)
-_WEEKDAY = re.compile(r"[（(]?(?:星期|礼拜|周)[一二三四五六日天](?!期)[）)]?")
+_DAY = lazy_re(f"(?:{ANY_YEAR_NUMBER}[年./-])?{ANY_NUMBER}[月./-]{ANY_NUMBER}[日号]?")
+_WEEKDAY = lazy_re(f"[（(]?{WEEKDAY}(?!期)[）)]?")
 _HELD = re.compile(
     r"[（(]?(?:于|(?:召开|举行|会议|活动)?(?:时间|日期)[:：]?)?@(?:召开|举行|举办|开展)?[）)]?[，,、;；]?"
 )
@@ -65,9 +62,9 @@ _FIGURES = {
 def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
     """What holds for the rows below: field → value; ``_month`` for a month."""
     bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", remove_spaces(text)))
-    bare = _CHINESE_YEAR.sub(_in_digits, with_whole_years(bare))
-    if match := _MONTH.match(bare):
-        return {"_month": _month(match)}
+    bare = _CHINESE_YEAR.sub(lambda words: str(parse_numeral(words[0])), with_whole_years(bare))
+    if month := dates.read_month(bare.replace("正月", "1月").replace("腊月", "12月")):
+        return {"_month": month}
     bare = _FROM_A_YEAR.sub(r"\1年", bare)
     if _YEAR.match(bare) and (days := dates.read_text(bare).days) and days[0].year:
         return {"_year": days[0].year}
@@ -96,17 +93,9 @@ def _is_dated_event(text: str) -> bool:
     return bool(days and _DAY.match(text) and len(title) > MAX_FRAGMENT_LENGTH)
 
 
-_DIGITS = "零一二三四五六七八九"
 _CHINESE_YEAR = re.compile(
     r"^[二两][〇○零O0][〇○零一二三四五六七八九]{2}(?=年.?[一二三四五六七八九十])"
 )
-
-
-def _in_digits(year: re.Match[str]) -> str:
-    """2025 of 二〇二五年一月."""
-    return "".join(
-        str(max(_DIGITS.find(sign), 0)) if sign not in "二两" else "2" for sign in year[0]
-    )
 
 
 _EACH = re.compile(r"每[个家一]?(?:站所|单位|部门|所|站)?[都均各]{0,2}|[都均]?各(?=[一-鿿]{1,4}\d)")
@@ -161,12 +150,6 @@ def _place(bare: str, kind: RegisterSchema) -> dict[str, Any]:
     if villages and len(bare) < 15:
         return {villages[0]: normalize_village_name(bare)}
     return {}
-
-
-def _month(match: re.Match[str]) -> PartialDate:
-    months = {"元": 1, "正": 1, "腊": 12}
-    month = months.get(match[2]) or amounts.read_text(match[2]).value
-    return PartialDate(int(match[1]) if match[1] else None, int(month or 1))
 
 
 def parse_event(text: str) -> dict[str, Any]:

@@ -3,12 +3,13 @@
 import re
 from typing import Any
 
+from daibiao.lib.date_tokens import ANY_MONTH, ANY_NUMBER, QUARTER
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.spelling import plain
 
-_COUNTED = r"[一二三四五六七八九十]{1,2}|\d{1,2}"
 _A_YEAR = re.compile(r"(20\d{2}(?:年?度?)|[1-3]\d年度?)(.{0,8})")
-_NTH = re.compile(rf"第(?:{_COUNTED})[次轮回](.{{0,8}})")
-_A_MONTH = re.compile(rf"(?:{_COUNTED})月份?|第?[一二三四1-4]季度|[上下]半年")
+_NTH = lazy_re(f"第{ANY_NUMBER}[次轮回](.{{0,8}})")
+_A_MONTH = lazy_re(f"{ANY_MONTH}份?|{QUARTER}|[上下]半年")
 
 
 def is_month(text: str) -> bool:

@@ -7,24 +7,36 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import (
+    DAY_WITHOUT_YEAR,
+    MONTH,
+    MONTH_AND_DAY,
+    QUARTER,
+    RANGE_MARK,
+    YEAR_IN_CELL,
+    month_group,
+)
 from daibiao.lib.dates import PartialDate
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.date_cells import as_value
 from daibiao.office.parsing.defaults import last_day
 
-_RANGE = re.compile(r"[-—–~～至到]\s*\d{1,2}\s*月|季度|半年|截至|截止")
+_RANGE = re.compile(rf"{RANGE_MARK}\s*\d{{1,2}}\s*月|季度|半年|截至|截止")
 _AS_OF = re.compile(r"截[至止]到?(?:日期|时间)?[:：]?")
 _FILLED_IN = re.compile(r"(?:填[报表]|统计|制表)(?:日期|时间)[:：]?")
 _BY_THEN = re.compile(r"[底末]?(?:之|以)?前")  # 均于3月底前答复 is when something else was done
 _MONTH_OF_ALL = re.compile(
-    r"(?<![含括附及和加])(20\d{2})年(1[0-2]|[1-9])月份?(?=[）)]|$)"
+    rf"(?<![含括附及和加])20\d\d年{month_group()}份?(?=[）)]|$)"
 )  # 民情记录（2023年12月）
 _BY_COMMAS = re.compile(r"(20\d\d)、(\d{1,2})、(\d{1,2})(?!\d)")
-_HALF = re.compile(r"[上下]半年|第?[一二三四1-4]季度")
-_MONTH_TAB = re.compile(r"^(?:(20\d{2})年)?(1[0-2]|[1-9])月份?")
-_DAY_TAB = re.compile(r"20\d\d[年.-]\d{1,2}[月.-]\d{1,2}日?|\d{1,2}月\d{1,2}日")
+_HALF = re.compile(f"[上下]半年|{QUARTER}")
+_MONTH_TAB = re.compile(rf"^(?:20\d\d年)?{month_group()}份?")
+_DAY_TAB = lazy_re(f"{YEAR_IN_CELL}{DAY_WITHOUT_YEAR}|{MONTH_AND_DAY}")
+# It also stops at the 1. of a numbered line, whose later dates are not a title's.
+_FIRST_DATE = lazy_re(rf"{YEAR_IN_CELL}?\d{{1,2}}[月./-](?:\d{{1,2}}[日号]?)?")
 _OF_LAST_YEAR = re.compile(r"^(?:去年|上一?年度?)(?=\d)")
-_SHORT_YEAR = re.compile(
-    r"(?<![\d./-])[1-3]\d(?=年(?:度|\d{1,2}月)|([./-])\d{1,2}\1\d{1,2}(?![\d./-]))|^[1-3]\d(?=年$)"
+_SHORT_YEAR = lazy_re(
+    rf"(?<![\d./-])[1-3]\d(?=年(?:度|{MONTH})|([./-])\d{{1,2}}\1\d{{1,2}}(?![\d./-]))|^[1-3]\d(?=年$)"
 )
 _NUMBERED = re.compile(
     r"(?:附?[表件册卷]\s*|^|(?<=\s))\d{1,2}-\d{1,2}(?=\s|[一-鿿])(?![日号])"
@@ -40,7 +52,7 @@ def day_in(title: str, year: int) -> Any:
     """The day that a title names: 2025年5月8日代表培训签到表; a span of months is none."""
     title = _BY_COMMAS.sub(r"\1.\2.\3", title.replace("元月", "1月"))
     title = _NUMBERED.sub("", with_whole_years(title))
-    match = re.search(r"(?:\d{4}[年./-])?\d{1,2}[月./-](?:\d{1,2}[日号]?)?", title)
+    match = _FIRST_DATE.search(title)
     if match and match[0][-1] in "日号":  # 上半年（2025年6月20日）
         title = _HALF.sub("", title)
     if not match or _RANGE.search(title) or _BY_THEN.match(title[match.end() :]):
@@ -71,7 +83,7 @@ def default_month(tab: str, title: str, year: int) -> PartialDate | None:
     """The month that holds for days without one: 12月, 去年12月, 民情记录（2023年12月）."""
     tab = _OF_LAST_YEAR.sub(f"{year - 1}年", with_whole_years(tab))
     month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(with_whole_years(title))
-    return PartialDate(int(month[1]) if month[1] else None, int(month[2])) if month else None
+    return dates.read_month(month[0]) if month else None
 
 
 def date_from_tab(tab: str, year: int) -> Any:

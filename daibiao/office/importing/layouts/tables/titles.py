@@ -6,6 +6,8 @@ from typing import Any
 
 from daibiao.core.registers.columns import Kind
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_tokens import ANY_MONTH
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.importing.layouts.tables.row_kinds import is_fill_in
 from daibiao.office.parsing.choice_matching import parse_congress_levels
 from daibiao.office.parsing.lines import RowKind, WorkbookContext
@@ -39,8 +41,8 @@ _PLACE = re.compile(
 _NUMBERED = re.compile(r"^(?:附?[件表])?[\d\W_]+")
 _A_HOME = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站)")
 _IS_A_HOME = re.compile(r"(?:人大)?代表(?:之家|家)?$")
-_PERIOD = re.compile(
-    r"[一二三四\d]+季度|[上下]半年|全年|\d{1,2}月|[一二三四五六七八九十]+月|旧表|汇总|总表|明细|台账|登记|名册|名单|名额|统计|意见|计划"
+_PERIOD = lazy_re(
+    rf"[一二三四\d]+季度|[上下]半年|全年|{ANY_MONTH}|旧表|汇总|总表|明细|台账|登记|名册|名单|名额|统计|意见|计划"
 )
 
 
