@@ -2,10 +2,9 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import date
-from itertools import chain
 from typing import Any
 
-from django.db.models import Count, F, Model, Q, QuerySet
+from django.db.models import Count, F, Manager, Model, Q, QuerySet
 
 from daibiao.core.people.models import Person
 from daibiao.core.people.visibility import may_see
@@ -28,22 +27,39 @@ def stream(register: Register, rows: QuerySet[Model]) -> Iterable[Model]:
     return rows if fetched else rows.iterator(chunk_size=CHUNK_SIZE)
 
 
-def unseal_rows(rows: Iterable[Model]) -> Iterator[Model]:
-    """Yield the rows with the numbers in their texts, except confidential ones.
+def unseal_rows(register: Register, rows: Iterable[Model]) -> Iterator[Model]:
+    """Yield the rows of `rows_of` with the numbers in their texts, except confidential ones.
 
     Their events, persons, list items and later rounds are unsealed too.
     """
     unseal = Unsealer().unseal
+    joined, fetched = _joins(register)
+    links = {path.partition("__")[0] for path in joined | fetched} & {"event", "person"}
+    own_lists = _first_steps(fetched, "")
+    linked_lists = {link: _first_steps(fetched, f"{link}__") for link in links}
     for row in rows:
-        owners = [row, *filter(None, map(row._state.fields_cache.get, ("event", "person")))]
-        owners += getattr(row, "loaded_reworks", ())
         if not getattr(row, "secret", False):
-            for owner in owners:
-                for part in chain(
-                    [owner], *vars(owner).get("_prefetched_objects_cache", {}).values()
-                ):
-                    unseal(part)
+            parts = [*_with_items(row, own_lists), *getattr(row, "loaded_reworks", ())]
+            for link, lists in linked_lists.items():
+                if linked := getattr(row, link):
+                    parts += _with_items(linked, lists)
+            for part in parts:
+                unseal(part)
         yield row
+
+
+def _first_steps(paths: Iterable[str], prefix: str) -> set[str]:
+    """Return the name that follows the prefix in each path that has it."""
+    rests = (path.removeprefix(prefix) for path in paths if path.startswith(prefix))
+    return {rest.partition("__")[0] for rest in rests}
+
+
+def _with_items(owner: Model, relations: Iterable[str]) -> Iterator[Model]:
+    """Yield the owner, and the items of those prefetched relations that are lists."""
+    yield owner
+    for name in relations:
+        if isinstance(items := getattr(owner, name), Manager):
+            yield from items.all()
 
 
 def rows_of(

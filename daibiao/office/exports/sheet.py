@@ -244,7 +244,7 @@ def _tables(
     text_reader = reader_of_register(reader, register, township.pk)
     rows = hide_confidential(load_rounds(register, township, rows), viewer, township.pk)
     if may_see_numbers(reader, township.pk):
-        rows = unseal_rows(rows)
+        rows = unseal_rows(register, rows)
     showing = CellFormatter(year=year, namesakes=namesakes(township))
     readers = [make_text_reader(register, column, showing) for column in columns]
     reworked: list[tuple[int, Opinion]] = []

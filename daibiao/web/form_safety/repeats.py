@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable
 from hashlib import sha256
 from http import HTTPStatus
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import messages
 from django.db import connection, transaction
@@ -15,6 +15,7 @@ from django.shortcuts import redirect
 from daibiao.web.browser_drafts import discard_draft, discarded_draft
 from daibiao.web.form_safety.html_forms import CSRF_FIELD
 from daibiao.web.form_safety.merging import digest_sent
+from daibiao.web.form_safety.message_storage import MessageStorage
 from daibiao.web.form_safety.tickets import Answer
 from daibiao.web.form_safety.versions import VERSION_FIELD, Digests
 from daibiao.web.negotiation import expects_page
@@ -76,8 +77,7 @@ def digest_typed(request: HttpRequest) -> Digests:
 
 def queued_messages(request: HttpRequest) -> list[tuple[int, str]]:
     """Return the flash messages that this request added and has not shown."""
-    queued = messages.get_messages(request)._queued_messages  # type: ignore[union-attr]  # noqa: SLF001
-    return [(message.level, str(message.message)) for message in queued]
+    return cast("MessageStorage", messages.get_messages(request)).unshown.copy()
 
 
 def is_accepted(request: HttpRequest, response: HttpResponseBase, *, wrote: bool) -> bool:
