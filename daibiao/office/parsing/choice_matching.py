@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.date_tokens import DAY_IN_CELL, DAY_WITHOUT_YEAR, MONTH, YEAR_IN_CELL
+from daibiao.lib.date_tokens import ANY_MONTH, DAY_IN_CELL, DAY_WITHOUT_YEAR, MONTH, YEAR_IN_CELL
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.office.parsing.embedded_choices import find_embedded_choice, negated_codes
@@ -24,7 +24,7 @@ _STATE_CLASSES = frozenset(
 
 _SEPARATOR = re.compile(r"[、,，;；/|┋＋+\s和及与兼]+")
 _LIST_SEPARATOR = re.compile(r"\s*[、/|┋＋+和及与兼]\s*")
-_DATED_ACTION = lazy_re(rf"{MONTH}\d{{1,2}}[日号]?[一-鿿]{{1,4}}了")  # 11月19日催过了
+_DATED_ACTION = lazy_re(rf"{ANY_MONTH}\d{{1,2}}[日号]?[一-鿿]{{1,4}}了")  # 11月19日催过了
 # C类-所提问题列入计划解决
 _LEADING_CLASS = re.compile(r"([A-Da-d甲乙丙丁][类等级件])\s*[-—－:：、（(]")
 _LETTER = re.compile(r"(?<![A-Za-z\d])[A-D](?![A-Za-z\d])")
