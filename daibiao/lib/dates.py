@@ -307,9 +307,11 @@ def _next_day(text: str, at: int, before: list[PartialDate]) -> tuple[PartialDat
     if token is None:
         return None
     # 3月4日、5日: a later date takes what it leaves out from the one before.
-    year = last.year if token.year is None else token.year
-    month = last.month if token.month is None else token.month
-    return PartialDate(year, month, token.day, token.part), token.end
+    when = (
+        last.year if token.year is None else token.year,
+        last.month if token.month is None else token.month,
+    )
+    return PartialDate(*when, token.day, token.part), token.end
 
 
 def _exists(day: PartialDate) -> bool:
