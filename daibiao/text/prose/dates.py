@@ -8,7 +8,6 @@ from daibiao.lib.lazy_regex import lazy_re
 
 # Unlike a cell, running text needs the words 年 and 月: 2025.3 may be an amount.
 _DATE = lazy_re(rf"(?<!\d)({YEAR_NUMBER}) ?年 ?({ANY_NUMBER}|元) ?月(?: ?{ANY_NUMBER} ?[日号])?")
-parse_year = parse_numeral
 
 
 class Date(NamedTuple):

@@ -9,6 +9,7 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from daibiao.lib.date_tokens import parse_numeral
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
 from daibiao.papers.reports.uploads.renewing.captions import caption_edits
@@ -61,7 +62,6 @@ from daibiao.text.proofreading.facts import BoundNumber
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 from daibiao.text.proofreading.run import find_debris, proofread
-from daibiao.text.prose.dates import parse_year
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.normalization.tidy import Tidied, tidy_text
 from daibiao.text.prose.quantities.blanks import NameBlank, find_name_blanks, with_whole_days
@@ -272,7 +272,7 @@ def is_of_earlier_year(text: str, year: int) -> bool:
     document = parse(text)
     title = "".join(line.text for line in title_lines(document.lines)).partition("。")[0]
     named = SINGLE_YEAR.search(title)
-    reported = document.reported_year(Basis.STATED) or (named and parse_year(named[1]))
+    reported = document.reported_year(Basis.STATED) or (named and parse_numeral(named[1]))
     return bool(reported and reported < year)
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
+from daibiao.lib.date_tokens import DAY, MONTH, QUARTER
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.text.prose.cells import Cell, tables_in, with_tabs
 
@@ -16,15 +17,15 @@ _AN_ITEM = lazy_re(
 )
 _NAMES = lazy_re(r"^[^。，\n]{0,24}名单(?=[：:]?\n[\u4e00-\u9fff]{2,3}[、 \u3000\t])", re.MULTILINE)
 _A_DAY = lazy_re(
-    r"(?:20\d\d年)?\d{1,2}月(?:\d{1,2}日|[上中下]旬)|20\d\d(?:年\d{1,2}月|(?:[./-]\d{1,2}){2})"
+    rf"(?:20\d\d年)?{MONTH}(?:{DAY}|[上中下]旬)|20\d\d(?:年{MONTH}|(?:[./-]\d{{1,2}}){{2}})"
 )
 # beside numbers these head a row that is counted
-_SUBPERIOD = lazy_re(r"\d{1,2}月份?|第?[一二三四]季度|[上下]半年")
+_SUBPERIOD = lazy_re(rf"{MONTH}份?|{QUARTER}|[上下]半年")
 # the head of a column whose days stay true
 _PERMANENT_DATE_HEADING = lazy_re("建[成立站家]|成立|设立|挂牌|出生|入党|任职|当选|启用")
 # how far something has come, in a cell of its own
 _PROGRESS = lazy_re(
-    rf"(?:{_STATE})[^\d]{{0,12}}|(?:已于)?\d{{1,2}}月[底初份]?(?:[完竣开]工|完成|建成|办结|验收|通车)"
+    rf"(?:{_STATE})[^\d]{{0,12}}|(?:已于)?{MONTH}[底初份]?(?:[完竣开]工|完成|建成|办结|验收|通车)"
 )
 _YES_OR_NO = frozenset("是否√✓×✗")
 _OF_THE_YEAR = lazy_re("完成|完工|办结|解决|答复|整改|落实|满意|参[加会]|出席|述职|按[期时]|面商")

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from importlib.resources import files
 
+from daibiao.lib.date_tokens import DAY, MONTH, RANGE_MARK
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import find_dated_rows
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit
@@ -78,10 +79,10 @@ _OCCASION = lazy_re(
 )
 _UNTIL = lazy_re(r"[至止到](?:\d{4}年)?12月31日")
 _DAY = (
-    r"(?<![\d每—－–~～至到-])\d{1,2}月(?:\d{1,2}日|[上中下]旬)"
+    rf"(?<![\d每])(?<!{RANGE_MARK}){MONTH}(?:{DAY}|[上中下]旬)"
     r"|[一二三四五六七八九十]{1,2}月[一二三四五六七八九十]{1,3}日"
 )
-_MONTH = r"(?<![\d每个—－–~～至到-])\d{1,2}月(?!\d|[—－–~～至到-]|[上中下]旬)"
+_MONTH = rf"(?<![\d每个])(?<!{RANGE_MARK}){MONTH}(?!\d|{RANGE_MARK}|[上中下]旬)"
 _PRIZE = (
     r"获评|荣获|喜获|被[^，。；]{0,20}(?:授予|评为|评选为|命名为|确定为|列为|表彰|推荐为|称为|称作|誉为)|授予.{0,12}(?:称号|荣誉)|获得?.{0,16}(?:称号|荣誉|表彰|[一二三]等奖)"
     r"|受到.{0,12}(?:表彰|表扬)|评为.{0,10}(?:先进|优秀|示范)|作(?:典型|交流|经验)发言"

@@ -10,6 +10,7 @@ from functools import cache
 from operator import add
 from pathlib import Path
 
+from daibiao.lib.date_tokens import MONTH, RANGE_MARK
 from daibiao.lib.excerpts import excerpt
 from daibiao.lib.lazy_regex import lazy_re
 
@@ -29,7 +30,7 @@ _MAX_QUOTE_CHARS = 24
 # a form with blanks was nobody's year
 _A_BLANK = lazy_re("[xX×＊*_＿]")
 # a rule, or the months that are reported on
-_ANY_YEARS = lazy_re(r"应当|必须|每[年月季周]|^(?:截至)?1[—－–~～至到-]\d+月份?$")
+_ANY_YEARS = lazy_re(rf"应当|必须|每[年月季周]|^(?:截至)?1{RANGE_MARK}{MONTH}份?$")
 _MARK = lazy_re("【[^【】]*】")
 
 

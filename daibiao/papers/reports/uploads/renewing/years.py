@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from daibiao.lib.date_tokens import ANY_NUMBER, MONTH_AND_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import is_permanent_date
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit
@@ -19,13 +20,13 @@ _BEGUN_IN = ("建于", "成立于", "设立于")
 _MADE_THEN = lazy_re(r"年(?:(?:起|开始)(?=[，,]|实|推|建立)|新?(?:修[订改正]|颁布|施行)的)")
 # 回眸2024, 展望2025
 _BARE = lazy_re(r"(?:回[眸顾望首]|展望|盘点|走过|告别|奋进|迈向|启航)(20\d\d)(?![\d.年-]|\s年)")
-_A_DAY = lazy_re(r"\s?年\s?[\d一二三四五六七八九十]{1,2}\s?月")
+_A_DAY = lazy_re(rf"\s?年\s?{ANY_NUMBER}\s?月")
 _SESSION = lazy_re(SESSION)
 _OUTLOOK = lazy_re(
     r"年度?(?:的)?(?:工作)?(?:计划|打算|安排|思路|要点|目标|任务|重点|设想|主要任务|重点工作)"
 )
 _DELIVERED = lazy_re(
-    r"20\d\d年\d{1,2}月\d{1,2}日(?:【待核】)?在[^，。\n]{4,40}会议[^，。\n]{0,6}上"
+    rf"20\d\d年{MONTH_AND_DAY}(?:【待核】)?在[^，。\n]{{4,40}}会议[^，。\n]{{0,6}}上"
 )
 # 对2023年主席团提出的21条审议意见开展“回头看”
 _FOLLOWED_UP = lazy_re(r"\s?年度?[^，。；、\d]{0,14}(?:提出|作出|交办|形成|反馈)的")

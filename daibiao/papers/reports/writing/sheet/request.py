@@ -10,6 +10,7 @@ from itertools import groupby, takewhile
 from django.utils import timezone
 
 from daibiao.lib.date_text import format_day
+from daibiao.lib.date_tokens import MONTH_AND_DAY
 from daibiao.lib.dates import read_text
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import Fact
@@ -54,7 +55,7 @@ _INSTRUCTION = (
 )
 _TOLD_HEADING = "【补充的情况和要求，照此写，不标编号】"
 _READ_AT_A_SESSION = frozenset({"presidium", "term"})
-_READ_ON = lazy_re(r"(20\d\d年\d{1,2}月\d{1,2}日)[^。；\d]{0,30}?(?:宣读|[作上]报告)")
+_READ_ON = lazy_re(rf"(20\d\d年{MONTH_AND_DAY})[^。；\d]{{0,30}}?(?:宣读|[作上]报告)")
 _SESSION_DAY = "<{stated value speech.day}|{coming_session:date}>"
 
 
