@@ -61,7 +61,7 @@ def time_page(client: Client, copies: int, times: int) -> None:
         blank = next(line.item for line in page.part("side/").context["lines"] if line.item.row)
         page.card(blank)
 
-    again = median(lambda: (client.get(page.url), page.part("side/?follow")), times)
+    again = median(lambda: (client.get(page.url), page.followed_pane()), times)
     print(
         f"{len(page.rows)} values: from the text to its first card {first:.2f} s, "
         f"opened again {again:.3f} s, a press {median(press, times):.2f} s"

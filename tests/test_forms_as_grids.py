@@ -126,7 +126,7 @@ def test_a_list_is_signed_with_its_totals_and_every_other_word_as_it_was(clerk: 
     type_into(clerk, report, dict(zip(SCORES, ("90", "80", "70"), strict=True)))
     assert rows_in(report)[7] == "合计||6|66|240"
     retype(report, "\t70", "\t75")
-    PaperPage(clerk, report).part("side/?follow")
+    PaperPage(clerk, report).followed_pane()
     report.refresh_from_db()
     assert rows_in(report)[7] == "合计||6|66|245"
 

@@ -15,11 +15,12 @@ from daibiao.core.registers.standing import Standing
 from daibiao.county.actions import SubmissionRequest, create_submission
 from daibiao.county.submission_file import read
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh, save_text
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.editing.storage import DraftConflict, add_notes, write_draft
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off

@@ -232,7 +232,7 @@ def test_copies_share_their_date_and_are_signed_again_after_a_correction(clerk: 
     moved = Suggestion.objects.get(lead__name="吴雪琴")
     moved.lead = Person.objects.get(name="马成栋")
     save(row=moved, township=moved.township_id, by=OPERATOR)
-    assert "定稿后变了2份" in page.part("side/?follow").text
+    assert "定稿后变了2份" in page.followed_pane().text
     page.press(None, "按台账更正")
     assert page.sign(why="更正了领衔代表").status_code == 302
     assert "已定稿" in page.part("side/").text

@@ -214,6 +214,7 @@ WHO: dict[str, Who] = {
     "report/new/": Who(writes=WRITERS, posts={"source": "summary", "span": "office"}),
     "report/<int:report>/text/": Who(writes=WRITERS, posts={"version": "1", "text": "字"}),
     "report/<int:report>/hold/": PRESSED,
+    "report/<int:report>/follow/": PRESSED,
     "report/<int:report>/<slug:verb>/": replace(PRESSED, examples={"<slug:verb>": "settle"}),
     "report/<int:report>/place/": Who(reads=WRITERS),
     "report/<int:report>/caveats/": Who(reads=WRITERS),

@@ -61,6 +61,7 @@ BY_POST = frozenset(
         "report-publish",
         "report-delete",
         "report-template-delete",
+        "report-follow",
         "report-hold",
         "my-leave",
         "home-set",

@@ -48,7 +48,12 @@ class PaperPage:
 
     @property
     def todos(self) -> list[TodoItem]:
-        return [line.item for line in self.part("side/?follow").context["lines"]]
+        return [line.item for line in self.followed_pane().context["lines"]]
+
+    def followed_pane(self) -> Any:
+        """Fetch the pane as the script does when its window comes to the front."""
+        self.client.post(f"{self.url}follow/", headers=JSON)
+        return self.part("side/")
 
     def part(self, path: str, **query: Any) -> Any:
         """Fetch the pane, a card or a dialog without the page around it."""

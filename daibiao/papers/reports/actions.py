@@ -3,15 +3,14 @@
 Each reads and computes first. Only `write_draft` takes the write lock, and checks the version.
 """
 
-from collections.abc import Collection, Sequence
-from contextlib import suppress
-from dataclasses import asdict, dataclass, replace
+from collections.abc import Collection
+from dataclasses import asdict, dataclass
 
 from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from daibiao.core.audit.reading import snapshot, store_if_current
+from daibiao.core.audit.reading import store_if_current
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.id_numbers import mask_id_numbers
@@ -19,10 +18,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
 from daibiao.papers.reports.drafts.chip_values import (
-    ChipChange,
-    current_text,
     number_of,
-    refresh_chips,
 )
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.document import Document
@@ -31,11 +27,9 @@ from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix
 from daibiao.papers.reports.drafts.review import blank_at
-from daibiao.papers.reports.drafts.sentence_notes import own_spans
-from daibiao.papers.reports.drafts.sentences import written_spans
 from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.papers.reports.drafts.tree import load_document
-from daibiao.papers.reports.editing.authorship import has_sentences_by_model, is_by_program
+from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.paragraph_edits import (
     replanned,
     rewrite_generated,
@@ -43,7 +37,6 @@ from daibiao.papers.reports.editing.paragraph_edits import (
 )
 from daibiao.papers.reports.editing.settling import dismiss, settle
 from daibiao.papers.reports.editing.storage import (
-    DraftConflict,
     UndoableAction,
     log_report_event,
     store_fields,
@@ -51,14 +44,10 @@ from daibiao.papers.reports.editing.storage import (
     write_keeping_links,
 )
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
-from daibiao.papers.reports.filling.lists.cells import TooManyRows
-from daibiao.papers.reports.filling.lists.following import find_list_drifts, follow_lists
-from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import (
-    chip_values_of,
-    document_of,
     draft_of_report,
     dress_of,
     period_of,
@@ -66,18 +55,13 @@ from daibiao.papers.reports.queries import (
     wanted,
     wanted_of,
 )
-from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue, format_for_slot
-from daibiao.papers.reports.writing.facts.queries import confirmed
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-
-_PROGRAM = Author(name="按台账自动更新", townships=None)
 
 
 class TargetGone(Refused):
@@ -211,113 +195,6 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
         UndoableAction(words=f"“{placed.chip.text}”不再取自台账"),
         is_by_hand=shown.is_prose,  # or a case would be signed that nobody has confirmed
     )
-
-
-def refresh(*, report: Report, version: int, by: Author) -> int:
-    """Correct a text by today's records, and return how many rows and values changed.
-
-    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed,
-    and adds sentences on new records.
-    """
-    report.must_be_written_by(by)
-    if _record_is_gone(report):
-        raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
-    if report.version != version:
-        raise DraftConflict(report)
-    rows = sum(one.added + one.removed + one.changed for one in find_list_drifts(report))
-    if rows:
-        follow_lists(report, by)
-    draft, changes, reworded = _by_todays_records(report, is_asked=True)
-    if changes or reworded:
-        action = UndoableAction(words=_describe_update(len(changes), reworded), changes=changes)
-        write_draft(report, report.version, draft, by, action, is_verified=True)
-    return rows + (len(changes) or reworded)
-
-
-def follow_records(report: Report) -> None:
-    """Bring a draft up to date before anybody reads it. A text that is signed stays as it is.
-
-    What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
-    """
-    followed = recent_facts(ReportScope.of_report(report)).derived.setdefault("followed drafts", {})
-    if followed.get(report.pk) == report.document:
-        return
-    if report.editions.filter(version=report.version).exists() or _record_is_gone(report):
-        return
-    with suppress(DraftConflict, TooManyRows):  # the pane of the lists says why they stand still
-        write_stored_sheet(report, _PROGRAM)
-        follow_lists(report, _PROGRAM)
-    draft, changes, reworded = _by_todays_records(report, is_asked=False)
-    if changes or reworded:
-        moved = _with_earlier_moves(report, changes)
-        words = _describe_update(len(changes), reworded)
-        action = UndoableAction(words=words, changes=moved, is_automatic=True)
-        try:
-            write_draft(report, report.version, draft, _PROGRAM, action, is_verified=True)
-        except DraftConflict:
-            report.refresh_from_db()
-            if report.deleted_at is None:
-                follow_records(report)
-    followed[report.pk] = report.document
-
-
-def _record_is_gone(report: Report) -> bool:
-    scope = ReportScope.of_report(report)
-    return scope.is_of_event and not confirmed(report.book, scope).filter(pk=report.row).exists()
-
-
-def _by_todays_records(
-    report: Report, *, is_asked: bool
-) -> tuple[Draft, tuple[ChipChange, ...], int]:
-    """Return the draft, its changed chips, and how many paragraphs were written again.
-
-    Sentences written from the records are written again. In those of a person or a model, only
-    numbers and figures change. Unless it `is_asked` for, that happens only once a value has moved,
-    so that a release with other wordings leaves a draft alone.
-    """
-    with snapshot():
-        facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
-        own = own_spans(old, document_of(report).notes)
-        counted, held = (
-            chip_values_of(report, facts),
-            () if is_asked else document_of(report).held_starts,
-        )
-        recounted, changes = refresh_chips(old, counted, own, held)
-        if not (is_asked or changes or _quotes_changed_record(old, counted)):
-            return old, (), 0
-        may_grow = is_asked and not has_sentences_by_model(report)
-        draft = rewrite_generated(recounted, facts, may_grow=may_grow)
-    texts = {paragraph.text for paragraph in draft.paragraphs}
-    return draft, changes, sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
-
-
-def _quotes_changed_record(draft: Draft, counted: ReportContext) -> bool:
-    """Whether a sentence that the program wrote quotes a record that is corrected or gone."""
-    quoted = (
-        one for span in written_spans(draft) for one in draft.chips if one.start in range(*span)
-    )
-    return any(
-        one.chip.cites_record and current_text(draft, one, counted) != one.chip.text
-        for one in quoted
-    )
-
-
-def _describe_update(values: int, paragraphs: int) -> str:
-    done = (f"更新了{values}处" if values else "", f"重写了{paragraphs}段" if paragraphs else "")
-    return "已按台账" + "，".join(filter(None, done))
-
-
-def _with_earlier_moves(report: Report, changes: Sequence[ChipChange]) -> tuple[ChipChange, ...]:
-    """Return the figures that moved since the last edit, each with the value that it had then.
-
-    A record's former words are left out: they may have been corrected because they named somebody.
-    """
-    earlier = report.moved.get("changes", ())
-    moves = {(one["code"], one["paragraph"]): ChipChange(**one) for one in earlier}
-    for change in (one for one in changes if figure_of(one.code) or one.code == COLUMN_SUM):
-        first = moves.get((change.code, change.paragraph), change)
-        moves[change.code, change.paragraph] = replace(change, old=first.old)
-    return tuple(one for one in moves.values() if one.old != one.new)
 
 
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:

@@ -1,7 +1,7 @@
 """Query an office's reports, and the periods, names and places that a report needs."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import cast
 
@@ -268,9 +268,11 @@ def wanted_of(
     facts = facts or recent_facts(ReportScope.of_report(report))
     checked = check_report(report, facts)
     context = wanted_for_draft(draft_of_report(report), facts, report.year, codes, checked)
+    asked = set[str]().union(*_identities_to_check(report))
     agreeing = frozenset(
         (one.start + value.start, one.start + value.end)
-        for one in _check_with_carried(report, facts)[0]
+        for one in (checked_sentences(report, facts) if asked else ())
+        if one.identity in asked
         for value in one.values
         if value.verdict is ValueVerdict.AGREES and value.facts
     )
@@ -297,27 +299,40 @@ def check_report(report: Report, facts: ReportFacts) -> tuple[CheckedSentence, .
     A sentence that was carried over from another paper is among them if one of its values differs
     or has a link, or if a model remarked on it.
     """
-    checked, own = _check_with_carried(report, facts)
-    return tuple(one for one in checked if one.identity in own or _needs_reading(one))
+    own, carried = _identities_to_check(report)
+    checked = checked_sentences(report, facts) if own or carried else ()
+    return tuple(
+        one
+        for one in checked
+        if one.identity in own or (one.identity in carried and _needs_reading(one))
+    )
 
 
-def _check_with_carried(
-    report: Report, facts: ReportFacts
-) -> tuple[Sequence[CheckedSentence], Collection[str]]:
-    """Return all sentences that were checked, and the identities of those written here."""
-    draft, notes = draft_of_report(report), document_of(report).notes
-    own, links = own_notes(draft, notes), document_of(report).links
-    typed = _carried_sentences(draft, with_all_prose=bool(links))
-    carried = unmarked_notes(one for one in typed if one.identity not in own)
-    if not (own or carried):
-        return (), own
-    # The pane, each pressed sentence, the export and the sign-off all ask about the same text.
-    readings = _second_readings(report)
-    asked, checked = facts.derived.get("last check", (None, ()))
-    if asked != (draft, notes, readings, links, facts.typed):
-        checked = check_draft(draft, [*notes, *carried], FactBook(facts), readings, links)
-        facts.derived["last check"] = (draft, notes, readings, links, facts.typed), checked
-    return checked, own
+def _identities_to_check(report: Report) -> tuple[set[str], set[str]]:
+    """Return those of the sentences written here, and of those carried over with a number."""
+    document = document_of(report)
+    carried = _carried_sentences(document.draft, with_all_prose=bool(document.links))
+    return {*own_notes(document.draft, document.notes)}, {one.identity for one in carried}
+
+
+def checked_sentences(report: Report, facts: ReportFacts) -> Sequence[CheckedSentence]:
+    """Return the verdicts on every sentence that the program did not write.
+
+    The pane, each pressed sentence, the export and the sign-off all use this one check.
+    """
+    document, readings = document_of(report), _second_readings(report)
+    inputs = (report.document, readings, facts.typed)
+    known, checked = facts.derived.get("last check", (None, ()))
+    if known != inputs:
+        draft, notes = document.draft, document.notes
+        own, unwritten = (
+            own_notes(draft, notes),
+            (s for s in sentences_of(draft) if not s.is_written),
+        )
+        carried = unmarked_notes(one for one in unwritten if one.identity not in own)
+        checked = check_draft(draft, [*notes, *carried], FactBook(facts), readings, document.links)
+        facts.derived["last check"] = inputs, checked
+    return cast("Sequence[CheckedSentence]", checked)
 
 
 def _needs_reading(carried: CheckedSentence) -> bool:

@@ -76,12 +76,16 @@
   }
 
   /* ── the pane ─────────────────────────────────────── */
-  function reloadSide(query = "") {
+  function reloadSide() {
     clearTimeout(sideTimer);
-    sideLoaded = side
-      .load(side.element.dataset.address + query)
-      .then((isNew) => isNew && readSide());
+    sideLoaded = side.load(side.element.dataset.address).then((isNew) => isNew && readSide());
     return sideLoaded;
+  }
+
+  /* Have the draft stored by today's records, and show that. A page that only reads gets it unstored. */
+  async function followRecords() {
+    if (mayWrite) await post(byId("writing").dataset.follow, new FormData(byId("writing")));
+    await reloadSide();
   }
 
   async function readSide() {
@@ -111,7 +115,9 @@
 
   /* The records, a model or a colleague changed the text. */
   async function takeInLatest() {
-    const response = await fetch(paper.dataset.text, { headers: { Accept: "application/json" } }),
+    const response = await fetch(paper.dataset.text, {
+        headers: { Accept: "application/json", "HX-Request": "true" },
+      }),
       answer = await response.json();
     if (saver.isDirty || unsentBox()) return;
     Object.assign(chipNames, answer.names);
@@ -210,7 +216,8 @@
   }
 
   /* A refusal goes to its cause. */
-  function sign(link) {
+  async function sign(link) {
+    await followRecords();
     const blocking = places.waiting.find((mark) => mark.blocks);
     if (!blocking) return openDialog(link.href);
     complain(`还有${places.waiting.length}处，请先办这一处。`);
@@ -364,12 +371,13 @@
   window.addEventListener("resize", () => isPhone() && places.current && closeDrawer());
   /* A record may have been corrected in another window. */
   window.addEventListener("focus", () => {
-    if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(() => reloadSide("?follow"));
+    if (!(saver.isDirty || dialog.isOpen || unsentBox())) enqueue(followRecords);
   });
 
   editor.scrollTo(location.hash.slice(2));
   enqueue(async () => {
-    await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
+    if (byId("writing")?.hasAttribute("data-is-preview")) await followRecords();
+    else await (side.element.querySelector("[data-pending]") ? reloadSide() : readSide());
     const isWanted = "opensFirst" in places.element.dataset && !location.hash && !dialog.isOpen;
     if (!(isWanted && isUntouched && places.waiting.length)) return;
     /* What was said of the upload must not scroll away with the top of the paper. */

@@ -1,6 +1,6 @@
 """Save a report's text with validation, optimistic locking and an audit entry."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
@@ -109,10 +109,33 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
         if _lock_and_reload(report):
             tree = new_tree()
         report.document, report.pressed = tree, _undo_record(action, report, version + 1)
-        if verified.title != stored.title and _is_named_by_title(report, stored):
-            report.name = verified.title[:MAX_NAME_CHARS] or report.name
+        _follow_title(report, stored, verified)
         _store_next_version(report, by, action)
         keep_typed_values(report, verified.text, by)
+
+
+def revise(report: Report, draft: Draft, action: UndoableAction) -> None:
+    """Give the instance a text that the program made by itself. `store_revised` stores it."""
+    before = document_of(report)
+    own = sentence_notes_after(before.draft, draft, before.notes, is_by_hand=False)
+    report.pressed = _undo_record(action, report, report.version + 1)
+    report.document = dump_document(_with_notes(before.with_text(draft), own))
+    _follow_title(report, before.draft, draft)
+
+
+@transaction.atomic
+def store_revised(report: Report, values: Mapping[str, Any], by: Author) -> None:
+    """Store the fields that a revised copy of the report has otherwise. Raises DraftConflict."""
+    if _lock_and_reload(report):
+        raise DraftConflict(report)
+    for name, value in values.items():
+        setattr(report, name, value)
+    Report.objects.filter(pk=report.pk).update(**values)
+    if "document" in values:
+        _store_next_version(
+            report, by, UndoableAction(words=report.pressed["words"], is_automatic=True)
+        )
+        keep_typed_values(report, draft_of_report(report).text, by)
 
 
 def _store_next_version(report: Report, by: Author, action: UndoableAction | None) -> None:
@@ -126,10 +149,11 @@ def _store_next_version(report: Report, by: Author, action: UndoableAction | Non
     log_report_event(report, "change", by, change)
 
 
-def _is_named_by_title(report: Report, stored: Draft) -> bool:
-    """Return whether the name follows the title; one that the clerk gave does not."""
-    titles = (stored.title, MARKS.sub("", stored.title))
-    return not stored.title or report.name in {title[:MAX_NAME_CHARS] for title in titles}
+def _follow_title(report: Report, before: Draft, after: Draft) -> None:
+    """Name the report by its new title, unless the clerk has given it a name."""
+    titles = {title[:MAX_NAME_CHARS] for title in (before.title, MARKS.sub("", before.title))}
+    if after.title != before.title and (not before.title or report.name in titles):
+        report.name = after.title[:MAX_NAME_CHARS] or report.name
 
 
 def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePlace]:

@@ -9,12 +9,11 @@ from functools import cached_property
 
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import ValueVerdict, VerdictCounts
-from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
-from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
+from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.drafts.template_places import earlier_words
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
@@ -37,6 +36,7 @@ from daibiao.papers.reports.filling.value_table import (
 from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import (
+    checked_sentences,
     document_of,
     draft_of_report,
     kept_of,
@@ -126,8 +126,7 @@ def _build_table(report: Report, facts: ReportFacts) -> StoredTable:
     draft, links, places, notes = document.draft, document.links, document.places, document.notes
     reader = reader_of(draft, facts)
     review, own = review_of(report, wanted_of(report, facts=facts)), own_notes(draft, notes)
-    carried = unmarked_notes(one for one in reader.sentence_keys if one.identity not in own)
-    checked = check_draft(draft, [*notes, *carried], reader.period.book, links=links)
+    checked = checked_sentences(report, facts)
     rows = []
     wrong_totals = {one.finding.start for one in review.heeded if one.finding.kind == WRONG_TOTAL}
     scopes = scopes_of(document)

@@ -7,10 +7,11 @@ import pytest
 from django.db import transaction
 
 from daibiao.core.registers.actions import save
-from daibiao.papers.reports.actions import refresh, take_back
+from daibiao.papers.reports.actions import take_back
 from daibiao.papers.reports.assistant.returned_texts import apply_changes
 from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
 from daibiao.papers.reports.editing.sentence_facts import likely_facts, set_fact
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.cited_town import (

@@ -10,13 +10,15 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import NoNumber, refresh, save_text, take_back
+from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.actions import save_text, take_back
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.from_records.first_draft import NoSuchRecord
 from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
 from daibiao.papers.reports.editing.paragraph_edits import NothingToDo
 from daibiao.papers.reports.export.masking import mask_draft
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.sign_off import NotReady, SignOff, sign_off
@@ -374,7 +376,7 @@ def test_joined_paragraphs_still_follow_the_records(town: Township) -> None:
 def test_a_paper_whose_event_is_void_is_not_emptied(town: Township) -> None:
     report = drafted(town, "inspection")
     Event.objects.update(standing="void")
-    with pytest.raises(NoNumber, match="已作废"):
+    with pytest.raises(Refused, match="已作废"):
         refreshed(report)
 
 

@@ -11,7 +11,6 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import NotAllowed
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.assistant.fact_sheets import (
     CurrentFactSheet,
     NoSheet,
@@ -20,6 +19,7 @@ from daibiao.papers.reports.assistant.fact_sheets import (
 )
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, compare_pasted
 from daibiao.papers.reports.drafts.typed_text import from_page
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.caveats import caveats_of

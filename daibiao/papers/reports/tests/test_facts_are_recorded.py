@@ -17,10 +17,10 @@ from daibiao.core.places.models import Township
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.paragraph_edits import NothingToDo, ParagraphDecision, decide
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted

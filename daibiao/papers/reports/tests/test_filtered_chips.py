@@ -6,9 +6,10 @@ import pytest
 
 from daibiao.core.places.models import Township, Village
 from daibiao.core.registers.columns import Kind as Holds
-from daibiao.papers.reports.actions import TargetGone, VersionedSpan, bind_place, refresh, save_text
+from daibiao.papers.reports.actions import TargetGone, VersionedSpan, bind_place, save_text
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.typed_text import NoDraft, from_lines
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.reader.figure_search import ask_figures

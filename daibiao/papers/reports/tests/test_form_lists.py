@@ -9,7 +9,7 @@ from daibiao.core.people.models import Group, GroupRole, Mandate, Person, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import County, Township
 from daibiao.core.registers.author import Author, NotAllowed
-from daibiao.papers.reports.actions import follow_records, save_text
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
@@ -34,6 +34,7 @@ from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, spans

@@ -6,12 +6,13 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh, take_back, take_in_statements
+from daibiao.papers.reports.actions import take_back, take_in_statements
 from daibiao.papers.reports.drafts.draft import read_line
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.from_records.gaps import unreported_events
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.drafting import (

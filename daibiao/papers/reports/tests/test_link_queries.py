@@ -7,10 +7,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.assistant.linking.answer import MAX_LINES, AnswerFault
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import text_of

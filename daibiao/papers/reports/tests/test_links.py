@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.actions import VersionedSpan, bind_place, refresh
+from daibiao.papers.reports.actions import VersionedSpan, bind_place
 from daibiao.papers.reports.assistant.linking import request as requests
 from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
@@ -15,6 +15,7 @@ from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report

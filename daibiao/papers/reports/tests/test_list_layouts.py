@@ -10,10 +10,11 @@ from docx.enum.table import WD_ROW_HEIGHT_RULE
 
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Home, Township
-from daibiao.papers.reports.actions import follow_records, save_text
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.list_rows import join_cells, split_cells
 from daibiao.papers.reports.export.formula_cells import formula_cells
 from daibiao.papers.reports.filling.lists.choices import change_list, confirm_rows
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.confidential import WITHHELD, withhold_confidential

@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.actions import refresh, save_text
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.export.masking import mask_draft
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since

@@ -13,6 +13,7 @@ from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from tests.support.builders import OPERATOR, a_township, a_training
@@ -63,7 +64,7 @@ def test_report_actions_need_write_permission(report: Report) -> None:
     here = place(report, "XX期")
     for write in (
         lambda: actions.save_text(report=report, version=1, draft=draft, by=by),
-        lambda: actions.refresh(report=report, version=1, by=by),
+        lambda: refresh(report=report, version=1, by=by),
         lambda: actions.keep_finding(report=report, identity="x", reason="r", by=by),
         lambda: actions.heed_finding(report=report, identity="x", by=by),
         lambda: actions.bind_place(report=report, place=here, code="training.sessions", by=by),
@@ -177,10 +178,10 @@ def test_a_place_that_is_not_there_is_not_bound(report: Report) -> None:
 def test_numbers_are_counted_again_and_the_difference_is_kept(
     report: Report, town: Township
 ) -> None:
-    assert actions.refresh(report=report, version=1, by=OPERATOR) == 0
+    assert refresh(report=report, version=1, by=OPERATOR) == 0
     assert fresh(report).version == 1
     a_training(town, date(2025, 5, 1), "惠农政策")
-    assert actions.refresh(report=fresh(report), version=1, by=OPERATOR) == 1
+    assert refresh(report=fresh(report), version=1, by=OPERATOR) == 1
     assert "组织培训2场次" in text(report)
     change = fresh(report).pressed["changes"][0]
     assert (change["old"], change["new"], change["unit"]) == ("1", "2", "场次")

@@ -10,9 +10,10 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh, save_text
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, wanted
 from daibiao.papers.reports.signing.editions import (

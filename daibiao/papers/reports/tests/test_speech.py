@@ -9,7 +9,8 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import ReportYear, Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh, take_in_statements
+from daibiao.papers.reports.actions import take_in_statements
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.drafting import (

@@ -9,7 +9,7 @@ from daibiao.core.files.actions import copy_attachments
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.export.word_files import store_word_file
-from daibiao.papers.reports.filling.lists.stored_sheets import write_stored_sheet
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.small_town import recorded_town, town
@@ -48,7 +48,7 @@ def upgraded(town: Township, title: str | None, typed: dict[str, str]) -> Report
 
 
 def opened(report: Report) -> Report:
-    write_stored_sheet(report, OPERATOR)
+    follow_records(report)
     return Report.objects.get(pk=report.pk)
 
 

@@ -8,8 +8,9 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
-from daibiao.papers.reports.actions import TargetGone, refresh, settle_notes
+from daibiao.papers.reports.actions import TargetGone, settle_notes
 from daibiao.papers.reports.editing.from_records.gaps import unwritten_stars
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.sign_off import NotConfirmed, SignOff, sign_off

@@ -7,33 +7,61 @@ from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
 from daibiao.core.registers.personal_data import PersonalData
-from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.filling.lists.personal_cells import hidden_cells
+from daibiao.papers.reports.following import (
+    PREVIEW_VERSIONS,
+    follow_records,
+    preview_records,
+    preview_version,
+)
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import document_of, draft_of_report, spans
 from daibiao.papers.reports.signing.confidential import withhold_confidential
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
+from daibiao.web.desk.report.editor_payload import wants_json
 from daibiao.web.readers import current_reader, hide_cells
 
 
-def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
+def get_desk_and_report(
+    request: HttpRequest, key: int, *, with_records: bool = False
+) -> tuple[Desk, Report]:
     """Return the desk, switched to the report's town, and the report as its reader may see it.
 
-    A draft follows the records first. Raises NotLoggedIn, PermissionDenied, Http404.
+    A draft has today's records in it; only a POST stores that. Raises NotLoggedIn, PermissionDenied, Http404.
     """
     desk, report = _find_report(request, key)
-    # The parts of an open editor name places by the text that it shows, so that text stays.
+    # The parts of an open editor name places by the text that it shows, so that text stays
+    # unless the part asks to be `with_records`.
     is_part = "HX-Request" in request.headers and report.is_written_by(desk.author)
-    if request.method in {"GET", "HEAD"} and not is_part:
-        follow_records(report)
+    if request.method == "POST":
+        _store_what_was_shown(request, report)
+    elif with_records or not is_part:
+        preview_records(report)
     if not desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
         _withhold_confidential_words(report)
     return desk, report
+
+
+def _store_what_was_shown(request: HttpRequest, report: Report) -> None:
+    """Store the draft by today's records, if the form may come from a page that showed it so.
+
+    The form then gets the stored version, unless the records have moved again since.
+    """
+    version = parse_number(request.POST.get("version", ""))
+    is_of_plain_page = "version" not in request.POST and not (
+        "HX-Request" in request.headers or wants_json(request)
+    )
+    if version in PREVIEW_VERSIONS or is_of_plain_page:
+        follow_records(report)
+    if version in PREVIEW_VERSIONS and version == preview_version(report):
+        posted = request.POST.copy()
+        posted["version"] = str(report.version)
+        request.POST = posted  # type: ignore[assignment]
 
 
 def _withhold_confidential_words(report: Report) -> None:
@@ -72,9 +100,11 @@ def readable_text(desk: Desk, report: Report, paragraphs: list[dict[str, Any]]) 
     return draft if may_see else withhold_confidential(draft, report)
 
 
-def get_writable_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
+def get_writable_report(
+    request: HttpRequest, key: int, *, with_records: bool = False
+) -> tuple[Desk, Report]:
     """`get_desk_and_report` for a page that only the report's writers may open."""
-    desk, report = get_desk_and_report(request, key)
+    desk, report = get_desk_and_report(request, key, with_records=with_records)
     require_writer(desk, report)
     return desk, report
 

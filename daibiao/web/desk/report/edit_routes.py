@@ -53,4 +53,4 @@ def apply_edit(request: HttpRequest, report: int, verb: str) -> HttpResponse:
     if verb not in EDITS:
         raise Http404
     form, press = EDITS[verb]
-    return quick_edits.run_quick_edit(request, report, form(request.POST), press)
+    return quick_edits.run_quick_edit(request, report, form, press)

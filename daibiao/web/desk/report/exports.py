@@ -16,7 +16,7 @@ from daibiao.lib.id_numbers import MASK
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
 from daibiao.lib.word_changes import find_text_changes, follow_span
-from daibiao.papers.reports.actions import follow_records, note_export
+from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.assistant.returned_texts import remember_export
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import sentence_remark
@@ -81,8 +81,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
     is_public = request.GET.get("copy") == "public"
     if request.method == "POST" and not is_public:
         return HttpResponseNotAllowed(["GET", "HEAD"])
-    desk, row = get_desk_and_report(request, report)
-    follow_records(row)
+    desk, row = get_desk_and_report(request, report, with_records=True)
     if ending == ARCHIVE and row.is_for_each:
         return _export_copies(request, desk, row)
     if not can_export(row, ending) or (is_public and ending == WORKBOOK):

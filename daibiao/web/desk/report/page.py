@@ -21,6 +21,7 @@ from daibiao.papers.reports.export.word_files import (
     own_ending,
     word_file_of,
 )
+from daibiao.papers.reports.following import PREVIEW_VERSIONS
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import draft_of_report
@@ -62,6 +63,7 @@ def render_page(
         "document": build_editor_payload(report),
         "sheet": render_draft(report, first_part, evidence_url_builder(report)),
         "hidden_rows": len(draft.paragraphs) - len(first_part.paragraphs),
+        "is_preview": report.version in PREVIEW_VERSIONS,
         "has_fact_sheet": has_fact_sheet(report),
         "has_formulas": bool(rows) and has_formulas(report),
         "pressed": report.pressed if report.pressed.get("version") == report.version else None,

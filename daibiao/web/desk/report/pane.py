@@ -2,16 +2,16 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.excerpts import excerpt
-from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.assistant.revisions.outline import describe_length
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, kind_of_paper, prose_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
@@ -21,6 +21,7 @@ from daibiao.papers.reports.export.formula_cells import formula_cells
 from daibiao.papers.reports.filling.papers_for_each import changed_copies
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, templates_of
 from daibiao.papers.reports.signing.approval import describe_approval
@@ -67,23 +68,25 @@ class TodoLine:
 
 @require_safe
 def show_pane(request: HttpRequest, report: int) -> HttpResponse:
-    """Render the pane for the page's script, or else the whole page with it.
-
-    With `?follow` the draft first follows the records; the script asks so while nothing is typed.
-    """
+    """Render the pane for the page's script, or else the whole page with it."""
     desk, row = get_desk_and_report(request, report)
     is_whole_page = "HX-Request" not in request.headers
-    if "follow" in request.GET:
-        follow_records(row)
     html = render_to_string("desk/report/pane.html", _pane_context(desk, row), request)
     return render_page(request, desk, row, {"pane": html}) if is_whole_page else HttpResponse(html)
+
+
+@require_POST
+def follow_draft(request: HttpRequest, report: int) -> HttpResponse:
+    """Store the draft by today's records. The page's script asks so while nothing is typed."""
+    _, row = get_writable_report(request, report)
+    follow_records(Report.objects.get(pk=row.pk))  # the row may be masked for this reader
+    return HttpResponse(status=HTTPStatus.NO_CONTENT)
 
 
 @require_safe
 def show_count(request: HttpRequest, report: int) -> HttpResponse:
     """Say in the list of papers how much is left to do in one."""
-    desk, row = get_desk_and_report(request, report)
-    follow_records(row)
+    desk, row = get_desk_and_report(request, report, with_records=True)
     context = {"report": row, "todos": visible_todos(desk, row)}
     return render(request, "desk/report/todo_count.html", context)
 

@@ -15,7 +15,7 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import KINDS_BY_SLUG, KINDS_WITH_RECORD, SubjectKind
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.actions import follow_records, note_export
+from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.export.masking import hide_in_draft
@@ -52,7 +52,7 @@ class EachForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def choose_each(request: HttpRequest, report: int) -> HttpResponse:
     """Ask for whom the papers are, or list them; with `?row=` show that subject's."""
-    desk, row = get_writable_report(request, report)
+    desk, row = get_writable_report(request, report, with_records=True)
     form = EachForm(posted_data(request))
     if form.is_valid():
         try:
@@ -72,7 +72,6 @@ def choose_each(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _listed(report: Report, by: Author, shown_row: int) -> dict[str, Any]:
-    follow_records(report)
     papers = papers_of(report, by)
     shown = next((paper for paper in papers if paper.subject.row == shown_row), None)
     address = evidence_url_builder(report)

@@ -18,6 +18,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports import actions
 from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.filling.papers_for_each import reopen_changed_copies
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.uploads.renewing.last_years import KIND
 from daibiao.web.desk.report.access import get_desk_and_report
@@ -41,7 +42,10 @@ from daibiao.web.form_input import (
 
 
 def run_quick_edit[EditForm: forms.Form](
-    request: HttpRequest, key: int, form: EditForm, press: Callable[[EditForm, Report, Author], str]
+    request: HttpRequest,
+    key: int,
+    form_class: type[EditForm],
+    press: Callable[[EditForm, Report, Author], str],
 ) -> HttpResponse:
     """Run the action if its form is valid.
 
@@ -49,7 +53,7 @@ def run_quick_edit[EditForm: forms.Form](
     invalid typed input is shown again.
     """
     desk, report = get_desk_and_report(request, key)
-    by, version = author_of(request.user), report.version
+    form, by, version = form_class(request.POST), author_of(request.user), report.version
     try:
         report.must_be_written_by(by)
         if not wants_json(request) and any(field.errors for field in form.visible_fields()):
@@ -118,7 +122,7 @@ def unbind_figure(form: SpanForm, report: Report, by: Author) -> str:
 
 
 def refresh_figures(form: VersionForm, report: Report, by: Author) -> str:
-    changed = actions.refresh(report=report, version=form.cleaned_data["version"], by=by)
+    changed = refresh(report=report, version=form.cleaned_data["version"], by=by)
     changed = changed or reopen_changed_copies(report=report, version=report.version, by=by)
     return f"已按台账更新{changed}处。" if changed else "没有可以更新的内容，正文没有改动。"
 

@@ -67,7 +67,7 @@ def sentence_context(
 def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
     """Offer the facts that are most like a sentence, or like the `words` that the clerk types."""
     if request.method == "POST":
-        return run_quick_edit(request, report, SourceForm(request.POST), _set_fact)
+        return run_quick_edit(request, report, SourceForm, _set_fact)
     desk, row = get_desk_and_report(request, report)
     if not row.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能修改报告。")

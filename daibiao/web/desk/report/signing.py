@@ -11,12 +11,12 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.actions import follow_records
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.export.word_files import layout_notice
 from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.repetition import repetitions_of
@@ -57,7 +57,7 @@ class SignOffForm(VersionForm):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
-    desk, row = get_desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report, with_records=True)
     if not row.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能定稿。")
     form = SignOffForm(posted_data(request))
@@ -71,7 +71,8 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
             form.add_error(None, str(error))
         else:
             return redirect("report-edition", row.pk, edition.number)
-    follow_records(row)  # after a refusal too, so that the signer sees what has moved
+    if form.is_bound:  # so that the signer sees what has moved
+        follow_records(row)
     context = {"desk": desk, "report": row, "form": form}
     context |= {"why": describe_errors(form) if form.is_bound else "", **_checks(desk, row, form)}
     return render_part(request, "signing", context)

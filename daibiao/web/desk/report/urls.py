@@ -95,5 +95,6 @@ urlpatterns = [
         editions.export_edition,
         name="report-edition-export",
     ),
+    path("<int:report>/follow/", pane.follow_draft, name="report-follow"),
     path("<int:report>/<slug:verb>/", edit_routes.apply_edit, name="report-edit"),
 ]

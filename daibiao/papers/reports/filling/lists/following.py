@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from django.db import transaction
 
@@ -10,7 +11,7 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import code_of_row
-from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.editing.storage import UndoableAction, revise, write_draft
 from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
 from daibiao.papers.reports.filling.lists.settings import (
     SERIAL,
@@ -30,6 +31,23 @@ def follow_lists(report: Report, by: Author) -> None:
     """Write the lists again if their records have changed. Raises DraftConflict, TooManyRows."""
     if report.lists:
         store_lists(report, report.version, load_lists(report.lists), by, _FOLLOWED)
+
+
+def revise_lists(report: Report) -> None:
+    """Do the same to the instance, and store nothing. Raises TooManyRows."""
+    if report.lists:
+        draft, report.lists = _written(report, load_lists(report.lists))
+        if draft != draft_of_report(report):
+            revise(report, draft, _FOLLOWED)
+
+
+def _written(report: Report, lists: Sequence[ListSettings]) -> tuple[Draft, list[Any]]:
+    """Return the report's text with these lists, and their settings as they are stored."""
+    with snapshot():
+        draft, written = write_lists(draft_of_report(report), lists, ReportScope.of_report(report))
+    # A list whose headings were deleted keeps its settings, since an undo may bring them back.
+    new = {id(one.cells.settings): one.settings for one in written}
+    return draft, dump_lists(new.get(id(one), one) for one in lists)
 
 
 @dataclass(frozen=True)
@@ -93,13 +111,9 @@ def store_lists(
     Without an `action` to undo, it raises Refused rather than drop a row with typed words.
     """
     old = draft_of_report(report)
-    with snapshot():
-        draft, written = write_lists(old, lists, ReportScope.of_report(report))
+    draft, stored = _written(report, lists)
     if action is None and (lost := len(typed_rows(old) - typed_rows(draft))):
         raise Refused(f"这样会删去{lost}行手填的内容，没有改动。不要了的，请先在表里删去那几行。")
-    # A list whose headings were deleted keeps its settings, since an undo may bring them back.
-    new = {id(one.cells.settings): one.settings for one in written}
-    stored = dump_lists(new.get(id(one), one) for one in lists)
     if draft == old and stored == report.lists:
         return
     with transaction.atomic():

@@ -5,10 +5,7 @@ A backup's files are restored after its migrations, so those could not read the 
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from django.db import transaction
-
 from daibiao.core.places.queries import period_of
-from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.refusal import Refused
@@ -17,7 +14,7 @@ from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, Piece, chip
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.editing.storage import UndoableAction, revise
 from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.filling.lists.form_key import form_key
 from daibiao.papers.reports.models import Report
@@ -33,8 +30,8 @@ _READ = UndoableAction(words="已读入原来的表，按台账填好", is_autom
 Address = tuple[str, str]  # sheet and place
 
 
-def write_stored_sheet(report: Report, by: Author) -> None:
-    """Fill the workbook's cells from `sheet_cells`, which is then emptied. Raises DraftConflict.
+def read_stored_sheet(report: Report) -> None:
+    """Give the instance its workbook's text, filled from `sheet_cells`, which is then emptied.
 
     A workbook that is lost or unreadable leaves the paper as it is, to be tried again.
     """
@@ -54,12 +51,9 @@ def write_stored_sheet(report: Report, by: Author) -> None:
     for (start, end), pieces in filled:
         draft = draft.changed(start, end, pieces)
     name = report.name
-    with transaction.atomic():
-        write_draft(report, report.version, with_column_sums(draft), by, _READ, is_verified=True)
-        report.sheet_cells, report.form_key = {}, form_key(upload.text)
-        fields = ("sheet_cells", "form_key", "year", "first", "last", "name")
-        report.name = name  # a new title would have renamed it
-        Report.objects.filter(pk=report.pk).update(**{one: getattr(report, one) for one in fields})
+    revise(report, with_column_sums(draft), _READ)
+    report.sheet_cells, report.form_key = {}, form_key(upload.text)
+    report.name = name  # a new title would have renamed it
 
 
 def _take_period_of_title(report: Report, text: str) -> None:

@@ -13,13 +13,13 @@ from daibiao.core.files.tests.samples import a_photo
 from daibiao.core.people.models import Role
 from daibiao.core.registers.actions import save
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.actions import refresh
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.sentences import fingerprint
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection

@@ -9,9 +9,11 @@ from django.test import Client
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
-from daibiao.papers.reports.actions import TargetGone, follow_records, take_back
+from daibiao.papers.reports.actions import TargetGone, take_back
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, apply_changes, compare_file
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import text_of
@@ -67,8 +69,30 @@ def test_each_page_of_a_draft_has_todays_numbers_and_lists_what_moved(
     assert 'was">4件' in shown
     assert 'now">5件' in shown
     assert "撤回" not in shown
+    assert Report.objects.get(pk=report.pk).document == report.document
+    clerk.post(f"/report/{report.pk}/follow/")
     report.refresh_from_db()
     assert text_of(report).endswith("建议5件。")
+    assert 'was">4件' in clerk.get(f"/report/{report.pk}/{page}").text
+
+
+def test_a_text_that_was_only_shown_is_signed_unless_the_records_moved_again(
+    clerk: Client, report: Report, town: Township
+) -> None:
+    address = f"/report/{report.pk}/sign-off/"
+
+    def shown() -> dict[str, object]:
+        context = clerk.get(address).context
+        accepted = [one.identity for one in context["caveats"]]
+        return {"version": context["report"].version, "accepted": accepted}
+
+    add_suggestion(town)
+    seen = shown()
+    add_suggestion(town, "修水窖")
+    assert (clerk.post(address, seen).status_code, report.editions.count()) == (422, 0)
+    add_suggestion(town, "修水渠")
+    clerk.post(address, shown())
+    assert from_stored(report.editions.get().paragraphs).text.endswith("建议7件。")
 
 
 def test_any_reader_exports_todays_numbers_and_the_writer_still_sees_what_moved(

@@ -271,7 +271,7 @@ def test_a_number_that_followed_the_records_is_marked(
 ) -> None:
     page = paper(clerk, "全年举办培训XX场次。")
     a_training(recorded_town)
-    marks = page.part("side/?follow").context["marks"]
+    marks = page.followed_pane().context["marks"]
     assert [page.text[slice(*one["spans"][0])] for one in marks if one["kind"] == "moved"] == ["2"]
 
 

@@ -14,7 +14,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.row_creation import record
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.models.unwritten import LeftBook
-from daibiao.papers.reports.actions import heed_finding, refresh, save_text, settle_notes
+from daibiao.papers.reports.actions import heed_finding, save_text, settle_notes
 from daibiao.papers.reports.assistant.revisions.placeholders import tag_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
@@ -22,6 +22,7 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.filling.todo_list import TodoKind
+from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, earlier_of, review_of
 from daibiao.papers.reports.tests.drafting import (
