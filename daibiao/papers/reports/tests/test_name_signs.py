@@ -1,22 +1,20 @@
-"""Which of the tagger's guesses are proposed as ordinary words or places."""
+"""A name beside a post is proposed to stay in the office's own paper; a resident's is not."""
 
 import pytest
 
-from daibiao.papers.reports.writing.stories.name_signs import reads_as_a_word
+from daibiao.papers.reports.writing.stories.name_signs import is_official
 
 
 @pytest.mark.parametrize(
-    ("marked", "probability", "is_word"),
+    ("text", "stays"),
     [
-        ("走访过[程中]发现", 0.1, True),
-        ("走访过[程中]家", 0.1, False),
-        ("看望了[程中]", 0.1, False),
-        ("大家[高兴地]鼓掌", 0.3, True),
-        ("看望了[高兴地]", 0.9, False),
-        ("到柳林河、[徐沛河]巡查", 0.9, True),
-        ("看望了李桂芳、[徐沛河]", 0.9, False),
+        ("邀请县果业中心高级农艺师任宏斌授课。", True),
+        ("任宏斌教授到果园讲课。", True),
+        ("副镇长任宏斌到会。", True),
+        ("村里的土专家任宏斌说好。", False),
+        ("脱贫户代表任宏斌发言。", False),
     ],
 )
-def test_a_word_or_a_person(marked: str, probability: float, *, is_word: bool) -> None:
-    text, span = marked.replace("[", "").replace("]", ""), (marked.find("["), marked.find("]") - 1)
-    assert reads_as_a_word(text, span, probability) is is_word
+def test_who_is_named_with_a_post(text: str, *, stays: bool) -> None:
+    start = text.index("任宏斌")
+    assert is_official(text, (start, start + 3)) is stays

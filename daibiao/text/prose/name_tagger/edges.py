@@ -17,6 +17,7 @@ MIN_PROBABILITY = 0.5
 MIN_PROBABILITY_WITH_SURNAME = 0.02
 MIN_PROBABILITY_OF_EDGE = 0.003
 MAX_PROBABILITY_OF_A_THING = 0.1
+MAX_PROBABILITY_OF_A_FRAGMENT = 0.2
 MAX_USUAL_LENGTH = 3
 MAX_EVERYDAY_COST = 9.0
 MAX_COMMON_WORD_COST = 10.0
@@ -24,6 +25,10 @@ PLACE_ENDINGS = frozenset("寨楼庄湾屯沟坝坪桥塘岗垸亭")
 _HOUSEHOLD = frozenset("家户")
 # These follow a name far more often than they end one.
 _AFTER_A_NAME = frozenset("的了说讲称等在与及是也都就还又已将把被对给从到一两这那老回摄")
+# The countryside's words that end in a surname, and that the dictionary lacks.
+_RURAL_WORDS = frozenset(
+    {"灌渠", "干渠", "支渠", "斗渠", "沟渠", "村路", "助农", "惠农", "兴农", "支农"}
+)
 
 Readings = Mapping[Span, float]
 
@@ -72,12 +77,23 @@ def _may_be_a_person(sentence: str, span: Span, probability: float) -> bool:
         return probability >= MIN_PROBABILITY and not _is_everyday(word)  # 镇人大
     if probability >= MIN_PROBABILITY or word[0] in COMMON:
         return True
+    if probability < MAX_PROBABILITY_OF_A_FRAGMENT and _is_a_fragment(sentence, span):
+        return False
     if probability < MAX_PROBABILITY_OF_A_THING and word[0] not in SURNAMES:
         is_a_place = len(word) == MIN_NAME_LENGTH and word[-1] in PLACE_ENDINGS  # 漫水桥
         if is_a_place or _is_inside_a_word(sentence, span):  # 握手言和
             return False
     # The dictionary has names such as 李强, but a word with a rarer surname is a word: 路灯.
     return word not in rarity()
+
+
+def _is_a_fragment(sentence: str, span: Span) -> bool:
+    """Whether the surname ends a known word, or is rare and precedes one: 修路钱, 助农活动."""
+    start, end = span
+    if end - start > MIN_NAME_LENGTH:
+        return sentence[start] not in SURNAMES and _is_everyday(sentence[start + 1 : end])
+    before = sentence[start - 1 : start + 1] if start else ""
+    return before in rarity() or before in _RURAL_WORDS
 
 
 def _is_everyday(word: str) -> bool:
