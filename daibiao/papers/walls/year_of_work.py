@@ -1,7 +1,7 @@
 """The board 代表履职情况: a year's figures, and the matters that were solved in it."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from functools import cached_property
 from itertools import chain
@@ -13,8 +13,13 @@ from daibiao.core.places.queries import period_of
 from daibiao.figures.codes import AND, of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
+from daibiao.papers.reports.writing.stories.sources import result_in_remark
+from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.records.catalogue import BY_SLUG
+from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_during, serves_whole_office
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.satisfaction import Satisfaction
@@ -24,6 +29,7 @@ MAX_COUNTS = 6
 MAX_DEEDS = 4
 SOLVED = "A"
 MAX_DEED_CHARS = 80
+WITH_RESULTS = ("inspections", "activities")
 TOURS = "inspections.tours"  # a group's are those that name it, whoever took part
 REPORTERS = "deputy_reports.deputies"
 REPORTS = "deputy_reports.reports"
@@ -90,11 +96,19 @@ class YearOfWork:
 
     @cached_property
     def deeds(self) -> dict[Deed, bool]:
-        """The concluded suggestions of the home's deputies, and whether each was solved.
+        """What the home's deputies got done, and whether the records show that it was.
 
-        Of one without a class only the clerk can tell. One that names a resident or tells of a
-        private matter is never offered.
+        Of a concluded suggestion without a class or a result only the clerk can tell. What names
+        a resident or tells of a private matter is never offered.
         """
+        deeds: dict[str, tuple[Deed, bool]] = {}
+        for deed, words, is_solved in chain(self._concluded_suggestions(), self._event_results()):
+            if len(words) <= MAX_DEED_CHARS and self._gate.clear(words) == words:
+                deeds.setdefault(deed.title, (deed, is_solved))
+        return dict(deeds.values())
+
+    def _concluded_suggestions(self) -> Iterator[tuple[Deed, str, bool]]:
+        """Yield the best first, each with the words that people typed and whether it is solved."""
         rows = Suggestion.objects.counted().filter(
             Q(result_class=SOLVED) | Q(result_class="", concluded_on__isnull=False),
             township=self._home.township_id,
@@ -103,15 +117,29 @@ class YearOfWork:
         rows = rows.exclude(satisfaction=Satisfaction.DISSATISFIED).exclude(opinion__secret=True)
         if not self._is_for_town:
             rows = rows.filter(lead__in=[member.person for member in chain(*self._deputies)])
-        deeds: dict[str, tuple[Deed, bool]] = {}
-        for row in sorted(rows.select_related("lead"), key=_best_first):
-            words = f"{row.title}。{row.outcome_line}"
-            if len(words) <= MAX_DEED_CHARS and self._gate.clear(words) == words:
-                title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
-                detail = (row.outcome_line.rstrip("。"), f"{row.lead}代表提出" if row.lead else "")
-                deed = Deed(title, "　·　".join(filter(None, detail)))
-                deeds.setdefault(title, (deed, row.result_class == SOLVED))
-        return dict(deeds.values())
+        results = {
+            row: row.outcome_line.rstrip("。") or result_in_remark(row, self._today)
+            for row in rows.select_related("lead", "opinion").order_by("pk")
+        }
+        for row in sorted(results, key=lambda row: (row.result_class != SOLVED, not results[row])):
+            title = found[1] if (found := _SUGGESTION_TITLE.fullmatch(row.title)) else row.title
+            detail = (results[row], f"{row.lead}代表提出" if row.lead else "")
+            is_solved = row.result_class == SOLVED or bool(result_in_remark(row, self._today))
+            deed = Deed(title, "　·　".join(filter(None, detail)))
+            yield deed, f"{row.title}。{results[row]}", is_solved
+
+    def _event_results(self) -> Iterator[tuple[Deed, str, bool]]:
+        """Yield the results that the clerk has confirmed of inspections and activities."""
+        notes = RecordNote.objects.filter(township=self._home.township_id, book__in=WITH_RESULTS)
+        events = Event.objects.counted().filter(
+            held_on__range=(self._period.first, self._period.last)
+        )
+        events = events if self._is_for_town else events.filter(home=self._home)
+        for note in notes.exclude(outcome="").filter(year=self._year):
+            result = note.without_withheld(story_of(None, note).confirmed["result"]).rstrip("。")
+            own = events.filter(**{BY_SLUG[note.book].event_relation: note.row})
+            if result and (event := own.first()):
+                yield Deed(event.title, result), f"{event.title}。{result}", True
 
 
 def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = ()) -> str:
@@ -142,7 +170,3 @@ def count_known(home: Home, period: Period, labels: dict[str, str]) -> tuple[Cou
         if isinstance((total := totals[figure.code]).value, int)
         if total.value and not total.basis.is_partial
     )
-
-
-def _best_first(row: Suggestion) -> tuple[bool, bool, int]:
-    return row.result_class != SOLVED, not row.outcome_line, row.pk

@@ -5,7 +5,12 @@ from datetime import date
 import pytest
 
 from daibiao.core.registers.row_creation import record
+from daibiao.lib.periods import Period
 from daibiao.papers.reports.tests.drafting import drafted, text_of
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.writing.sheet.fact_book import FactBook
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.stories.sources import result_in_remark
 from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township
@@ -51,3 +56,17 @@ def test_which_remarks_are_results(remark: str, result: str) -> None:
 def test_a_draft_tells_the_result_of_a_closed_suggestion(concluded_on: date | None) -> None:
     town = a_suggestion("硬化1.8公里", concluded_on).township
     assert ("硬化1.8公里" in text_of(drafted(town))) is bool(concluded_on)
+
+
+@pytest.mark.parametrize(
+    ("remark", "sent"),
+    [("硬化1.8公里", True), ("灌渠淤堵已清理", True), ("硬化到李桂芳门口300米", False)],
+)
+def test_a_result_goes_to_a_model_unasked_unless_it_may_name_somebody(
+    remark: str, *, sent: bool
+) -> None:
+    suggestion = a_suggestion(remark)
+    book = FactBook(ReportFacts(ReportScope(suggestion.township, Period.year(2025))))
+    (fact,) = book.facts_of(map(book.key_of, book.facts.candidates("suggestion")))
+    text = OutgoingFilter(book).fact_text(fact) or ""
+    assert (f"结果：{remark}" in text, "产业路" in text, "李桂芳" in text) == (sent, sent, False)

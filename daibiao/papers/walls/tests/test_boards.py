@@ -12,16 +12,20 @@ from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.writing.stories.story import UNSEEN
 from daibiao.papers.walls.actions import Choice, hang_prints, print_wall
 from daibiao.papers.walls.editions import stale_boards
 from daibiao.papers.walls.queries import UnknownHome, home_named
 from daibiao.papers.walls.wall import Walls, full_name
+from daibiao.records.events.models import Event
 from daibiao.records.homes.actions import adopt_rule_templates
 from daibiao.records.homes.models import BoardPrint, HouseRule, WallBoard
 from daibiao.records.homes.reception_days import arrange_rota
 from daibiao.records.households.models import Household, Pairing
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.plans.models import PlanItem
+from daibiao.records.supervision.models import Inspection
 from daibiao.text.documents.boards import Board, BoardKind
 from tests.support.builders import (
     OPERATOR,
@@ -201,6 +205,25 @@ def test_only_solved_or_confirmed_matters_without_residents_are_deeds(home: Home
     assert "文化广场" in str(chosen)
     assert "公交" not in str(chosen)
     assert printed(home, WORK) == chosen
+
+
+def test_a_result_in_a_remark_and_a_confirmed_one_are_deeds(home: Home) -> None:
+    town, day = home.township, date(2025, 3, 1)
+    Home.objects.update(level=HomeLevel.TOWNSHIP)
+    home.refresh_from_db()
+    for title, remark in (("硬化产业路", "硬化1.8公里"), ("接通自来水", "为村民牛满仓家接管30米")):
+        Suggestion.objects.create(
+            township=town, title=title, received_on=day, concluded_on=day, remark=remark
+        )
+    for title, verdicts in (("视察农田建设", {}), ("视察河道", {"result": UNSEEN})):
+        event = Event.objects.create(township=town, kind="inspection", title=title, held_on=day)
+        row = Inspection.objects.create(event=event).pk
+        place = {"township": town, "book": "inspections", "row": row, "year": 2025}
+        RecordNote.objects.create(**place, outcome="新修排水渠800米", verdicts=verdicts)
+    assert [(deed.title, deed.detail) for deed in shown(home, WORK).deeds] == [
+        ("硬化产业路", "硬化1.8公里"),
+        ("视察农田建设", "新修排水渠800米"),
+    ]
 
 
 @pytest.mark.slow

@@ -2,7 +2,8 @@
 
 Values go as they are, and so do the titles of public things. All other words of a record are its
 case, and so is a title that has a possible name or may be about one person. Each detail declares
-which it is (`facts/details.py`).
+which it is (`facts/details.py`). What a closed matter's remark says was done goes unasked too, with
+its title, if neither may be about a person.
 """
 
 from collections.abc import Collection
@@ -19,7 +20,7 @@ from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.facts import phrases
 from daibiao.papers.reports.writing.facts.details import QuotingKind
 from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import CitableRecord, quoting_of
+from daibiao.papers.reports.writing.facts.store import NOTE, CitableRecord, quoting_of
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     ClearedNews,
     MaskingChoices,
@@ -27,6 +28,7 @@ from daibiao.papers.reports.writing.sheet.cleared_news import (
 )
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook, RecordClauses, is_item_key
 from daibiao.papers.reports.writing.stories.repeats import RepeatFinder
+from daibiao.papers.reports.writing.stories.sources import result_in_remark
 from daibiao.papers.reports.writing.stories.story import MATTERS, UNSEEN, WHOLE
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_SLUG
@@ -198,14 +200,30 @@ class QuotedLines:
     def _public_clauses(self, record: CitableRecord) -> RecordClauses:
         if record not in self._public:
             self._public[record] = self._unasked_clauses(record, ())
+            if self._public_result(record):  # which says nothing without its subject
+                self._public[record] = self._unasked_clauses(record, self._topics.pop(record, ()))
         return self._public[record]
+
+    def _public_result(self, record: CitableRecord) -> str:
+        """Return the result that a paper tells from the matter's remark, if it may go unasked."""
+        if record.address[0] not in MATTERS or record.kind == NOTE:
+            return ""
+        story, title = self._facts.story(record), getattr(record.row, "title", "")
+        result = result_in_remark(record.row, self._facts.scope.cut_off)
+        if not result or story["result"] != result or story[WHOLE] or story.is_answer:
+            return ""
+        is_public = all(self.is_public_title(one, record) for one in (result, title) if one)
+        return result if is_public else ""
 
     def _unasked_clauses(self, record: CitableRecord, topics: Collection[str]) -> RecordClauses:
         """Return the clauses that need no choice, and those with these topics."""
         clauses = self._book.clauses(record, partial(self._if_public, record, topics))
         note = self._facts.notes.get(record.address)
         is_own = note is not None and is_written_for_papers(note) and not self._is_visit(record)
-        return clauses if is_own else replace(clauses, story="")
+        if is_own:
+            return clauses
+        result = self._public_result(record) if clauses.story else ""
+        return replace(clauses, story=result and f"结果：{result}")
 
     def _if_public(self, record: CitableRecord, topics: Collection[str], chip: Chip) -> Chip | None:
         quoting = self.quoting(record, chip)
@@ -252,7 +270,7 @@ def _not_in(public: RecordClauses, whole: RecordClauses) -> str:
     def longer(own: tuple[str, ...], shown: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(clause for clause in own if clause not in shown)
 
-    story = "" if public.story else whole.story
+    story = "" if public.story == whole.story else whole.story
     return str(
         RecordClauses(longer(whole.before, public.before), story, longer(whole.after, public.after))
     )
