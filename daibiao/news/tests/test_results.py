@@ -64,6 +64,8 @@ def test_a_headline_is_no_topic(headline: str) -> None:
         ("果树管理培训", "开展果树管理培训"),
         ("举办代表培训", "举办代表培训"),
         ("接待选民", "接待选民"),
+        ("代表向选民述职", "组织代表向选民述职"),
+        ("代表履职培训", "开展代表履职培训"),
     ],
 )
 def test_a_planned_task_has_a_verb(task: str, told: str) -> None:

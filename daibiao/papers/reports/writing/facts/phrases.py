@@ -247,6 +247,8 @@ def event_name(title: str) -> str:
 
 def with_verb(task: str) -> str:
     """果树管理培训 → 开展果树管理培训; a task that may have a verb stays as it is."""
+    if re.match("(?:全体)?代表(?:[向到赴]|进[站家村]|参加)", task):  # 代表向选民述职
+        return f"组织{task}"
     is_name = re.search("..(?:培训班?|讲座|活动|调研|视察|检查)$", task)
     has_verb = re.search(
         "开展|组织|举[办行]|召开|参加|进行|安排|[做办抓搞][好实]|^(?:视察|调研|检查|学习)", task
