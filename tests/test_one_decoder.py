@@ -32,3 +32,10 @@ def test_a_document_in_another_encoding_is_refused_and_not_garbled() -> None:
 
 def test_a_text_that_is_padded_with_nuls_is_read() -> None:
     assert plain_text(TEXTS[1].encode("gbk").ljust(512, b"\0")) == TEXTS[1]
+
+
+def test_the_euro_sign_of_windows_is_refused_and_not_garbled() -> None:
+    """Windows writes it as the byte 0x80, which none of Python's Chinese codecs knows."""
+    assert plain_text(f"{TEXTS[1]}€".encode("gb18030")).endswith("€")
+    with pytest.raises(UnreadableDocument):
+        plain_text(TEXTS[1].encode("gbk") + b"\x80")

@@ -52,6 +52,20 @@ def test_a_retelling_adds_no_honour_power_or_title(text: str, cited: str, words:
         ("村道已经完工。", "村道正在施工。", ["村道已经完工"]),
         ("村道已经完工。", "村道已于5月完工。", []),
         ("村道已经完工。", "村道正在施工。蓄水池已建成。", ["村道已经完工"]),
+        pytest.param(
+            "文化广场也已建成投用。",
+            "路灯安装已经完工，文化广场完成工程量的70%。",
+            ["文化广场也已建成投用"],
+            marks=pytest.mark.xfail(
+                strict=True, reason="any finished clause of the sentence counts"
+            ),
+        ),
+        pytest.param(
+            "增设了加压泵。",
+            "代表们建议增设2台加压泵。",
+            ["增设了加压泵"],
+            marks=pytest.mark.xfail(strict=True, reason="a verb with 了 is not read as done"),
+        ),
         ("村道预计年底完工。", "村道正在施工。", []),
         ("代表表示满意。", "代表听取了答复。", ["代表表示满意"]),
         ("代表表示满意。", "代表对答复很满意。", []),
