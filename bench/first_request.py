@@ -93,9 +93,9 @@ def measure() -> dict[str, float]:
     clerk.force_login(an_account(Role.CLERK, a_township("hekou", "河口镇")))
     files = [SimpleUploadedFile(f"{n}.txt", text.encode()) for n, text in enumerate(items())]
     with override_settings(ALLOWED_HOSTS=["testserver"]), FOLDER:
-        clerk.post("/import/", {"year": YEAR, "files": files})
+        job = clerk.post("/import/", {"year": YEAR, "files": files}).headers["Location"]
         began = time.process_time()
-        clerk.post("/paste/news/", {"year": YEAR, "take_all": "1"})
+        clerk.post(f"{job}write/")
         paper = {"source": "presidium", "span": "office", "by_model": "1"}
         page = clerk.post(f"/report/new/?year={YEAR}", paper).headers["Location"]
         clerk.get(page)

@@ -1,4 +1,4 @@
-"""Time a folder of news items from its upload to its table, with the peak of memory.
+"""Time a folder of news items from its upload to its first form, with the peak of memory.
 
 python bench/news_folder.py [--items 100]
 """
@@ -55,7 +55,7 @@ def main() -> None:
         files = [SimpleUploadedFile(p.name, p.read_bytes()) for p in paths[at : at + PORTION]]
         assert client.post("/paste/news/read/", {"files": files}).json() == {"rest": []}
         gc.collect()
-    assert f"共{len(paths)}份" in client.get("/paste/news/").text
+    assert f"共有{len(paths)}份" in client.get("/paste/news/").text
     taken = time.perf_counter() - start
     peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     start = time.perf_counter()

@@ -1,4 +1,4 @@
-"""Time a typed row and a pasted block against showing their list, in processor time.
+"""Time a typed row against showing its list, in processor time.
 
     python bench/typing_rows.py [--visits 1000]
 
@@ -6,7 +6,6 @@ It is measured with so many stored visits, and again with ten times as many. Tim
 """
 
 import argparse
-import re
 import statistics
 import sys
 import time
@@ -26,7 +25,6 @@ from daibiao.ops.schema_setup import make_tables
 from tests.support.builders import a_deputy, a_township, an_account, some_visits
 
 TIMES = 20
-BLOCK = 200
 
 
 def main() -> None:
@@ -46,26 +44,11 @@ def main() -> None:
     def show_list() -> int:
         return client.get("/registers/visits/").status_code
 
-    def paste_block() -> tuple[float, float]:
-        """Return the time of the preview, and that of writing."""
-        lines = (f"{typed['deputy']}\t今天\t户主{next(serial)}\t看望\n" for _ in range(BLOCK))
-        began = time.process_time()
-        preview = client.post("/registers/visits/block/preview/", {"text": "".join(lines)})
-        previewed = time.process_time()
-        block = re.findall('name="block" value="(.*?)"', preview.text)[0]
-        if client.post("/registers/visits/block/write/", {"block": block}).status_code != 302:
-            raise SystemExit("the block was not written")
-        return previewed - began, time.process_time() - previewed
-
     for more, stored in ((visits, visits), (9 * visits, 10 * visits)):
         some_visits(town, more, timezone.localdate())
         times = [(seconds(save_row), seconds(show_list)) for _ in range(TIMES)]
         saved, shown = map(statistics.median, zip(*times, strict=True))
-        preview, block = paste_block()
-        print(
-            f"{stored:6} visits: list {shown * 1000:4.0f} ms, a row {saved / shown:4.2f} × that,"
-            f" a block of {BLOCK} rows {block / shown:4.0f} ×, its preview {preview / shown:4.0f} ×"
-        )
+        print(f"{stored:6} visits: list {shown * 1000:4.0f} ms, a row {saved / shown:4.2f} × that")
     connection.close()
     FOLDER.cleanup()
 

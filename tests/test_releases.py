@@ -495,9 +495,9 @@ class TestEditedSpeeches:
         for then in stored["news_items"]:
             item = NewsItem.objects.get(pk=then["pk"])
             assert (item.name, item.state, item.text) == (then["name"], then["state"], then["text"])
-            page = strip_tags(clerk.get(f"/paste/news/?year=2026&item={item.pk}").text)
-            assert item.name in page
+            assert item.name in clerk.get("/paste/files/").text
             if item.state == "waiting":
+                page = strip_tags(clerk.get(f"/paste/news/?item={item.pk}").text)
                 assert item.text.rpartition("，")[2] in page
         assert [file.name for file in files_of(NewsItem.objects.get(pk=2))] == ["预算培训-1.jpg"]
 

@@ -175,7 +175,7 @@ def list_rest(drop: Drop, files: Sequence[LazyFile], known: TownLookups, by: Aut
             except FileRejected as error:
                 _list_unread(drop, file, f"{error}。", known, by)
     if unplaced:
-        drop.warnings.append(f"有{unplaced}张照片看不出属于哪一件，请在核对信息稿时勾选或归入。")
+        drop.warnings.append(f"有{unplaced}张照片看不出属于哪一件，请在“文件清单”里归入。")
 
 
 @transaction.atomic

@@ -63,6 +63,12 @@ def answer_item(*, job: ImportJob, item: int, reply: str, by: Author) -> None:
         lifecycle.refresh_preview(job=job, by=by)
 
 
+def leave_out(*, job: ImportJob, item: int, by: Author) -> None:
+    """Preview the job again without an item that was settled alone. Raises NotAllowed, NotNow."""
+    lifecycle.save_answers(job=job, answers=[(*all_rows_place(f"{NEWS}:{item}"), "")], by=by)
+    lifecycle.refresh_preview(job=job, by=by)
+
+
 def confirm_results(*, job: ImportJob, by: Author) -> None:
     """Confirm every result that the page offers. Raises NotAllowed, NotNow."""
     for outcome in read_outcomes(job):

@@ -26,9 +26,9 @@ class TakenFor(TextChoices):
 
 
 class NewsItem(SealingModel):
-    """One row of the table of news items. Its file is attached to it while that is needed.
+    """One dropped file. It is attached to it while that is needed.
 
-    `day` to `doubt` are what the text was read to say, kept so that the table need not read every
+    `day` to `doubt` are what the text was read to say, kept so that a list need not read every
     text again. Recording moves the text and photographs to the `event`, and leaves the `digest`
     by which a second upload is known. A waiting item with an `event` has a further one to give.
     An item that tells no event is recorded as a `story`.

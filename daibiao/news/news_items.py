@@ -228,7 +228,7 @@ def take_up_voided(*, item: NewsItem, known: TownLookups, today: date, by: Autho
     """
     event = item.record
     if event is None or event.standing not in NOT_HELD:
-        raise Refused("这份信息稿登记的记录还在，或者已经删除。要重新登记，请清掉这张表再放一次。")
+        raise Refused("它登记的记录还在，或者已经删除。要重新登记，请清掉“文件清单”再放一次。")
     if isinstance(event, Bulletin):
         entry = wrap_row("bulletins", event, known.township, known.year)
     else:
@@ -236,7 +236,7 @@ def take_up_voided(*, item: NewsItem, known: TownLookups, today: date, by: Autho
         entry = wrap_row(slug, event_register_rows(event)[slug], known.township, known.year)
     item.text = note_of(entry).material
     if not item.text:
-        raise Refused("那条记录里没有留下原文。请清掉这张表，再放进这份信息稿。")
+        raise Refused("那条记录里没有留下原文。请清掉“文件清单”，再放进这份信息稿。")
     item.state, item.event, item.story = ItemState.WAITING, None, None
     read_again(item, known, today)
     save(row=item, township=item.township_id, by=by)

@@ -249,12 +249,7 @@ WHO: dict[str, Who] = {
     "report/<int:report>/editions/<int:edition>/export/<str:ending>/": AN_EDITION,
     "registers/<slug:slug>/new/": WRITTEN,
     "registers/<slug:slug>/typed/": WRITTEN,
-    "registers/<slug:slug>/block/": Who(reads=WRITERS),
-    "registers/<slug:slug>/block/preview/": replace(WRITTEN_BY_POST, posts={"text": "7.1"}),
-    "registers/<slug:slug>/block/write/": WRITTEN_BY_POST,
-    "registers/<slug:slug>/block/undo/": replace(
-        WRITTEN_BY_POST, posts={"pasted": "p1-" + "0" * 26}
-    ),
+    "registers/<slug:slug>/block/": WRITTEN,
     "registers/<slug:slug>/counts/": WRITTEN_BY_POST,
     "registers/<slug:slug>/columns/": Who(writes=READERS, answer=302),  # kept in a cookie
     "registers/<slug:slug>/export/": Who(writes=READERS),  # what they see
@@ -348,6 +343,7 @@ WHO: dict[str, Who] = {
     "registers/<slug:slug>/<int:pk>/roll/sheet/": Who(examples=EVENT_EXAMPLES),
     "paste/": WRITTEN,
     "paste/news/": Who(reads=("clerk",), writes=("clerk",)),
+    "paste/files/": Who(reads=("clerk",), writes=("clerk",)),
     "paste/news/read/": Who(writes=("clerk",), answer=405),
     "registers/": Who(writes=WRITERS),
     "registers/deputies/paste/": WRITTEN,

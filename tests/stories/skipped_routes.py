@@ -149,9 +149,6 @@ NO_PAGE = frozenset(
         "late",
         "due-digest",
         "register-typed",
-        "block-preview",  # follows a paste: test_clerk_types_into_a_list.py
-        "block-write",
-        "block-undo",
         "unit-reply",  # the form of the reply, once there is one
         "second-factor",
         "begin",  # opened by a code that counts once: test_first_day.py

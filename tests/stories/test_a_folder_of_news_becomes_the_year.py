@@ -88,8 +88,10 @@ def record_open_row(desk: Desk, row: Locator) -> None:
 
 def sign_the_speech(desk: Desk) -> str:
     page = desk.page
+    page.get_by_role("link", name="确认总数").click()
     page.get_by_label("召开主席团会议").fill("4")
-    desk.submit("确认总数，写报告")
+    desk.submit("保存", exact=True)
+    desk.open("/report/new/?year=2026")
     desk.submit("起草", exact=True)
     go_to(desk, "空着的1处")
     card(desk).get_by_role("option", name="从常见的不足里选").click()
@@ -125,16 +127,16 @@ def test_from_a_roster_and_twenty_news_items_to_the_speech_and_the_volume(
     desk.open("/import/")
     page.get_by_label("选文件").set_input_files(items)
     desk.submit("上传并核对")
-    page.get_by_text("看各篇").click()
-    page.get_by_role("link", name="信息01.docx").click()  # she goes through them one by one
+    desk.submit("放弃这次导入")  # she goes through them one by one
+    page.get_by_role("link", name="核对信息稿").click()
     expect(page.get_by_role("heading", name="2026年的信息稿")).to_be_visible()
     window = page.viewport_size
     page.set_viewport_size(PHONE)
     assert not desk.is_wider_than_the_window()
     page.set_viewport_size(window)
     for _ in range(20):
-        record_open_row(desk, page.locator(".is-open"))
-    desk.reads("20份信息稿都核对完了")
+        record_open_row(desk, page.locator("form.card"))
+    desk.reads("信息稿都核对完了")
     assert {event.held_on.year for event in Event.objects.filter(township=town)} == {2026}
 
     speech = sign_the_speech(desk)

@@ -136,7 +136,7 @@ def test_an_opinion_goes_to_a_unit_and_back_in_its_line(clerk: Desk) -> None:
     assert page.locator(".book-scroll").evaluate("one => one.scrollWidth <= one.clientWidth")
 
 
-def test_a_block_is_previewed_written_and_taken_back(clerk: Desk) -> None:
+def test_a_block_is_imported_and_a_column_corrects_stored_rows(clerk: Desk) -> None:
     page, last = clerk.page, Opinion.objects.latest("pk").pk
     clerk.open("/registers/opinions/")
     cell = rows_of(clerk).first.get_by_label("反映内容")
@@ -144,26 +144,25 @@ def test_a_block_is_previewed_written_and_taken_back(clerk: Desk) -> None:
     cell.evaluate(PASTE, '"一格里的\n""两行"""\r\n')
     expect(cell).to_have_value('一格里的\n"两行"')
     page.keyboard.press("Escape")
-    block = (
-        '序号\t反映内容\t接待代表\t日期\r\n1\t"桥头""一号""灯不亮\n晚上看不见"\t王建国\t1110\r\n'
-    )
+    lines = ('1\t"桥头""一号""灯不亮\n晚上看不见"\t王建国\t11.10', "2\t要个垃圾桶\t王建国\t11.11")
     with page.expect_navigation():
-        cell.evaluate(PASTE, f"{block}2\t水渠堵了\t王建果\t\r\n3\t要个垃圾桶\t王建国\t1111\r\n")
-    clerk.reads("名册中没有“王建果”")
-    clerk.submit("改成 王建国")
-    clerk.reads("请填“日期”")  # an empty cell of a block stays empty
-    clerk.submit("沿用上一行")
-    stored = Opinion.objects.filter(pk__gt=last).counted().order_by("pk")
-    assert not stored.all()
-    clerk.submit("登记这 3 行")
-    assert [*stored.values_list("content", "received_on__day")] == [
-        ('桥头"一号"灯不亮\n晚上看不见', 10),
-        ("水渠堵了", 10),
-        ("要个垃圾桶", 11),
-    ]
-    page.reload()
-    clerk.submit("撤销这次粘贴")
-    assert not stored.all()
+        cell.evaluate(PASTE, "\r\n".join(["序号\t反映内容\t接待代表\t日期", *lines, ""]))
+    clerk.submit("写入 2 行")
+    clerk.reads("写入了 2 行")
+    stored = Opinion.objects.filter(pk__gt=last).order_by("-pk").values_list("content", flat=True)
+    pasted = ["要个垃圾桶", '桥头"一号"灯不亮\n晚上看不见']
+    assert [*stored.all()] == pasted
+
+    clerk.open("/registers/opinions/")
+    row = rows_of(clerk).filter(has_text="要个垃圾桶")
+    row.locator("[data-name=content]").click()
+    page.once("dialog", lambda dialog: dialog.accept())
+    row.get_by_label("反映内容").evaluate(PASTE, "甲处缺垃圾桶\r\n乙处灯不亮\r\n")
+    expect(rows_of(clerk).filter(has_text="已保存")).to_have_count(2)
+    assert Opinion.objects.filter(content__in=["甲处缺垃圾桶", "乙处灯不亮"]).count() == 2
+    page.get_by_role("button", name="撤销刚才的保存").click()
+    expect(rows_of(clerk).filter(has_text="已撤销")).to_have_count(2)
+    assert [*stored.all()] == pasted
 
 
 def test_a_lost_answer_and_an_ended_login_lose_and_double_nothing(clerk: Desk) -> None:

@@ -6,6 +6,10 @@ from io import BytesIO
 
 from docx import Document
 
+from daibiao.news.intake import ItemIntake
+from daibiao.news.models import ItemState, NewsItem
+from daibiao.office.entries.lookups import TownLookups
+from tests.support.builders import OPERATOR
 from tests.support.forms import PageForm
 
 
@@ -25,6 +29,12 @@ def word_file(
         document.add_picture(BytesIO(photo), width=4_000_000)
     document.save(saved)
     return saved.getvalue()
+
+
+def take_in_news() -> None:
+    """Record the waiting items as 写入 does when nothing is answered, without reading tables."""
+    for item in NewsItem.objects.filter(state=ItemState.WAITING, event=None, story=None):
+        ItemIntake(item, TownLookups(item.township, item.year)).record(OPERATOR)
 
 
 def with_offered_kind(form: PageForm, page: str) -> PageForm:

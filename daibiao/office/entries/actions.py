@@ -124,8 +124,8 @@ class SubmittedForm:
     `texts` are the inputs by field name. `seen` signs the values shown when the form was opened, to
     detect concurrent edits. `ticket` makes a repeated submission idempotent. `confirmed` holds the
     marks of confirmed questions. A draft is stored but not counted, even if its day has come. A
-    row that `is_imported` may lack its first day. A new row is asked about a count above its roll
-    only if it `compares_roll`, since earlier releases stored that unasked.
+    new row is asked about a count above its roll only if it `compares_roll`, since earlier
+    releases stored that unasked.
 
     Counted cells of a stored row change from the day `changed_on`, or else `is_correction`. With
     `must_say_which`, such a change is refused until one of the two is given.
@@ -138,7 +138,6 @@ class SubmittedForm:
     ticket: str = ""
     confirmed: frozenset[str] = frozenset()
     is_draft: bool = False
-    is_imported: bool = False
     changed_on: date | None = None
     is_correction: bool = False
     must_say_which: bool = False
@@ -154,11 +153,10 @@ def register_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> Regi
     by = by.confirming(form.confirmed)
     typed = parse_form(form.slug, form.texts, known, form.today)
     fill_implied_values(BY_SLUG[form.slug].columns, typed.values)
-    if not form.is_imported:
-        check_plaque_day(BY_SLUG[form.slug], typed)
-        typed.questions += ask_about_first_day(
-            BY_SLUG[form.slug], typed.values, known.township.pk, form.today
-        )
+    check_plaque_day(BY_SLUG[form.slug], typed)
+    typed.questions += ask_about_first_day(
+        BY_SLUG[form.slug], typed.values, known.township.pk, form.today
+    )
     _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
         _check_presidium_fields(
@@ -192,11 +190,6 @@ def _register(
         ticket.row = entry.row.pk
         ticket.save(update_fields=["row"])
     return entry
-
-
-def use_ticket(*, entry: RegisterRow, ticket: str) -> None:
-    """Note that the ticket has corrected this row, as `register_row` notes that it made one."""
-    Ticket.objects.create(number=ticket, register=entry.slug, row=entry.row.pk)
 
 
 def _complete_plan(

@@ -103,7 +103,7 @@ def _digest(text: str, salt: str) -> str:
     return _digest_with(text, salt, settings.SECRET_KEY)
 
 
-@lru_cache(maxsize=8192)  # a pasted block seals its rows, and then compares them
+@lru_cache(maxsize=8192)  # a list seals all its rows, and many cells are alike
 def _digest_with(text: str, salt: str, secret: str) -> str:
     """A digest of the sorted parts, followed by one of the text if its order is another."""
     spellings = dict.fromkeys((_sorted_parts(text), normalize_text(text)))

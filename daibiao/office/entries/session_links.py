@@ -13,7 +13,6 @@ from typing import Any
 from django.db.models import Q
 
 from daibiao.core.audit.actions import Note, note
-from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
 from daibiao.core.registers.derived_columns import (
@@ -153,14 +152,6 @@ def _find_named(name: str, sessions: Sequence[Event], of_year: Sequence[Event]) 
         if _ordinal(one.title) == _ordinal(name) and not (number and session_number(one.title))
     ]
     return same[0] if len(same) == 1 else None
-
-
-def day_of_named_session(titles: Sequence[str], town: Township) -> date | None:
-    """Return the first day of the one session that a table's titles name, with its term."""
-    sessions = _sessions_of(town.pk)
-    named = {_find_named(title, sessions, ()) for title in titles} - {None}
-    session = named.pop() if len(named) == 1 else None
-    return session.held_on if session and not session.month_only else None
 
 
 def follow_suggestion(row: Suggestion, before: Mapping[str, Any], _: Author) -> None:

@@ -44,7 +44,7 @@ from daibiao.web.desk.imports import views as import_remembered
 from daibiao.web.desk.imports import views as import_undoing
 from daibiao.web.desk.imports import views as imports
 from daibiao.web.desk.meeting import pay_downloads, period_payments
-from daibiao.web.desk.pasting import folders, news_table
+from daibiao.web.desk.pasting import dropped_files, folders, waiting_item
 from daibiao.web.desk.pasting import views as pasting
 from daibiao.web.desk.plans import paper as plan_paper
 from daibiao.web.desk.plans import views as plan_items
@@ -54,8 +54,7 @@ from daibiao.web.desk.registers import (
     bulk_actions,
     column_choice,
     index,
-    pasted_blocks,
-    pasted_roster,
+    pasted_rows,
     printing,
     typed_saves,
 )
@@ -171,7 +170,7 @@ urlpatterns = [
     ),
     path("elections/", include("daibiao.web.desk.elections.urls")),
     path("registers/", index.list_registers, name="registers"),
-    path("registers/deputies/paste/", pasted_roster.paste_roster, name="roster-paste"),
+    path("registers/deputies/paste/", pasted_rows.paste_roster, name="roster-paste"),
     path("registers/stale/", list_stale_rows, name="stale-values"),
     path("registers/stale/decide/", decide_stale_rows, name="stale-values-decide"),
     path("registers/subsidies/period/", period_payments.show_pay_page, name="period-pay"),
@@ -204,10 +203,7 @@ urlpatterns = [
     path("registers/activities/kinds/", sort_activities, name="activity-kinds"),
     path("registers/<slug:slug>/bulk/", bulk_actions.run_bulk_action, name="register-bulk"),
     path("registers/<slug:slug>/typed/", typed_saves.dispatch_typed_row, name="register-typed"),
-    path("registers/<slug:slug>/block/", pasted_blocks.list_blocks, name="blocks"),
-    path("registers/<slug:slug>/block/preview/", pasted_blocks.preview_block, name="block-preview"),
-    path("registers/<slug:slug>/block/write/", pasted_blocks.write_block, name="block-write"),
-    path("registers/<slug:slug>/block/undo/", pasted_blocks.undo_block, name="block-undo"),
+    path("registers/<slug:slug>/block/", pasted_rows.paste_cells, name="cells-paste"),
     path("registers/<slug:slug>/columns/", column_choice.choose_columns, name="register-columns"),
     path("registers/<slug:slug>/export/", bulk_actions.export_rows, name="register-export"),
     path("registers/<slug:slug>/print/", printing.print_register, name="register-print"),
@@ -333,7 +329,8 @@ urlpatterns = [
         name="rating-paper",
     ),
     path("paste/", pasting.paste_event, name="paste"),
-    path("paste/news/", news_table.show_news_items, name="news-items"),
+    path("paste/news/", waiting_item.review_item, name="news-items"),
+    path("paste/files/", dropped_files.list_files, name="dropped-files"),
     path("paste/news/read/", folders.take_portion, name="news-portion"),
     path("model/<int:pk>/", model_requests.show_progress, name="model-request"),
     path("model/<int:pk>/cancel/", model_requests.cancel, name="model-request-cancel"),

@@ -160,25 +160,45 @@
     event.preventDefault();
   });
 
-  /* The server reads a block, and shows what it will write. */
-  function sendBlock(text, cell) {
+  /* Types copied rows into the stored ones from `first` on, and saves them as one step to undo. */
+  function typeBlock(block, first, names) {
+    const stored = rows().slice(rows().indexOf(first)),
+      isOpen = (row, name) => row?.querySelector(`[data-name="${name}"][data-open]`),
+      fits = (texts, at) => texts.every((text, to) => !text || isOpen(stored[at], names[to])),
+      count = block.filter((texts) => texts.some(Boolean)).length;
+    if (!block.every(fits))
+      return window.alert("没有粘贴：从这一格起放不下，或者有不能改的格。新的记录请粘贴到第一行。");
+    if (!window.confirm(`用粘贴的内容修改已有的${count}行吗？空格不改动。`)) return;
+    block.forEach((texts, at) => {
+      if (!texts.some(Boolean)) return;
+      open(stored[at]);
+      texts.forEach((text, to) => text && put(cellOf(stored[at], names[to]), text));
+      stored[at].block = block;
+      save(stored[at], true);
+    });
+  }
+
+  function put(cell, text) {
+    cell.value = cell.matches("textarea") ? text : text.replace(/\n/g, " ");
+  }
+
+  /* Cells without headings correct the stored rows beneath them. All others go to the import. */
+  async function sendBlock(text, cell) {
     const form = document.querySelector("[data-paste]"),
       row = rowOf(cell),
       places = Array.from(row.querySelectorAll("td[data-name]")),
-      beneath = places.slice(places.indexOf(cell.parentNode)).map((place) => place.dataset.name),
-      stored = row.dataset.row ? rows().slice(rows().indexOf(row)) : [],
-      values = [
-        ["text", text],
-        ["beneath", beneath.join(".")],
-      ];
-    for (const { dataset } of stored.filter((one) => one.dataset.row))
-      values.push(["onto", dataset.row], ["seen", dataset.seen]);
-    for (const former of form.querySelectorAll("[data-pasted]")) former.remove();
-    for (const [name, value] of values) {
-      const input = Object.assign(document.createElement("input"), { type: "hidden", name, value });
-      form.appendChild(input).dataset.pasted = "";
-    }
+      beneath = places.slice(places.indexOf(cell.parentNode)).map((place) => place.dataset.name);
+    form.elements.text.value = text;
+    form.elements.beneath.value = beneath.join(".");
     window.daibiao.say("正在核对粘贴的内容");
+    if (row.dataset.row) {
+      const body = new URLSearchParams([...new FormData(form), ["onto", "1"]]),
+        found = await fetch(form.action, { method: "POST", body })
+          .then((answer) => answer.json())
+          .catch(() => null);
+      if (!found) return window.alert("没有粘贴：内容太多，或者没有连上。");
+      if (found.rows) return typeBlock(found.rows, row, beneath);
+    }
     form.submit();
   }
 

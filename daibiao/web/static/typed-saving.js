@@ -174,8 +174,8 @@
     else showNote(row, note, !answer.ok);
     mark(row, answer?.ok ? "已保存" : "没有保存", !answer?.ok);
     if (!answer?.ok) return;
-    row.refusedAs = row.confirmed = row.ticket = null;
-    undoable.push({ row, isNew, act: note.dataset.act });
+    undoable.push({ row, isNew, act: note.dataset.act, block: row.block });
+    row.refusedAs = row.confirmed = row.ticket = row.block = null;
     cells.close(row);
     afterWriting();
   }
@@ -198,14 +198,14 @@
       cell.value = cell.defaultValue;
       cell.removeAttribute("aria-invalid");
     }
-    row.refusedAs = row.confirmed = null;
+    row.refusedAs = row.confirmed = row.block = null;
     mark(row, "");
     cells.close(row);
   }
 
   async function takeBack() {
     if (!undoable.length) return;
-    const { row, isNew, act } = undoable[undoable.length - 1],
+    const { row, isNew, act, block } = undoable[undoable.length - 1],
       body = new URLSearchParams({ row: row.dataset.row, act, undo: "1" }),
       { failure, answer, note, stored } = await exchange(body);
     if (failure || !stored) return showFailure(row, "没有撤销成，这一行仍然登记着");
@@ -218,6 +218,8 @@
     if (answer.ok && isNew) for (const cell of cellsOf(row)) cell.remove();
     row.scrollIntoView({ block: "nearest" });
     afterWriting();
+    /* The rows of one pasted block go back together. */
+    if (block && undoable[undoable.length - 1]?.block === block) await takeBack();
   }
 
   function undo() {

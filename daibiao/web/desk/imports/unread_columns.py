@@ -11,7 +11,6 @@ from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.models import JobSheet
 from daibiao.web.desk.imports.access import get_job
 from daibiao.web.desk.imports.news_files import find_listed_file, move_to_news
-from daibiao.web.desk.pasting.folders import table_address
 from daibiao.web.form_input import PresenceField, cleaned_or_refused
 
 
@@ -30,7 +29,7 @@ def skip_sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     if pressed["is_news"] and (item := find_listed_file(desk, opened)):
         goes_on = move_to_news(desk, opened, item)
         messages.success(request, f"“{item.name}”已改作信息稿。")
-        return redirect("import-job", pk=pk) if goes_on else redirect(table_address(item.year))
+        return redirect("import-job", pk=pk) if goes_on else redirect("news-items")
     if not pressed["skip"]:
         return redirect("import-grid", pk=pk, sheet=sheet)
     lifecycle.skip_sheet(sheet=opened, by=by)

@@ -58,10 +58,6 @@ def year_of_news(desk: Desk) -> int:
     return min(first, desk.for_reporting().year)
 
 
-def table_address(year: int) -> str:
-    return reverse("news-items", query={"year": year})
-
-
 def take_folder(
     request: HttpRequest, desk: Desk, files: Files, year: int, *, has_news: bool, ticket: str = ""
 ) -> HttpResponse:
@@ -94,20 +90,28 @@ def take_folder(
             drop.unread[at] = str(error)
     list_rest(drop, lazy, known, desk.author)
     _tell(request, drop)
-    waiting = waiting_items(desk.town).filter(year=year, event=None, story=None)
-    items = [*waiting.only("pk")] if has_items else []
+    items = _unrecorded_items(desk, year) if has_items else []
     if items:  # the next ones are of the same year, also in January
         choose_year(request, year)
     if drop.tables or items:
         return _start_import(desk, [files[at] for at in drop.tables], year, ticket, items)
     if drop.reports and not (has_news or drop.photos):
         return redirect(reverse("report-new", query={"year": year}))
-    return redirect(table_address(year))
+    return redirect("dropped-files")
 
 
 def import_file(desk: Desk, file: IncomingFile, year: int) -> HttpResponse:
     """Lead to the import of a file that was first taken for a news item. Raises Refused."""
     return _start_import(desk, [SimpleUploadedFile(file.name, file.content)], year, "")
+
+
+def import_items(desk: Desk, year: int) -> HttpResponse:
+    """Lead to the import of the year's waiting news items. Raises Refused if there are none."""
+    return _start_import(desk, [], year, "", _unrecorded_items(desk, year))
+
+
+def _unrecorded_items(desk: Desk, year: int) -> list[NewsItem]:
+    return [*waiting_items(desk.town).filter(year=year, event=None, story=None).only("pk")]
 
 
 @require_POST

@@ -1,4 +1,4 @@
-"""Write one line of a list, typed or pasted, through the same path as the register's form."""
+"""Write one line of a list through the same path as the register's form."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -37,7 +37,6 @@ from daibiao.web.desk.registers.forms import (
 from daibiao.web.desk.registers.household_names import are_names_shown, as_drawn, may_show_names
 from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery, offered_sort_columns
 from daibiao.web.desk.registers.listing import ListedRows, query_page, shown_past_day, year_path
-from daibiao.web.desk.registers.pasted_blocks import just_pasted
 from daibiao.web.desk.registers.search import MANY, search_hint
 from daibiao.web.desk.registers.status_columns import STATE
 from daibiao.web.desk.registers.table_rows import (
@@ -189,7 +188,6 @@ def _context(
     return {
         "desk": desk,
         "is_typed": is_typed,
-        "pasted": just_pasted(request) if is_typed else "",
         "offers_names": may_show_names(desk, definition),
         "shows_names": shows_names,
         "row_query": f"?{WORKPLACE_FLAG}" if definition.slug == "sessions" else "",

@@ -4,14 +4,14 @@ import pytest
 from django.test import Client
 
 from daibiao.core.audit.models import Entry
-from daibiao.core.people.models import GroupRole, Mandate, Role
+from daibiao.core.people.models import Mandate, Role
+from daibiao.core.people.models.mandates import Level
 from daibiao.core.places.models import Township
-from daibiao.office.entries.pasted_roster import parse_roster
+from daibiao.office.entries.pasted_roster import parse_roster, roster_rows
 from daibiao.records.activities.models import Training
 from tests.support.builders import a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db
-PASTE = "/registers/deputies/paste/"
 
 
 @pytest.fixture
@@ -31,7 +31,7 @@ def client_of(role: Role, town: Township) -> Client:
         ("第一小组：张建军、李秀英、王强", "张建军 第一小组|李秀英 第一小组|王强 第一小组"),
         (
             "1.张建军 男 13800000001\n2、王　强（女，柳湾村）",
-            "张建军 男 13800000001|王强 柳湾村 女",
+            "张建军 男 13800000001|王强 女 柳湾村",
         ),
         ("第2组（2人）\n组长：张建军 成员：王强", "张建军 第2组 组长|王强 第2组"),
         (
@@ -39,31 +39,23 @@ def client_of(role: Role, town: Township) -> Client:
             "张建军 柳湾村 村支书|王强 上堡村 13800000002",
         ),
         ("第一小组 张建军 王强 第二小组 李秀英", "张建军 第一小组|王强 第一小组|李秀英 第二小组"),
-        ("陈桂花，女，柳湾，138 0000 2222 组长", "陈桂花 组长 柳湾村 女 13800002222"),
+        ("陈桂花，女，柳湾，138 0000 2222 组长", "陈桂花 女 柳湾村 13800002222 组长"),
         ("第一小组：张建军\n县代表：马文斌", "张建军 第一小组|马文斌"),
         ("张建军 第一小组\n王强 第二小组", "张建军 第一小组|王强 第二小组"),
     ],
 )
 def test_pasted_lists_are_read(town: Township, text: str, expected: str) -> None:
     roster = parse_roster(text, town)
-    assert "|".join(" ".join([one.name, *one.details]) for one in roster.deputies) == expected
+    rows = roster_rows(roster.deputies, town)[1:]
+    assert "|".join(" ".join(filter(None, [name, *rest])) for name, _, *rest in rows) == expected
     assert roster.unread == []
 
 
-def test_a_pasted_roster_makes_its_groups_and_adds_nobody_twice(town: Township) -> None:
-    clerk = client_of(Role.CLERK, town)
-    a_deputy(town, "王强")
-    text = "青山镇人大代表名单如下\n谢谢大家\n第一小组：张建军（组长）、李秀英（县代表）、王强"
-    shown = clerk.post(PASTE, {"text": text})
-    assert shown.context["roster"].unread == ["青山镇人大代表名单如下"]
-    assert shown.content.decode().count("checked>") == 2
-    assert Mandate.objects.count() == 1
-    clerk.post(PASTE, {"text": text, "write": "1", "deputy": [1, 2, 3]})
-    clerk.post(PASTE, {"text": "第一小组：张建军、赵敏", "write": "1", "deputy": [0, 1]})
-    levels = Mandate.objects.order_by("pk").values_list("person__name", "level")
-    assert [*levels][1:] == [("张建军", "township"), ("李秀英", "county"), ("赵敏", "township")]
-    roles = GroupRole.objects.filter(group__name="第一小组").values_list("person__name", "part")
-    assert set(roles) == {("张建军", "leader"), ("李秀英", "member"), ("赵敏", "member")}
+def test_a_listed_deputy_keeps_the_level_that_a_list_does_not_give(town: Township) -> None:
+    a_deputy(town, "马文斌")
+    Mandate.objects.update(level="county")
+    rows = roster_rows(parse_roster("马文斌、王强", town).deputies, town)
+    assert [row[1] for row in rows] == ["代表层级", Level.COUNTY.label, Level.TOWNSHIP.label]
 
 
 @pytest.mark.slow
@@ -110,15 +102,3 @@ def test_a_reception_day_is_at_the_only_station(town: Township) -> None:
     home = a_home(town)
     page = client_of(Role.CLERK, town).get("/registers/receptions/new/").content.decode()
     assert f'<option value="{home.name}" selected>' in page
-
-
-@pytest.mark.slow
-def test_a_leader_pasted_into_a_stored_group_leads_it_or_is_warned_of(town: Township) -> None:
-    clerk = client_of(Role.CLERK, town)
-    for text in ("第一小组：王强、赵敏", "第一小组：张建军（组长）、李秀英（副组长）"):
-        clerk.post(PASTE, {"text": text, "write": "1", "deputy": [0, 1]})
-    rival, warning = {"text": "第一小组：陈桂花（组长）"}, "已有组长张建军，陈桂花登记为组员"
-    assert warning in clerk.post(PASTE, rival).text
-    assert warning in clerk.post(PASTE, rival | {"write": "1", "deputy": [0]}, follow=True).text
-    parts = dict(GroupRole.objects.values_list("person__name", "part"))
-    assert [parts[name] for name in ("张建军", "李秀英", "陈桂花")] == ["leader", "vice", "member"]

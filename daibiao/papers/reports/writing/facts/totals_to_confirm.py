@@ -1,64 +1,13 @@
-"""The few totals that the clerk confirms or raises when her records come from news items."""
+"""Say which totals a paper must not state until the clerk has confirmed or completed them."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from decimal import Decimal
 
 from daibiao.figures.basis import Basis
-from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts, FigureResult
-from daibiao.figures.figure import Figure
 from daibiao.figures.leads import Leads
 from daibiao.figures.needs import Cause
 from daibiao.papers.reports.values import FigureValue, Values
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-
-LEFT_BLANK = "totals.blank"  # the stated fact that lists the totals that the clerk left blank
-TOTALS = (
-    "sessions.held",
-    "presidium.meetings",
-    "inspections.tours",
-    "inspections.studies",
-    "inspections.enforcement",
-    "training.sessions",
-    "reception.days",
-    "suggestions.received",
-    "opinions.received",
-)
-# A news item gives these only as a count at one event, which is then the least that there were.
-_AT_EVENTS = {"opinions.received": "reception.items"}
-
-
-@dataclass(frozen=True)
-class OpenTotal:
-    """The records show at `least` so many. `confirmed` is what the clerk has said, if anything."""
-
-    figure: Figure
-    least: int
-    confirmed: int | None
-
-    @property
-    def is_from_receptions(self) -> bool:
-        return self.figure.code in _AT_EVENTS
-
-
-def open_totals(facts: ReportFacts) -> list[OpenTotal]:
-    """Return the totals that no ledger gives."""
-    facts.count_figures([*TOTALS, *_AT_EVENTS.values()])
-    is_street = bool(facts.scope.town and facts.scope.town.is_street)
-    totals = []
-    for figure in map(BY_CODE.__getitem__, TOTALS):
-        counted = int(facts.counted(figure.code) or 0)
-        is_kept = figure.source.rows(facts.scope.towns, facts.scope.period).exists()
-        if (is_kept and not facts.written_up.is_floor(figure)) or (
-            is_street and figure.code == "sessions.held"
-        ):
-            continue
-        if figure.code in _AT_EVENTS:
-            counted = int(facts.counted(_AT_EVENTS[figure.code]) or 0)
-        answer = facts.answer(figure.code)
-        totals.append(OpenTotal(figure, counted, int(answer) if answer else None))
-    return totals
 
 
 def withheld_totals(totals: Counts, leads: Leads | None = None) -> Mapping[str, str]:

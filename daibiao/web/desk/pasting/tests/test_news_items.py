@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from html import unescape
 from importlib import import_module
 from io import BytesIO
 from pathlib import Path
@@ -26,6 +27,7 @@ from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows
 from daibiao.lib.periods import Period
+from daibiao.news.import_jobs import read_outcomes
 from daibiao.news.models import NewsItem
 from daibiao.news.unsorted_news import keep_as_material
 from daibiao.office.entries.register_row import wrap_row
@@ -45,10 +47,10 @@ from daibiao.web.desk.pasting.tests.test_pasting import paste
 from tests.support.builders import OPERATOR, a_deputy, a_township, some_opinions
 from tests.support.forms import PageForm, form_having, open_form
 from tests.support.html import complaints
-from tests.support.news_items import with_offered_kind, word_file
+from tests.support.news_items import take_in_news, with_offered_kind, word_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-11"), pytest.mark.slow]
-TABLE = "/paste/news/"
+FORM, FILES = "/paste/news/", "/paste/files/"
 MARKET = "镇人大视察春节市场供应\n1月8日，镇人大组织9名代表视察春节市场供应。代表们查看了集贸市场。"
 SOWING = "镇人大调研春耕备耕\n发布时间：2025-03-20\n近日，镇人大组织7名代表调研春耕备耕。"
 FINDING = "代表们还指出三支渠有两处塌陷，浇地时跑水严重"
@@ -76,8 +78,7 @@ def test_the_fast_path_tells_what_the_headlines_say(clerk: Client, town: Townshi
         upload("调解.docx", MEDIATION),
         upload("培训.docx", "代表法专题培训班开班\n2025年7月3日，培训班在党校开班，代表们参加了。"),
     )
-    answer = clerk.post(TABLE, {"year": 2025, "take_all": "1"}, follow=True)
-    assert "“培训.docx”：写日期的那一句没有说是本单位或者代表办的。" in answer.text
+    take_in_news()
     assert "没有说是本单位" in NewsItem.objects.get(name="培训.docx").doubt
     paper = text_of(drafted(town, "presidium"))
     assert "农村饮水工程" in paper
@@ -100,8 +101,8 @@ def drop(clerk: Client, *files: SimpleUploadedFile) -> str:
 
 
 def open_row(clerk: Client) -> PageForm:
-    answer = clerk.get(TABLE)
-    return with_offered_kind(form_having(answer, TABLE, "e0-text"), answer.text)
+    answer = clerk.get(FORM)
+    return with_offered_kind(form_having(answer, FORM, "e0-text"), answer.text)
 
 
 def record_all(clerk: Client, *texts: str) -> None:
@@ -126,17 +127,17 @@ def outcomes() -> dict[str, tuple[str, str]]:
 
 
 def test_read_and_typed_days_lie_in_the_folders_year(clerk: Client) -> None:
-    review = drop(clerk, upload("市场.docx", MARKET), upload("3.18春耕.docx", SOWING))
-    page = clerk.get(TABLE).text
+    review = drop(clerk, upload("3.18春耕.docx", SOWING), upload("市场.docx", MARKET))
+    page = clerk.get(FORM).text
     assert [*complaints(review), *complaints(page)] == []
     offers = re.findall(r'data-offer-for="b-event__held_on" value="([^"]*)"', page)
-    assert offers == ["2025年3月18日", "2025年3月"]  # the doubtful row is the open one
+    assert offers == ["2025年3月18日", "2025年3月"]
     refused = open_row(clerk).send(clerk, **{"event__held_on": "3月18日", "e0-told": "近日调研。"})
     assert "报告里不说“近日”" in refused.text
     open_row(clerk).send(clerk, **{"event__held_on": "3月18日", "e0-told": ""})
     summary = clerk.get(open_row(clerk).send(clerk)["Location"]).text
     assert [event.held_on for event in Event.objects.all()] == [date(2025, 1, 8), date(2025, 3, 18)]
-    assert "2份信息稿都核对完了：视察调研2份。" in summary
+    assert "信息稿都核对完了" in summary
     assert "?year=2025" in summary
     assert {item.text for item in NewsItem.objects.all()} == {""}
 
@@ -210,7 +211,7 @@ def test_each_file_is_taken_for_what_it_is(clerk: Client) -> None:
     }
     assert "“坏.docx”没有读入" in page
     assert "有1张照片看不出属于哪一件" in page
-    assert list(complaints(clerk.get(TABLE).text)) == []
+    assert list(complaints(clerk.get(FILES).text)) == []
 
 
 def test_her_item_is_counted_bound_and_told_in_her_words(clerk: Client, town: Township) -> None:
@@ -247,17 +248,19 @@ def test_a_pressed_sentence_with_a_likely_resident_is_asked_about(
     drop(clerk, upload("市场.docx", f"{MARKET}{words}。"))
     answer = open_row(clerk).send(clerk, **{"e0-told": words})
     assert (answer.status_code, "像是群众的姓名" in answer.text) == (422, True)
-    form_having(answer, TABLE, "e0-text").send(clerk)
+    form_having(answer, FORM, "e0-text").send(clerk)
     assert not RecordNote.objects.get().is_material_bound
 
 
-def test_a_row_can_be_set_aside_and_taken_up_and_the_year_corrected(clerk: Client) -> None:
-    drop(clerk, upload("市场.docx", MARKET))
-    open_row(clerk).send(clerk, set_aside="1")
-    assert "1份没有登记" in clerk.get(TABLE).text
-    open_form(clerk, TABLE, "take_up").send(clerk, take_up="1")
-    open_form(clerk, TABLE, "new_year").send(clerk, new_year="2024")
-    assert open_row(clerk).value("event__held_on") == "2024年1月8日"
+def test_an_item_can_be_set_aside_and_taken_up_and_imported_again(clerk: Client) -> None:
+    review = drop(clerk, upload("市场.docx", MARKET))
+    address = unescape(re.findall(f'href="({FORM}[^"]*job=[^"]*)"', review)[0])
+    back = open_form(clerk, address, "e0-text").send(clerk, set_aside="1")["Location"]
+    assert back == f"/import/{ImportJob.objects.get().pk}/"
+    assert read_outcomes(ImportJob.objects.get()) == []
+    clerk.post(FILES, {"take_up": NewsItem.objects.get().pk})
+    again = clerk.post(FORM, {"item": NewsItem.objects.get().pk, "together": "1"}, follow=True)
+    assert "<b>1</b>篇另行登记" in again.text
 
 
 def test_an_item_is_recorded_once_however_often_it_is_dropped_or_sent(clerk: Client) -> None:
@@ -272,7 +275,7 @@ def test_an_item_is_recorded_once_however_often_it_is_dropped_or_sent(clerk: Cli
 
 def test_a_portion_says_which_files_are_left(clerk: Client) -> None:
     files = [SimpleUploadedFile("名册.txt", "姓名,性别\n甲,男".encode()), upload("甲.docx", MARKET)]
-    assert clerk.post(f"{TABLE}read/", {"files": files}).json() == {"rest": [0]}
+    assert clerk.post(f"{FORM}read/", {"files": files}).json() == {"rest": [0]}
     assert (
         clerk.post("/paste/", {"has_news": "1"})["Location"]
         == f"/import/{ImportJob.objects.get().pk}/"
@@ -322,7 +325,7 @@ def test_names_in_a_sentence_on_residents_are_asked_about_and_listed_before_bind
     asked = open_row(clerk).send(clerk, **{"e0-told": told, "event__title": "走访选民"})
     assert "“史有才、李文兵”像是群众的姓名" in asked.text
     assert not Event.objects.exists()
-    form_having(asked, TABLE, "e0-text").send(clerk)
+    form_having(asked, FORM, "e0-text").send(clerk)
     assert ">史有才、李文兵</a>" in clerk.get("/binder/?year=2025").text
 
 
@@ -336,7 +339,7 @@ def test_an_item_whose_record_was_voided_is_recorded_again_and_counted_once(
     set_standing(row=Event.objects.get(), move=move, township=town.pk, by=OPERATOR)
     assert figure("bulletins.written", town) == 0
     item = NewsItem.objects.get()
-    open_form(clerk, f"{TABLE}?year=2025", "item").send(clerk, take_up="1")
+    open_form(clerk, FILES, "take_up").send(clerk, take_up=item.pk)
     open_row(clerk).send(clerk, **{"e0-type": "presidium", "e0-is_counted": "on"})
     item.refresh_from_db()
     assert (item.event.kind, len(files_of(item.event))) == ("presidium", 1)
@@ -355,13 +358,8 @@ def test_a_total_is_told_only_once_she_has_confirmed_it(clerk: Client, town: Tow
     renewed = wanted(town, 2025, Period.year(2025), ["presidium.meetings"])
     assert "不是总数" in renewed.values["presidium.meetings"].unfilled
 
-    totals = open_form(clerk, TABLE, "presidium.meetings")
-    assert [totals.value(code) for code in ("opinions.received", "sessions.held")] == ["9", ""]
-    assert totals.send(clerk, totals="1", **{"presidium.meetings": "0"}).status_code == 422
-    totals.send(clerk, totals="1", **{"presidium.meetings": ""})
-    totals = open_form(clerk, TABLE, "presidium.meetings")
-    assert totals.value("presidium.meetings") == ""
-    totals.send(clerk, totals="1", **{"presidium.meetings": "4", "suggestions.received": "21"})
+    totals = {"presidium.meetings": "4", "suggestions.received": "21", "reception.days": "1"}
+    open_form(clerk, "/report/material/?year=2025", "presidium.meetings").send(clerk, **totals)
     speech = text_of(drafted(town))
     for told in ("主席团会议4次", "接待日1次", "代表建议21件", "意见建议9条。", meeting):
         assert told in speech
@@ -420,7 +418,7 @@ def test_a_photograph_goes_only_to_the_item_that_it_is_named_after(clerk: Client
     )
     assert open_row(clerk).value("e0-photos") == ""
     stray = NewsItem.objects.get(name="信息12-1.jpg")
-    open_form(clerk, TABLE, "target").send(clerk, place=stray.pk)
+    open_form(clerk, FILES, "target").send(clerk, place=stray.pk)
     open_row(clerk).send(clerk)
     assert [file.name for file in files_of(Event.objects.last())] == ["信息12-1.jpg"]
 
@@ -436,7 +434,7 @@ def test_a_further_version_brings_its_photographs_in_any_format(clerk: Client) -
 def test_an_item_whose_kept_file_is_damaged_opens_without_its_photographs(clerk: Client) -> None:
     drop(clerk, upload("市场.docx", MARKET, photos=[a_photo()]))
     store.path_of(Attachment.objects.get(table="pasting.NewsItem").digest).write_bytes(b"PK")
-    assert "已损坏" in clerk.get(TABLE).text
+    assert "已损坏" in clerk.get(FORM).text
     assert open_row(clerk).send(clerk).status_code == 302
 
 
@@ -447,7 +445,7 @@ def test_two_reports_of_one_name_are_both_kept(clerk: Client) -> None:
         *(upload("工作报告.docx", title + f"{year}年依法履职。" * 70) for year in (2024, 2025)),
     )
     assert {one.name for one in Template.objects.all()} == {"工作报告", "工作报告（2）"}
-    open_form(clerk, TABLE, "is_news").send(clerk, is_news=NewsItem.objects.last().pk)
+    open_form(clerk, FILES, "take_up").send(clerk, take_up=NewsItem.objects.last().pk)
     assert (Template.objects.get().name, open_row(clerk).value("e0-file")) == (
         "工作报告",
         "工作报告.docx",
@@ -457,7 +455,7 @@ def test_two_reports_of_one_name_are_both_kept(clerk: Client) -> None:
 def test_one_press_takes_a_table_for_a_news_item_and_back(clerk: Client) -> None:
     drop(clerk, upload("短讯.docx", "3月9日，代表视察。", table=MASTHEAD))
     assert outcomes() == {"短讯.docx": ("table", "")}
-    open_form(clerk, TABLE, "is_news").send(clerk, is_news=NewsItem.objects.get().pk)
+    open_form(clerk, FILES, "take_up").send(clerk, take_up=NewsItem.objects.get().pk)
     assert open_row(clerk).value("event__held_on") == "2025年3月9日"
     assert "/import/" in open_row(clerk).send(clerk, is_table="1")["Location"]
     assert outcomes() == {"短讯.docx": ("table", "")}
@@ -493,7 +491,7 @@ def test_a_passage_without_its_time_is_asked_about_once(clerk: Client) -> None:
     drop(clerk, upload("市场.docx", MARKET))
     answer = open_row(clerk).send(clerk, **{"e0-told": "当天查看了集贸市场。"})
     assert "这段话没有写月份" in answer.text
-    assert form_having(answer, TABLE, "e0-text").send(clerk).status_code == 302
+    assert form_having(answer, FORM, "e0-text").send(clerk).status_code == 302
 
 
 def test_a_visit_without_a_count_of_deputies_claims_none(clerk: Client, town: Township) -> None:

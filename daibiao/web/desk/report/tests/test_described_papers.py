@@ -28,6 +28,7 @@ from daibiao.records.events.models import Event
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import a_county, a_deputy, a_session, a_township, an_account
 from tests.support.forms import open_form
+from tests.support.news_items import take_in_news
 from tests.support.paper_page import PaperPage
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -62,7 +63,7 @@ def folder(clerk: Client) -> None:
     texts = {"视察.txt": TOUR, "机耕道.txt": ROAD}
     files = [SimpleUploadedFile(name, text.encode()) for name, text in texts.items()]
     clerk.post(reverse("paste"), {"files": files})
-    clerk.post(reverse("news-items"), {"year": 2025, "take_all": "1"})
+    take_in_news()
 
 
 def start(clerk: Client, **values: str) -> Report:

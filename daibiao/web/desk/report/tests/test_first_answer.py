@@ -21,6 +21,7 @@ from daibiao.records.events.models import Event
 from daibiao.records.plans.models import PlanItem
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.forms import open_form
+from tests.support.news_items import take_in_news
 from tests.support.travelling_words import sign_everything
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-08")]
@@ -59,7 +60,7 @@ def clerk(town: Township, client: Client) -> Client:
     client.force_login(an_account(Role.CLERK, town))
     files = [SimpleUploadedFile(name, text.encode()) for name, text in ITEMS.items()]
     client.post(reverse("paste"), {"files": files, "year": 2025})
-    client.post(reverse("news-items"), {"year": 2025, "take_all": "1"})
+    take_in_news()
     return client
 
 
@@ -88,7 +89,7 @@ def test_a_check_from_above_is_not_taken_for_the_towns_own(
     before = Event.objects.count()
     files = [SimpleUploadedFile(name, text.encode()) for name in ("检查.txt", "检查（副本）.txt")]
     clerk.post(reverse("paste"), {"files": files, "year": 2025})
-    clerk.post(reverse("news-items"), {"year": 2025, "take_all": "1"})
+    take_in_news()
     assert Event.objects.count() - before == recorded
 
 

@@ -9,6 +9,7 @@ from daibiao.core.people.models import Role
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.tests.cited_town import answered, checked, problems
 from tests.support.builders import a_county, a_township, an_account
+from tests.support.news_items import take_in_news
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -32,7 +33,7 @@ def speech(client: Client) -> Report:
     client.force_login(an_account(Role.CLERK, a_township(county=a_county())))
     files = [SimpleUploadedFile(name, text.encode()) for name, text in ITEMS.items()]
     client.post(reverse("paste"), {"files": files})
-    client.post(reverse("news-items"), {"year": 2025, "take_all": "1"})
+    take_in_news()
     client.post("/report/new/", {"source": "presidium", "span": "office", "about": "交流发言"})
     report = Report.objects.get()
     page = f"/report/{report.pk}/sheet/"

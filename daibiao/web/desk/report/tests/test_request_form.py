@@ -22,6 +22,7 @@ from tests.support.builders import a_deputy, a_township, an_account
 from tests.support.editor_json import tree_of
 from tests.support.file_texts import text_of
 from tests.support.forms import open_form
+from tests.support.news_items import take_in_news
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.today("2026-12-20")]
 NEWS = Path(__file__).parents[5] / "tests/samples/news"
@@ -43,7 +44,7 @@ def clerk(town: Township, client: Client) -> Client:
     client.force_login(an_account(Role.CLERK, town))
     files = [SimpleUploadedFile(path.name, path.read_bytes()) for path in sorted(NEWS.iterdir())]
     client.post("/import/", {"year": 2026, "files": files})
-    client.post("/paste/news/", {"year": 2026, "take_all": "1"})
+    take_in_news()
     return client
 
 
@@ -64,7 +65,7 @@ def save(clerk: Client, page: str, *, every_item: bool = False, **fields: Any) -
 def add_item(clerk: Client, text: str) -> None:
     upload = SimpleUploadedFile("又一篇.txt", text.encode())
     clerk.post("/import/", {"year": 2026, "files": [upload]})
-    clerk.post("/paste/news/", {"year": 2026, "take_all": "1"})
+    take_in_news()
 
 
 def volume(town: Township) -> str:
