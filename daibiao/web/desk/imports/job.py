@@ -109,7 +109,9 @@ def show_job(request: HttpRequest, pk: int) -> HttpResponse:
     desk, job, _ = get_job(request, pk)
     context = {"desk": desk, "job": job, "names": names_of(job)}
     if job.is_running:
-        return render(request, "desk/imports/running.html", context | _progress(job))
+        # This page replaces itself in seconds, so what was said of the files waits for the next.
+        context |= _progress(job) | {"messages": ()}
+        return render(request, "desk/imports/running.html", context)
     if job.is_in_review:
         pages = [*job.sheets.filter(round=job.round)]
         context |= describe_upload(desk, job, pages) | _questions_and_rows(

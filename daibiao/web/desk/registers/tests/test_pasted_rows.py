@@ -8,6 +8,7 @@ from pytest_django import Settings
 
 from daibiao.core.people.models import GroupRole, Mandate, Role
 from daibiao.core.places.models import Township
+from daibiao.office.importing.models import ImportJob, JobState
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import a_deputy, a_township, an_account
 
@@ -77,11 +78,15 @@ def test_replies_find_their_suggestions_by_number(client: Client) -> None:
 @pytest.mark.usefixtures("town")
 def test_a_pasted_roster_makes_its_groups_and_adds_nobody_twice(client: Client) -> None:
     text = "青山镇人大代表名单如下\n谢谢大家\n第一小组：张建军（组长）、李秀英（县代表）、王建国"
-    page = client.post("/registers/deputies/paste/", {"text": text}, follow=True)
+    address = client.post("/registers/deputies/paste/", {"text": text})["Location"]
+    ImportJob.objects.update(state=JobState.READING)
+    client.get(address)  # the page of progress leaves the warnings for the one after it
+    ImportJob.objects.update(state=JobState.READY)
+    page = client.get(address)
     assert "没有读入：青山镇人大代表名单如下" in page.text
     assert "“谢谢大家”不像姓名" in page.text
 
-    client.post(page.redirect_chain[0][0] + "write/")
+    client.post(f"{address}write/")
 
     levels = Mandate.objects.order_by("pk").values_list("person__name", "level")
     assert [*levels] == [("王建国", "township"), ("张建军", "township"), ("李秀英", "county")]
