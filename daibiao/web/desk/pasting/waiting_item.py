@@ -57,7 +57,7 @@ def review_item(request: HttpRequest) -> HttpResponse:
     if request.method != "POST":
         year = form.cleaned_data["year"]
         item = item or waiting.filter(year=year).first() or waiting.first()
-        return _render(request, desk, form, item, item and _propose(request, desk, item))
+        return _render(request, desk, form, item, _propose(request, desk, item) if item else None)
     if item is None:
         messages.info(request, "这份信息稿已经处理过了。")
         return redirect("news-items")
