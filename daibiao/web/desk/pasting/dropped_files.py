@@ -14,6 +14,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.news import filed, news_items
 from daibiao.news.models import ItemState, NewsItem, TakenFor
+from daibiao.news.queries import recorded_events
 from daibiao.office.entries.attendance_counts import NOT_HELD
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.web.desk.access import Desk, get_desk, must_write
@@ -46,9 +47,11 @@ def list_files(request: HttpRequest) -> HttpResponse:
             return redirect("dropped-files")
     files = [*rows.select_related("belongs_to", "event", "story").order_by("-year", "pk")]
     items = (one for one in files if one.taken_for == TakenFor.NEWS)
+    events = recorded_events(desk.town, [one.event_id for one in files if one.event_id])
+    recorded = {one.event.pk: one for one in events}
     context = {
         "desk": desk,
-        "files": files,
+        "files": [(one, recorded.get(one.event_id or 0)) for one in files],
         "items": sorted(items, key=lambda one: one.state != ItemState.WAITING),
         "has_unplaced": any(f.taken_for == TakenFor.PHOTO and not f.belongs_to_id for f in files),
         "not_held": NOT_HELD,

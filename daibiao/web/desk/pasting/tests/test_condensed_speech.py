@@ -9,6 +9,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
+from daibiao.news.models import NewsItem
 from daibiao.papers.reports.check_results import ProblemLevel
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.filling.verification import verify_text
@@ -28,7 +29,7 @@ from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.selection import offers_for
 from daibiao.records.activities.models import Bulletin
 from daibiao.records.events.models import Event
-from daibiao.web.desk.pasting.tests.test_news_items import FORM, drop, open_row, town, upload
+from daibiao.web.desk.pasting.tests.test_news_items import FILES, drop, open_row, town, upload
 from tests.support.builders import OPERATOR
 from tests.support.forms import open_form
 from tests.support.paper_page import PaperPage
@@ -102,7 +103,7 @@ def test_a_story_is_no_event_and_can_be_corrected(clerk: Client, town: Township)
 
     story = Bulletin.objects.get()
     page = f"/registers/bulletins/{story.pk}/"
-    assert page in clerk.get(FORM).text
+    assert page in clerk.get(FILES).text
     changes = {"note-part": "projects", "note-topic": "群众出行", "note-outcome": "水泥路通了车"}
     open_form(clerk, page, "note-topic").send(clerk, **changes)
     assert "在群众出行方面，水泥路通了车。" in checked_speech(town)
@@ -111,7 +112,7 @@ def test_a_story_is_no_event_and_can_be_corrected(clerk: Client, town: Township)
     move = StandingChange(Standing.VOID, "void", "是一次视察")
     set_standing(row=story, move=move, township=town.pk, by=OPERATOR)
     assert sheet_of(town) == []
-    open_form(clerk, FORM, "item").send(clerk, take_up="1")
+    open_form(clerk, FILES, "take_up").send(clerk, take_up=NewsItem.objects.get().pk)
     assert "村道硬化" in open_row(clerk).value("e0-text")
 
 
