@@ -485,8 +485,14 @@ def _with_narrowing(figure: Figure, code: str, subject: Subject, narrowing: Narr
         return replace(named, numerator=above, denominator=below)
     where = figure.where & narrowing.where(figure.source, subject)
     # The rows of a second table belong to the whole town.
-    needs = figure.needs + narrowing.needs(figure) + narrowing.needs_of_subject(subject)
+    needs = _needs_of_any_subject(figure, narrowing) + narrowing.needs_of_subject(subject)
     return replace(named, where=where, needs=needs, also=None)
+
+
+@lru_cache(CACHE_SIZE)
+def _needs_of_any_subject(figure: Figure, narrowing: Narrowing) -> Needs:
+    """Return the same conditions for each subject, so that a query for many counts them once."""
+    return figure.needs + narrowing.needs(figure)
 
 
 def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Decimal
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from django.db.models import F, Max, QuerySet
@@ -14,7 +14,7 @@ from daibiao.core.audit.versions import Versions
 from daibiao.core.places.models import Township
 from daibiao.figures import count_cache
 from daibiao.figures.basis import Basis
-from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import require_figure
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind, RowSet
@@ -103,12 +103,19 @@ Aggregates = Mapping[str, Any]
 class _SourceQuery:
     """What is counted in one source: its figures, and the rows of each condition by its alias.
 
-    `codes` are all figures that ask for something, which identify the compiled query.
+    `codes` are all figures that ask for something, which identify the compiled query. The
+    figures that it counts only to keep the query the same are `unasked`.
     """
 
     figures: list[Figure] = field(default_factory=list)
     aliases: dict[PeriodCondition, str] = field(default_factory=dict)
     codes: list[str] = field(default_factory=list)
+    unasked: frozenset[str] = frozenset()
+
+    @property
+    def asked(self) -> list[tuple[int, Figure]]:
+        """The figures to read, each with its place among all."""
+        return [(n, one) for n, one in enumerate(self.figures) if one.code not in self.unasked]
 
     def add_condition(self, where: PeriodCondition, figure: Figure) -> None:
         self.codes.append(figure.code)
@@ -148,17 +155,58 @@ def count_periods(
 
     With `versions`, only sources whose tables changed are queried.
     """
+    return _count(townships, periods, figures, [_plan_queries(figures)], versions)
+
+
+def count_by_source(
+    townships: QuerySet[Township],
+    period: Period,
+    figures: Sequence[Figure],
+    versions: Versions | None,
+) -> Counts:
+    """Return the figures, reading each one of the catalogue from the query of its whole source.
+
+    Whichever of them are asked for, that query is composed once, and run once after each write.
+    """
+    listed = _plan_queries(one for one in figures if one is BY_CODE.get(one.code))
+    widened = {source: _widened(source, query) for source, query in listed.items()}
+    filtered = _plan_queries(one for one in figures if one is not BY_CODE.get(one.code))
+    return _count(townships, [period], figures, [widened, filtered], versions)[0]
+
+
+def _widened(source: Source, query: _SourceQuery) -> _SourceQuery:
+    whole = _catalogue_queries()[source]
+    unasked = {one.code for one in whole.figures} - {one.code for one in query.figures}
+    return replace(whole, unasked=frozenset(unasked))
+
+
+@cache
+def _catalogue_queries() -> Mapping[Source, _SourceQuery]:
+    return dict(_plan_queries(FIGURES))
+
+
+def _count(
+    townships: QuerySet[Township],
+    periods: Sequence[Period],
+    figures: Sequence[Figure],
+    plans: Sequence[Mapping[Source, _SourceQuery]],
+    versions: Versions | None,
+) -> list[Counts]:
     scope = CountScope.shared(townships, tuple(periods))
-    queries = _plan_queries(figures)
-    results = {
-        source: _query_source(source, query, scope, versions) for source, query in queries.items()
-    }
-    by_period = [_read_counts(queries, results, n) for n, _ in enumerate(periods)]
+    by_period: list[Counts] = [{} for _ in periods]
+    for queries in plans:
+        results = {
+            source: _query_source(source, query, scope, versions)
+            for source, query in queries.items()
+        }
+        for n, counts in enumerate(by_period):
+            counts.update(_read_counts(queries, results, n))
+    counted = {one.code: one for queries in plans for one in _figures_of(queries)}
     names = [figure for figure in figures if figure.kind is Kind.NAME]
-    for n, period in enumerate(periods):
-        for code, rows in count_undated(townships, period, _figures_of(queries)).items():
-            _note_undated(by_period[n], code, rows.total())
-        by_period[n] |= {f.code: _name(f, townships, period) for f in names}
+    for period, counts in zip(periods, by_period, strict=True):
+        for code, rows in count_undated(townships, period, counted.values()).items():
+            _note_undated(counts, code, rows.total())
+        counts.update({f.code: _name(f, townships, period) for f in names})
     return [_with_rates(counts, figures) for counts in by_period]
 
 
@@ -181,7 +229,7 @@ def count_each(
 
 
 def _figures_of(queries: Mapping[Source, _SourceQuery]) -> list[Figure]:
-    return [figure for query in queries.values() for figure in query.figures]
+    return [figure for query in queries.values() for _, figure in query.asked]
 
 
 def _note_undated(counts: Counts, code: str, rows: int) -> None:
@@ -265,7 +313,7 @@ def _read_counts(
     }
     counts: Counts = {}
     for source, query in queries.items():
-        for n, figure in enumerate(query.figures):
+        for n, figure in query.asked:
             rows = found[source, figure.where]
             value: Value = rows
             if figure.without_rows and not rows:

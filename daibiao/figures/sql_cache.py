@@ -96,7 +96,7 @@ class CompiledQuery:
             yield dict(zip(names, values, strict=True))
 
 
-def _tables_read_by(statement: str) -> frozenset[str]:
+def tables_read_by(statement: str) -> frozenset[str]:
     """Return the tables whose writes can change the result.
 
     This includes the targets of SET_NULL links, since deleting one clears the link without a
@@ -167,5 +167,5 @@ def _compile(rows: Values) -> CompiledQuery:
     converters = compiler.get_converters(columns)
     table = rows.model._meta.label
     return CompiledQuery(
-        rows.db, statement, tuple(params), table, converters, _tables_read_by(statement)
+        rows.db, statement, tuple(params), table, converters, tables_read_by(statement)
     )

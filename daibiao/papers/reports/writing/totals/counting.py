@@ -22,8 +22,8 @@ from daibiao.figures.count import (
     FigureResult,
     Value,
     count,
+    count_by_source,
     count_each,
-    count_periods,
     rate,
     sum_values,
 )
@@ -47,7 +47,7 @@ MAX_TOWNS_NAMED = 5
 
 def counts_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
     if isinstance(place, Township):
-        return count_periods(towns_of(place), [period], figures, versions([place.pk]))[0]
+        return count_by_source(towns_of(place), period, figures, versions([place.pk]))
     towns, reported = towns_of(place), _reported(place, period)
     of_list = [one for one in figures if one.kind is Kind.NAME or one is TOWNSHIPS_LISTED]
     sums = count(towns, period, of_list) if of_list else {}
