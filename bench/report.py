@@ -23,6 +23,7 @@ from tests.support.standalone import FOLDER
 from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
+from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.queries import wanted
 from daibiao.papers.reports.uploads.renewing.compose import compose
@@ -60,7 +61,7 @@ def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
     paper = report.paper
     folder = Path(FOLDER.name)
     return {
-        "count every figure": lambda: wanted(town, YEAR, period),
+        "count every figure": lambda: wanted(town, YEAR, period, BY_CODE),
         "read the template": lambda: read(template),
         "compose (bind, edit, proofread)": lambda: compose(text, asked),
         "document: docx": lambda: docx.write(paper),

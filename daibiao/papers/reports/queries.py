@@ -12,11 +12,10 @@ from daibiao.core.people.term_change import terms_until
 from daibiao.core.places import queries as place_queries
 from daibiao.core.places.models import County, Home, ReportYear, Township, Village
 from daibiao.core.registers.columns import Kind as Holds
-from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.count import FigureResult
-from daibiao.figures.leads import Leads
 from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import CheckedSentence, ProblemCause, ValueVerdict
@@ -53,16 +52,14 @@ from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
+from daibiao.papers.reports.writing.facts.counted_values import ConfirmedCodes, CountedValues
 from daibiao.papers.reports.writing.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts, is_prose
-from daibiao.papers.reports.writing.facts.totals_to_confirm import values_of, withheld_totals
 from daibiao.papers.reports.writing.facts.town_setting import held_sessions, town_setting
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.totals.count_assessment import confirmed_in
-from daibiao.papers.reports.writing.totals.counting import assess_counts, counts_of
 from daibiao.text.proofreading.facts import HouseStyle
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names
@@ -115,10 +112,8 @@ def _context(
     needed = dict.fromkeys([*codes, *asked, *proofs])
     countable = _countable_codes(needed, towns, year)
     parts = [figure for code in countable if code not in BY_CODE and (figure := figure_of(code))]
-    figures = counts_of(place, period, [*FIGURES, *parts])
-    totals = assess_counts(figures, place, period)
-    confirmed = confirmed_in(totals)
-    homes = figures[HOMES_FIGURE].value
+    values = CountedValues(place, period, parts, [HOMES_FIGURE, *countable])
+    homes = values.counts[HOMES_FIGURE].value
     is_of_a_home = scope.subject is not None and scope.subject.kind is SubjectKind.HOME
     known = KnownNames(
         town=place.name,
@@ -131,12 +126,10 @@ def _context(
         known=known,
         year=year,
         cut_off=period.last,
-        values=values_of(
-            figures | confirmed, withheld_totals(totals, Leads(towns, period, figures))
-        ),
+        values=values,
         last_year=_last_years_text(place, year),
-        lists={f.code: listed(figures[f.code]) for f in parts if f.read},
-        confirmed=frozenset(confirmed),
+        lists={f.code: listed(values.counts[f.code]) for f in parts if f.read},
+        confirmed=ConfirmedCodes(values),
         town=setting,
         bindings={text: bindings},
         style=house_style(town) if town else HouseStyle(),

@@ -1,7 +1,7 @@
 """The facts that a text is checked against: counted numbers, town name, year and cut-off day."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Container
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
@@ -47,18 +47,16 @@ class HouseStyle:
 class Facts:
     """Without facts (`NO_FACTS`) only the text itself is judged.
 
-    `counted` has every figure's value by its code, spoken of in the text or not;
     `last_year` is the text of last year's report.
     """
 
     numbers: tuple[BoundNumber, ...] = ()
-    counted: Mapping[str, Number] = field(default_factory=dict)
     town: str | None = None
     year: int | None = None
     last_year: str = ""
     cut_off: date | None = None
     style: HouseStyle = HouseStyle()
-    confirmed: frozenset[str] = frozenset()  # the figures whose totals the clerk has stated
+    confirmed: Container[str] = frozenset()  # the figures whose totals the clerk has stated
     mismatches: tuple[Mismatch, ...] = ()
 
 

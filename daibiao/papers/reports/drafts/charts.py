@@ -69,7 +69,7 @@ CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 def nonzero_bars(chart: ReportChart, context: ReportContext) -> list[tuple[str, str, str]]:
     """Return (label, figure code, number) for each bar with a known value other than 0."""
-    inexact = {code for code, counted in context.values.items() if counted.unfilled}
+    inexact = {code for _, code in chart.bars if (one := context.values.get(code)) and one.unfilled}
     bars = [
         (name, code, number_of(code, "", context))
         for name, code in chart.bars
@@ -87,7 +87,12 @@ def with_chart(draft: Draft, chart: ReportChart, after: int, context: ReportCont
 
 def redraw_charts(draft: Draft, context: ReportContext) -> Draft:
     """Rebuild each chart from current values; a bar omitted as 0 may reappear."""
-    titles = {_title(chart): chart for chart in CHARTS if nonzero_bars(chart, context)}
+    drawn = {paragraph.text for paragraph in draft.paragraphs if paragraph.kind == BAR}
+    titles = {
+        _title(chart): chart
+        for chart in CHARTS
+        if _title(chart) in drawn and nonzero_bars(chart, context)
+    }
     paragraphs: list[Paragraph] = []
     chart = None
     for paragraph in draft.paragraphs:

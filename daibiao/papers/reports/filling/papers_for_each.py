@@ -50,7 +50,8 @@ from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
-from daibiao.papers.reports.writing.facts.own_columns import NAME
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.own_columns import NAME, record_kind_of
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts
@@ -186,6 +187,8 @@ class SettledPaper:
             batch = subjects[start : start + SUBJECTS_AT_ONCE]
             codes = (self._moved(code, one) for one in batch for code in self._codes)
             context = wanted_in(self.scope, self.scope.year, [*filter(None, codes)])
+            kind, keys = record_kind_of(self.subject.kind), map(self._subject, batch)
+            self.facts.load_cited([Citation(kind, NAME, one.offset) for one in keys])
             yield from (self._paper_for(one, context) for one in batch)
 
     def _paper_for(self, one: PaperSubject, context: ReportContext) -> PaperForOne:

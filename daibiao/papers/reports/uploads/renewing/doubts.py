@@ -68,7 +68,8 @@ def _last_of_three_classes(
     text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
     """Where replies have only three classes, 暂不能解决 is C, which means 列入计划 among four."""
-    if not context.counted.get(CLASS_C):
+    class_c = context.values.get(CLASS_C) if any(b.figure == CLASS_D for b in bindings) else None
+    if not (class_c and class_c.value):
         return {}
     told = {text.count("\n", 0, one.slot.start) for one in bindings if CLASS_C in one.code}
     return {

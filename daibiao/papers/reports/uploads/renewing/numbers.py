@@ -210,6 +210,6 @@ def is_doubtful_zero(counted: FigureValue, values: Values) -> bool:
     if counted.value is None:
         return True
     register = f"{base.partition('.')[0]}."
-    with_rows = (code for code, one in values.items() if one.value and code.startswith(register))
-    in_use = {part for code in with_rows for part in code.split("@")[1:]}
+    filtered = (code for code in values if "@" in code and code.startswith(register))
+    in_use = {part for code in filtered if values[code].value for part in code.split("@")[1:]}
     return not (is_query(base) or in_use.issuperset(filters))

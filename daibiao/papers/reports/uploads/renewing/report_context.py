@@ -1,6 +1,6 @@
 """Everything that renewing and reviewing a report need from the database."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -12,7 +12,7 @@ from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import RememberedFigures
 from daibiao.papers.reports.reader.setting import NO_TOWN, CountedYears, TownSetting
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
-from daibiao.papers.reports.values import Number, Values, factor_of
+from daibiao.papers.reports.values import Values, factor_of
 from daibiao.text.proofreading.facts import BoundNumber, Facts, HouseStyle
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.prose.lexicon.vocabulary import Names
@@ -44,18 +44,13 @@ class ReportContext:
     )  # of the text read
     unrecorded: tuple[Finding, ...] = ()  # words in the draft that the records contradict
     prose: frozenset[str] = frozenset()
-    confirmed: frozenset[str] = frozenset()  # the figures whose totals the clerk has stated
+    confirmed: Container[str] = frozenset()  # the figures whose totals the clerk has stated
     unseen: frozenset[str] = frozenset()
     checked: tuple[CheckedSentence, ...] = ()
     left: frozenset[tuple[int, int]] = frozenset()
     agreeing: frozenset[tuple[int, int]] = frozenset()
     has_masks: bool = False
     style: HouseStyle = field(default_factory=HouseStyle)
-
-    @property
-    def counted(self) -> dict[str, Number]:
-        """The values that are numbers, by figure."""
-        return {code: c.value for code, c in self.values.items() if c.value is not None}
 
     @property
     def names(self) -> Names:
@@ -84,10 +79,8 @@ class ReportContext:
 
     def facts(self, numbers: Iterable[BoundNumber]) -> Facts:
         """Return the proofreading facts for a text with these numbers."""
-        exact = {code: n for code, n in self.counted.items() if not self.values[code].unfilled}
         return Facts(
             numbers=tuple(numbers),
-            counted=exact,
             confirmed=self.confirmed,
             town=self.known.town,
             year=self.year,
