@@ -19,6 +19,7 @@ BENCHMARKS = {
     "after_a_write": ("a list page", ""),
     "signing": ("the signed Word file", ""),
     "checking": ("drafting the speech", ""),
+    "large_town": ("a tenth of the records", ""),
     "filling": ("the editor, and one paper", ""),
     "forms": ("docxtpl", ""),
     "collecting": ("openpyxl appending the same rows", ""),

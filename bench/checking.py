@@ -140,7 +140,7 @@ def measure(work: Callable[[], object], times: int) -> float:
     """Return the seconds of the processor; the first run only warms up."""
     samples = []
     for _ in range(times + 1):
-        recent._kept.clear()  # noqa: SLF001 - as after a write
+        recent._kept.clear()  # noqa: SLF001 - as in a new process
         began = time.process_time()
         work()
         samples.append(time.process_time() - began)

@@ -19,7 +19,7 @@ from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.answer import read_answer
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
-from daibiao.papers.reports.writing.sheet.period_facts import period_facts
+from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 from tools.evaluate.speeches.changes import Change, changes_of
 
 _FACT = re.compile(r"^［(\d+)］(.*)$", re.MULTILINE)
@@ -45,7 +45,7 @@ class Trial:
         self._book = PeriodRecords.of(sheet.paper.facts).book
         request = stem.with_suffix(".request.txt").read_text("utf-8")
         # The numbers of today's sheet may be others, so each fact is found again by its words.
-        today = {fact.key: fact.text for fact in period_facts(self._book, {})}
+        today = {fact.key: fact.text for fact in PeriodFacts(self._book)}
         entries, self._facts = {}, {}
         for number, text in _FACT.findall(request):
             key = process.extract(text, today, scorer=fuzz.ratio, limit=1)[0][2]

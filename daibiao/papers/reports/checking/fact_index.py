@@ -1,7 +1,7 @@
 """Index the facts of a period by their terms, and list the values that each records."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from math import fsum, log
@@ -112,71 +112,96 @@ class IndexedFact:
                 yield RecordedValue(self.fact, other, shown, frozenset())
 
 
-class _Rarity(dict[str, float]):
-    """The weight of each term, from the number of texts that have it."""
+def _rarity(term: str, texts_with_it: int, texts: int) -> float:
+    size = max(MIN_FACTS, texts)
+    return strength(term) * (log(1 + size / texts_with_it, size) if texts_with_it else 1)
 
-    def __init__(self, counts: Mapping[str, int], texts: int) -> None:
-        size = max(MIN_FACTS, texts)
-        super().__init__({t: strength(t) * log(1 + size / n, size) for t, n in counts.items()})
 
-    def __missing__(self, term: str) -> float:
-        return strength(term)
+class _Memo[Value](dict[str, Value]):
+    """Works out the value of a term when it is first asked for."""
+
+    def __init__(self, work_out: Callable[[str], Value]) -> None:
+        self._work_out = work_out
+
+    def __missing__(self, term: str) -> Value:
+        value = self[term] = self._work_out(term)
+        return value
 
 
 class FactIndex:
-    """Nothing in it changes what a later search finds, so requests may share it."""
+    """Nothing in it changes what a later search finds, so requests may share it.
+
+    The `facts` are read when they are first searched. Until then, `completed` may tell how one
+    stands among them. What is in an `earlier` index with the same reader is not read again.
+    """
 
     def __init__(
-        self, facts: Iterable[Fact], reader: MentionReader, earlier: FactIndex | None = None
+        self,
+        facts: Iterable[Fact],
+        reader: MentionReader,
+        earlier: FactIndex | None = None,
+        completed: Callable[[Fact], Fact | None] = lambda _: None,
     ) -> None:
-        """What is in an `earlier` index, whose reader knew the same names, is not read again."""
-        self.reader = reader
-        self._entries = {
-            fact: (earlier and earlier.unchanged_entry(fact)) or IndexedFact(fact, reader)
-            for fact in facts
-        }
-        self._others: dict[Fact, IndexedFact] = {}
-        self._postings: dict[str, list[tuple[IndexedFact, float]]] = defaultdict(list)
-        for entry in self._entries.values():
-            for term, weight in entry.weights.items():
-                self._postings[term].append((entry, weight))
-        totals = (entry for entry in self._entries.values() if entry.fact.total)
-        labels = {value.label for entry in totals for value in entry.values}
-        self._label_rarity = _Rarity(Counter(t for label in labels for t in label), len(labels))
-        self._rarity = _Rarity(
-            {t: len(own) for t, own in self._postings.items()}, len(self._entries)
-        )
+        self.reader, self._source, self._completed = reader, facts, completed
+        self.reusable: Mapping[Fact, IndexedFact] = earlier.reusable if earlier else {}
+        self._single: dict[Fact, IndexedFact] = {}
+        self._postings = _Memo(self._find_postings)
+        self._rarities = _Memo(lambda t: _rarity(t, len(self._postings[t]), len(self._entries)))
+        self._label_rarities = _Memo(self._find_label_rarity)
 
-    @property
+    @cached_property
     def facts(self) -> list[Fact]:
-        return [*self._entries]
+        return [*dict.fromkeys(self._source)]
 
-    def unchanged_entry(self, fact: Fact) -> IndexedFact | None:
-        entry = self._entries.get(fact)
-        return entry if entry and entry.fact.columns == fact.columns else None
+    @cached_property
+    def _entries(self) -> Mapping[Fact, IndexedFact]:
+        self.reusable = {fact: self._read(fact) for fact in self.facts}
+        return self.reusable
+
+    def _read(self, fact: Fact) -> IndexedFact:
+        entry = self._single.get(fact) or self.reusable.get(fact)
+        is_same = entry and entry.fact.columns == fact.columns
+        return entry if entry and is_same else IndexedFact(fact, self.reader)
 
     def entry(self, fact: Fact) -> IndexedFact:
         """Return the fact as indexed; one that is not in the index is read now."""
-        if fact in self._entries:
+        completed = None if "_entries" in vars(self) else self._completed(fact)
+        if completed is None and fact in self._entries:
             return self._entries[fact]
-        if fact not in self._others:
-            self._others[fact] = IndexedFact(fact, self.reader)
-        return self._others[fact]
+        if fact not in self._single:
+            self._single[fact] = self._read(completed or fact)
+        return self._single[fact]
+
+    def _find_postings(self, term: str) -> list[tuple[IndexedFact, float]]:
+        entries = self._entries.values()
+        return [(entry, entry.weights[term]) for entry in entries if term in entry.weights]
+
+    @cached_property
+    def _labels(self) -> set[Terms]:
+        totals = (entry for entry in self._entries.values() if entry.fact.total)
+        return {value.label for entry in totals for value in entry.values}
+
+    @cached_property
+    def _labels_with(self) -> Counter[str]:
+        return Counter(term for label in self._labels for term in label)
+
+    def _find_label_rarity(self, term: str) -> float:
+        return _rarity(term, self._labels_with[term], len(self._labels))
 
     def facts_on(self, day: ValueMention) -> Iterator[Fact]:
         """Yield the records whose own day it is."""
-        for entry, _ in self._postings.get(day.term, ()):
+        for entry, _ in self._postings[day.term]:
             days = (value for value in entry.values if value.mention.family == "day")
             if (own := next(days, None)) and day.says(own.mention):
                 yield entry.fact
 
     def rarity(self, term: str) -> float:
         """Return how well the term tells facts apart: about 1 for a pair that only one has."""
-        return self._rarity[term]
+        return self._rarities[term]
 
     def label_weight(self, terms: Iterable[str]) -> float:
         """Return how well the terms tell labels apart; 答复 does, though many records have it."""
-        return fsum(map(self._label_rarity.__getitem__, terms))
+        return fsum(map(self._label_rarities.__getitem__, terms))
 
     def search(
         self, closeness: Mapping[str, float], also: Iterable[Fact] = ()
@@ -187,7 +212,7 @@ class FactIndex:
         unindexed = [entry for entry in scores if entry.fact not in self._entries]
         for term in sorted(closeness):  # ties must fall the same way in every process
             weight = closeness[term] * self.rarity(term)
-            for entry, own in self._postings.get(term, ()):
+            for entry, own in self._postings[term]:
                 scores[entry] += weight * own
             for entry in unindexed:
                 scores[entry] += weight * entry.weights.get(term, 0)

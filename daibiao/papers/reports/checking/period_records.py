@@ -1,6 +1,7 @@
 """Load what the check needs of a period's records, once for as long as they stay the same."""
 
-from dataclasses import dataclass
+from functools import cached_property
+from itertools import chain
 from typing import NamedTuple
 
 from daibiao.lib.cache import LruCache
@@ -13,29 +14,14 @@ from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.period_facts import Lines, period_facts
+from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 
 MAX_CACHED_SENTENCES = 4000
+_INDEX = "fact index"
 _PRIVATE_REGISTERS = frozenset({"opinions", "disputes", "visits", "households"})
-
-
-@dataclass(frozen=True)
-class _Worded:
-    """The records as worded and indexed, and what that rested on beside their own rows.
-
-    `searched` are the texts in which the names of residents were looked for.
-    """
-
-    lines: Lines
-    index: FactIndex
-    speaker: str
-    residents: ResidentNames
-    searched: set[str]
-    confidential_texts: frozenset[str]
 
 
 class SentenceComparison(NamedTuple):
@@ -46,42 +32,40 @@ class SentenceComparison(NamedTuple):
     event: NamedEvent | None
 
 
-def _still_worded(book: FactBook) -> _Worded | None:
-    """Return what was worded before the newest records, unless they give it more to hide."""
-    facts = book.facts
-    earlier: _Worded | None = facts.worded
-    if earlier is None or earlier.confidential_texts != facts.confidential_texts:
-        return None
-    has_same_names = facts.residents.finds_the_same(earlier.residents, earlier.searched)
-    return earlier if has_same_names and earlier.speaker == book.speaker else None
-
-
 class PeriodRecords:
+    """No record is read before a value or a clause has to be looked for among them."""
+
     def __init__(self, facts: ReportFacts) -> None:
         self.book = FactBook(facts)
         self.namer = FigureNamer(self.book)
         # What was made of single sentences outlasts the edits of a paper, as these records do.
         self.readings: LruCache[ReadText] = LruCache(MAX_CACHED_SENTENCES)
         self.comparisons: LruCache[SentenceComparison] = LruCache(MAX_CACHED_SENTENCES)
-        scope, people = facts.scope, facts.residents.people
-        persons = {*people.officials, self.book.speaker}
-        names = NameReader(persons, people.villages, people.units, people.places)
-        earlier = _still_worded(self.book)
-        lines = dict(earlier.lines) if earlier else {}
-        known = [*period_facts(self.book, lines)]
-        self.is_empty = not any(map(_is_work, known))
-        index = FactIndex(
-            known, MentionReader(names, scope.year), earlier.index if earlier else None
-        )
-        searched = facts.residents.searched | (earlier.searched if earlier else set())
-        facts.worded = _Worded(
-            lines, index, self.book.speaker, facts.residents, searched, facts.confidential_texts
-        )
+        scope, self._known = facts.scope, PeriodFacts(self.book)
+        index = self._new_index()
         cut_off = max(scope.period.first, scope.cut_off)
         period = Period(scope.period.first, cut_off)
         self.records = ComparedRecords(
             index, period, self.book.fact, scope.subject_name, is_of_county=scope.town is None
         )
+
+    def _new_index(self) -> FactIndex:
+        """Return an index that takes over the entries of the last one, if names are read alike."""
+        facts, people = self.book.facts, self.book.facts.residents.people
+        names = {*people.officials, self.book.speaker}, people.villages, people.units, people.places
+        earlier_names, earlier = facts.kept.get(_INDEX, (None, None))
+        if earlier_names == names:
+            reader = earlier.reader
+        else:
+            reader, earlier = MentionReader(NameReader(*names), facts.scope.year), None
+        index = FactIndex(self._known, reader, earlier, self._known.completed)
+        facts.kept[_INDEX] = names, index
+        return index
+
+    @cached_property
+    def is_empty(self) -> bool:
+        """Whether nothing that was done in the period is recorded."""
+        return not any(map(_is_work, chain(self._known.samples(), self._known)))
 
     @classmethod
     def of(cls, facts: ReportFacts) -> PeriodRecords:

@@ -6,7 +6,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.fact_index import FactIndex
-from daibiao.papers.reports.checking.terms import Terms
+from daibiao.papers.reports.checking.terms import Closeness, Terms
 from daibiao.papers.reports.checking.wording import WITH_A_STATE, says_done, unknown_words
 
 REST_OF_SENTENCE = 0.3  # how close its other terms are to a clause
@@ -27,11 +27,8 @@ def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactInd
         if not unknown:
             continue
         closeness = around | dict.fromkeys(text.terms_in(*item.span()), 1.0)
-        found = index.search(closeness, (*statement.cited, *statement.nearby))
-        scores = {e.fact: statement.with_hints(e.fact, score) for e, score in found.items()}
-        others = (fact for fact in scores if fact not in facts and not _is_zero(fact))
-        best = max(others, key=scores.__getitem__, default=None)
-        if best is None or scores[best] < MIN_SCORE:
+        best = _best_source(closeness, statement, facts, index)
+        if best is None:
             continue
         left = "".join(unknown_words(item[0], all_words([*facts, best], index))[0])
         # Without a value to lead to it, a fact must leave no more than one word unexplained.
@@ -39,6 +36,21 @@ def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactInd
         if len(left) <= (allowed if known else min(allowed, MAX_WORD_CHARS)):
             facts.append(best)
     return facts
+
+
+def _best_source(
+    closeness: Closeness, statement: SentenceClues, taken: Sequence[Fact], index: FactIndex
+) -> Fact | None:
+    """Return the fact that shares most with the terms, if it shares enough and is not taken."""
+    hinted = (*statement.cited, *statement.nearby)
+    scores = index.search(closeness, hinted)
+    for entry in set(map(index.entry, hinted)):
+        scores[entry] = statement.with_hints(entry.fact, scores[entry])
+    while (best := max(scores, key=scores.__getitem__, default=None)) and scores[best] >= MIN_SCORE:
+        if best.fact not in taken and not _is_zero(best.fact):
+            return best.fact
+        del scores[best]
+    return None
 
 
 def _open_matter(terms: Terms, index: FactIndex) -> list[Fact]:

@@ -107,10 +107,17 @@ class _Comparison:
         self._mention, self._statement, self._records = mention, statement, records
         self._text, self._figure = statement.text.text, statement.figure_of(mention)
         self._marked = set[str]().union(*(contents().told_with(f.key) for f in statement.cited))
-        self._alike = rank_counterparts(mention, statement, records.index)
-        self._ranked = [c for c in self._alike if self._may_confirm(c.value.fact)]
         is_in_order = bool(statement.text.subjects_of_list(mention))
         self._peers = [mention] if is_in_order else statement.text.list_of(mention)
+
+    @cached_property
+    def _alike(self) -> list[RankedCounterpart]:
+        """Ranking searches all records, which a value that its total settles does not need."""
+        return rank_counterparts(self._mention, self._statement, self._records.index)
+
+    @cached_property
+    def _ranked(self) -> list[RankedCounterpart]:
+        return [c for c in self._alike if self._may_confirm(c.value.fact)]
 
     def _may_confirm(self, fact: Fact) -> bool:
         if fact.total is None or self._mention.kind is ValueKind.ALL:
@@ -624,7 +631,7 @@ class _Comparison:
     def _not_compared(self, reason: str = "") -> CheckedValue:
         fitting = (
             c.value.fact
-            for c in self._alike
+            for c in (() if self._statement.is_plan else self._alike)
             if c.score >= MIN_FIT
             and not (c.value.fact.total and self._figure.is_out_of_scope)
             and (

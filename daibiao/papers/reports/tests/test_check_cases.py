@@ -83,7 +83,7 @@ def book(module_transaction: None) -> FactBook:
 
 
 def fact_with(book: FactBook, words: str) -> Fact:
-    known = PeriodRecords.of(book.facts).records.index._entries
+    known = PeriodRecords.of(book.facts).records.index.facts
     return next(fact for fact in known if words in fact.text)
 
 

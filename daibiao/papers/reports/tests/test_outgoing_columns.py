@@ -28,7 +28,7 @@ from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
-from daibiao.papers.reports.writing.sheet.period_facts import period_facts
+from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 from tests.support.builders import OPERATOR
 from tests.support.every_column import MADE_BY_STEPS, fill_empty_tables, is_typed_text
 
@@ -81,7 +81,7 @@ def test_no_mark_of_any_column_leaves_unchosen_and_each_chosen_one_does() -> Non
 
     outside = OutgoingFilter(FactBook(ReportFacts(ReportScope(town, Period.year(2025)))))
     facts = (
-        outside.text_for_links(fact, "", with_case=False) for fact in period_facts(outside.book, {})
+        outside.text_for_links(fact, "", with_case=False) for fact in PeriodFacts(outside.book)
     )
     assert private(*filter(None, facts)) == set()
     for form in ("bulletin", "inspection", "summary"):

@@ -482,6 +482,7 @@ KINDS: dict[str, RecordKind] = {
             "opinions": number("items"),
         },
         order=("-visitors",), varied=("home", "month"), of_deputy=linked("received_by"),
+        prefetched=("received_by",),
     ),
     "opinion": OPINION,
     "any_opinion": RecordKind(
@@ -520,7 +521,7 @@ KINDS: dict[str, RecordKind] = {
             "agreement": when("outcome", written="书面协议", oral="口头协议"),
         },
         order=("-outcome", "-amount"), varied=("kind", "village", "month"),
-        of_deputy=linked("deputies"),
+        of_deputy=linked("deputies"), prefetched=("deputies",),
     ),
     "any_dispute": RecordKind(
         "矛盾纠纷", "disputes", figure("disputes.found", NOT_INTIMATE),

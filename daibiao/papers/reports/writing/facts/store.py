@@ -10,6 +10,7 @@ from typing import Any
 from django.db.models import F, Q
 from django.utils import timezone
 
+from daibiao.core.audit.versions import Versions
 from daibiao.core.places.models import ReportYear, Village
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
@@ -129,7 +130,8 @@ class ReportFacts:
         self._counts: Counts = {}
         self._totals: Counts = {}
         self.derived: dict[str, Any] = {}  # what higher layers have built from these facts
-        self.worded: Any = None  # what of that still holds after records were only added
+        self.kept: dict[str, Any] = {}  # what of that they hand on to the scope's later facts
+        self.log: Versions | None = None  # the writes up to these facts, if they are shared
         self._rows: dict[str, Rows] = {}
         self._candidates: dict[str, list[CitableRecord]] = {}
         self._cited: dict[tuple[str, int], CitableRecord | None] = {}
@@ -139,6 +141,13 @@ class ReportFacts:
         self._stories: dict[CitableRecord, Story] = {}
         self._done: dict[CitableRecord, bool] = {}
         self._open: dict[tuple[str, ...], set[tuple[str, ...]]] = {}
+
+    def without_records(self) -> ReportFacts:
+        """Return facts that have the same people, notes and statements, and nothing else yet."""
+        facts = ReportFacts(self.scope, only_confirmed=self.only_confirmed)
+        facts.residents, facts.public_names = self.residents, self.public_names
+        facts.confidential, facts.notes, facts.stated = self.confidential, self.notes, self.stated
+        return facts
 
     @cached_property
     def typed(self) -> TypedFacts:
@@ -408,11 +417,15 @@ class ReportFacts:
 
     def first_records(self, name: str, limit: int) -> list[CitableRecord]:
         """Return so many of the weightiest records of a kind, and all that have a note."""
+        return [CitableRecord(name, row) for row in dict.fromkeys(self.first_rows(name, limit))]
+
+    def first_rows(self, name: str, limit: int) -> Rows:
+        """Return the query for `first_records`. It may give a row more than once."""
         kind, rows = KINDS[name], self.rows(name)[:limit]
         if noted := [row for slug, row in self.notes if slug == kind.register_slug]:
             is_noted = Q(**{f"{kind.parent}__in": noted})
-            rows = self.rows(name).filter(Q(pk__in=rows.values("pk")) | is_noted)
-        return [CitableRecord(name, row) for row in dict.fromkeys(rows)]
+            return self.rows(name).filter(Q(pk__in=rows.values("pk")) | is_noted)
+        return rows
 
     def total(self, name: str) -> int:
         found = len(self.candidates(name))

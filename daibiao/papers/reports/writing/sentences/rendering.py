@@ -33,6 +33,7 @@ from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG
 
 _TOKEN = lazy_re(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
+_SCOPE_WORDS = "scope words"
 _CLOSERS = {"[": "]", "<": ">"}
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
@@ -184,7 +185,9 @@ class PatternRenderer:
         return [] if (self.placeholder(name) is None) == (sign == "!") else None
 
     def _word(self, name: str) -> Filled:
-        word = scope_words(self.facts.scope)[name]
+        if _SCOPE_WORDS not in self.facts.derived:
+            self.facts.derived[_SCOPE_WORDS] = scope_words(self.facts.scope)
+        word = self.facts.derived[_SCOPE_WORDS][name]
         return [word] if word else None
 
     def _highlights(self) -> Filled:

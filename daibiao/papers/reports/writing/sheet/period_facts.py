@@ -1,7 +1,8 @@
 """List all the facts of a period, also those that no sheet holds, for the check of a text."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 
 from daibiao.core.registers.columns import Column, Kind
 from daibiao.core.registers.former_values import changed_since
@@ -14,40 +15,93 @@ from daibiao.papers.reports.writing.facts.details import value_at
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.scope import DEPUTY
 from daibiao.papers.reports.writing.facts.store import (
-    MAX_CANDIDATES,
     NOTE,
     STATED,
     CitableRecord,
     ReportFacts,
 )
 from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
+from daibiao.papers.reports.writing.sheet.fact_book import NEWS, SETTING, FactBook
 from daibiao.papers.reports.writing.sheet.matters import WORDINGS, day_words
+from daibiao.papers.reports.writing.sheet.worded_records import worded_records
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.text.prose.segmentation import SENTENCE
 
-MAX_RECORDS = 1000  # of each kind in a town; a county has the weightiest
 _CLOSING_DAYS = {"opinion": "resulted_on", "suggestion": "concluded_on", "project": "completed_on"}
 
 
-Lines = dict[tuple[str, int], Fact | None]  # by a record's kind and row
+class PeriodFacts:
+    """The setting, the clerk's answers, every known total and the records, read when iterated."""
+
+    def __init__(self, book: FactBook) -> None:
+        self._book = book
+
+    def __iter__(self) -> Iterator[Fact]:
+        book, facts = self._book, self._book.facts
+        yield self._setting
+        if not facts.only_confirmed:
+            answers = (book.key_of(CitableRecord(STATED, one)) for one in facts.stated.values())
+            yield from (fact for fact in book.facts_of(answers) if not fact.total)
+        book.load(self._total_keys)
+        yield from filter(None, map(self._total, book.facts_of(self._total_keys)))
+        yield from self._records
+        if not facts.only_confirmed:
+            yield from book.facts_of(book.key_of(item, NEWS) for item in unrecorded_items(facts))
+
+    def completed(self, fact: Fact) -> Fact | None:
+        """Return a total or the setting as it is among these, with its columns; None for others."""
+        if fact.key == SETTING:
+            return self._setting if fact == self._setting else fact
+        if fact.total is None:
+            return None
+        is_listed = fact.key in self._keys_of_listed_totals and fact == self._book.fact(fact.key)
+        return (is_listed and self._total(fact)) or fact
+
+    def samples(self) -> Iterator[Fact]:
+        """Yield a few records of each kind, without reading the others."""
+        for kind in _kinds():
+            records = self._book.facts.first_records(kind, 1)
+            self._book.facts.remember(records)
+            yield from self._book.facts_of(map(self._book.key_of, records[:1]))
+
+    @cached_property
+    def _setting(self) -> Fact:
+        return replace(self._book.setting, columns=(f"报告人是人大主席{self._book.speaker}",))
+
+    @cached_property
+    def _usual_totals(self) -> list[str]:
+        """Those that a paper of the scope tells even if they are 0."""
+        slug, subject = self._book.facts.scope.register_slug, self._book.facts.scope.subject
+        scope = {"": "town", DEPUTY: "deputy"}.get(slug, "" if subject else "event")
+        return [code for one in contents().sections if one.scope == scope for code in one.totals]
+
+    @cached_property
+    def _total_keys(self) -> list[str]:
+        """In a paper on one deputy, group, home or event, no total is the town's."""
+        scope, codes = self._book.facts.scope, [*contents().other_names, *BY_CODE]
+        if subject := scope.subject:
+            codes = [*filter(None, (of_subject(code, subject) for code in codes))]
+        return [*self._usual_totals, *(() if scope.register_slug and not subject else codes)]
+
+    @cached_property
+    def _keys_of_listed_totals(self) -> frozenset[str]:
+        return frozenset(self._total_keys)
+
+    def _total(self, fact: Fact) -> Fact | None:
+        """Return a total with its other names; None if it is not worth telling."""
+        if not (fact.total and (fact.total.value or fact.key in self._usual_totals)):
+            return None
+        code = without_subject(fact.key)
+        names = contents().other_names.get(code, ())
+        return replace(fact, columns=(*names, BY_CODE[code].name) if code in BY_CODE else names)
+
+    @cached_property
+    def _records(self) -> list[Fact]:
+        return worded_records(self._book.facts, _kinds(), _word_records)
 
 
-def period_facts(book: FactBook, lines: Lines) -> Iterator[Fact]:
-    """Yield the setting, the clerk's answers, every known total and the records.
-
-    A record that is in `lines` is not worded again; the others are added to it.
-    """
-    facts = book.facts
-    yield replace(book.setting, columns=(f"报告人是人大主席{book.speaker}",))
-    if not facts.only_confirmed:
-        answers = (book.key_of(CitableRecord(STATED, answer)) for answer in facts.stated.values())
-        yield from (fact for fact in book.facts_of(answers) if not fact.total)
-    yield from _totals(book)
-    for kind in (*WORDINGS, *contents().lines):
-        yield from _records(kind, book, lines)
-    if not facts.only_confirmed:
-        yield from book.facts_of(book.key_of(item, NEWS) for item in unrecorded_items(facts))
+def _kinds() -> list[str]:
+    return [kind for kind in (*WORDINGS, *contents().lines) if KINDS[kind].register_slug in BY_SLUG]
 
 
 def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
@@ -61,41 +115,16 @@ def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
     return [CitableRecord(NOTE, note) for note in notes]
 
 
-def _totals(book: FactBook) -> Iterator[Fact]:
-    """In a paper on one deputy, group, home or event, no total is the town's."""
-    slug, subject = book.facts.scope.register_slug, book.facts.scope.subject
-    scope = {"": "town", DEPUTY: "deputy"}.get(slug, "" if subject else "event")
-    usual = [code for one in contents().sections if one.scope == scope for code in one.totals]
-    codes = [*contents().other_names, *BY_CODE]
-    if subject:
-        codes = [*filter(None, (of_subject(code, subject) for code in codes))]
-    keys = [*usual, *codes] if subject or not slug else usual
-    book.load(keys)
-    for fact in book.facts_of(keys):
-        if fact.total and (fact.total.value or fact.key in usual):
-            code = without_subject(fact.key)
-            names = contents().other_names.get(code, ())
-            if code in BY_CODE:
-                names += (BY_CODE[code].name,)
-            yield replace(fact, columns=names)
-
-
-def _records(kind: str, book: FactBook, lines: Lines) -> Iterator[Fact]:
-    facts = book.facts
-    records = facts.first_records(kind, MAX_RECORDS if facts.scope.town else MAX_CANDIDATES)
-    register = BY_SLUG.get(KINDS[kind].register_slug)
-    if not records or register is None:
-        return
+def _word_records(records: Sequence[CitableRecord], facts: ReportFacts) -> Iterator[Fact | None]:
+    """Yield the fact of each record of one kind; None for one that may not be told."""
+    book, register = FactBook(facts), BY_SLUG[KINDS[records[0].kind].register_slug]
     facts.remember(records)
-    new = [record for record in records if (kind, record.row.pk) not in lines]
-    book.load(map(book.key_of, new))
+    book.load(map(book.key_of, records))
     columns = [c for c in register.columns if not (c.restricted or c.is_computed)]
-    is_dated = new and register.dated_columns
-    changed = changed_since(register.model, facts.scope.cut_off) if is_dated else {}
-    for record in new:
+    changed = changed_since(register.model, facts.scope.cut_off) if register.dated_columns else {}
+    for record in records:
         unchanged = [c for c in columns if c.field not in changed.get(record.row.pk, ())]
-        lines[kind, record.row.pk] = _with_columns(record, unchanged, book)
-    yield from filter(None, (lines[kind, record.row.pk] for record in records))
+        yield _with_columns(record, unchanged, book)
 
 
 def _with_columns(record: CitableRecord, columns: list[Column], book: FactBook) -> Fact | None:

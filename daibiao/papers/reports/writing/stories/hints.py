@@ -63,7 +63,7 @@ def hints_in(
     the patterns give hints; whatever leaves the office is masked by `ClearedNews`, which refuses.
     """
     searched = text
-    for name in sorted(_with_short_forms(public), key=len, reverse=True):
+    for name in sorted(_with_short_forms(public, text), key=len, reverse=True):
         searched = searched.replace(name, " " * len(name))
     spans = [
         *(match.span("name") for match in named_residents(searched)),
@@ -146,7 +146,7 @@ def _outside_public_names(spans: Iterable[Span], text: str, public: Collection[s
     """Drop the spans that are masked already or lie within a public name; cut such names off."""
     found = [(start, end) for start, end in spans if "某" not in text[start:end]]
     plain = without_spaces(text)
-    names = [name for name in _with_short_forms(public) if name in plain] if found else []
+    names = _with_short_forms(public, plain) if found else ()
     outside = []
     for start, end in found:
         first, last = (len(without_spaces(text[:at])) for at in (start, end))
@@ -203,7 +203,9 @@ def _after_role(text: str) -> Iterator[re.Match[str]]:
     return (match for match in _AFTER_ROLE.finditer(text) if not is_ordinary_word(match["name"]))
 
 
-def _with_short_forms(public: Collection[str]) -> set[str]:
-    """马家河村 also names 马家河水库."""
-    short = (_PLACE_SUFFIX.sub("", name) for name in public)
-    return {*public, *(name for name in short if len(name) >= MIN_NAME_LENGTH)}
+def _with_short_forms(public: Collection[str], text: str) -> set[str]:
+    """Return the names that the text has. 马家河村 also names 马家河水库."""
+    begun = [name for name in public if name[:MIN_NAME_LENGTH] in text]
+    short = (_PLACE_SUFFIX.sub("", name) for name in begun)
+    forms = {*begun, *(name for name in short if len(name) >= MIN_NAME_LENGTH)}
+    return {name for name in forms if name in text}

@@ -1,20 +1,30 @@
-"""After a new record the check words only that one, and knows what it would know afresh."""
+"""The check reads records only to search them, and after a write only those that have changed."""
 
+from collections.abc import Callable
 from datetime import date
 from typing import Any
 
 import pytest
+from django.db import connection
+from django.db.models import Model
+from django.test.utils import CaptureQueriesContext
 
+from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
+from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.check_results import Fact, ValueVerdict
 from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.writing.facts.material import save_note
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
-from tests.support.builders import OPERATOR, a_deputy, a_township
+from tests.support.builders import OPERATOR, a_deputy, a_township, a_training
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 3, 5)
@@ -74,6 +84,59 @@ def test_what_a_new_opinion_protects_leaves_the_older_records(
     indexed(town)  # the suggestion was last searched for names two versions ago
     add_opinion(town, **values)
     assert "白永胜" not in suggestion_in(indexed(town)).text
+
+
+def correct(row: Model, **values: Any) -> None:
+    for name, value in values.items():
+        setattr(row, name, value)
+    save(row=row, township=Township.objects.get().pk, by=OPERATOR)
+
+
+def add_note(town: Township) -> None:
+    key = Suggestion.objects.get().pk
+    note = RecordNote(township=town, year=2025, book="suggestions", row=key, problems="水渠漏水")
+    save_note(note=note, by=OPERATOR)
+
+
+# A write, and the registers whose records it leaves as they were worded.
+WRITES: dict[str, tuple[Callable[[Township], object], set[str]]] = {
+    "opinion": (
+        lambda _: correct(Opinion.objects.get(), received_on=date(2025, 3, 4)),
+        {"suggestions", "trainings"},
+    ),
+    "event": (
+        lambda _: correct(Event.objects.get(), place="文化站"),
+        {"suggestions", "opinions"},
+    ),
+    "voided": (
+        lambda _: correct(Opinion.objects.get(), standing=Standing.VOID),
+        {"suggestions", "trainings"},
+    ),
+    "note": (add_note, {"opinions", "trainings"}),
+    "deputy": (lambda _: correct(Person.objects.get(), name="王建军"), set()),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WRITES)
+def test_a_write_is_seen_and_leaves_other_records_as_worded(town: Township, name: str) -> None:
+    write, untouched = WRITES[name]
+    a_training(town)
+    before = indexed(town)
+    write(town)
+    after = indexed(town)
+    kept = {one.address[0] for one in after if one.address and any(one is old for old in before)}
+    assert after != before
+    assert kept == untouched
+
+
+@pytest.mark.slow
+def test_a_value_that_its_total_settles_needs_no_search(town: Township) -> None:
+    facts = ReportFacts(ReportScope(town, Period.year(2025)))
+    with CaptureQueriesContext(connection) as queries:
+        *_, sentence = verify_text("总结\n收到代表建议1件。", facts).sentences
+    assert [value.verdict for value in sentence.values] == [ValueVerdict.AGREES]
+    assert not any('"matters_opinion"."result"' in query["sql"] for query in queries)
 
 
 def test_a_correction_between_two_new_records_is_seen(town: Township) -> None:
