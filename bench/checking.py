@@ -31,7 +31,7 @@ from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.filling.verification import verify_paper
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.writing.facts import recent
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
@@ -64,7 +64,7 @@ def main() -> None:
     def draft() -> None:
         """As `daibiao draft` does, without the file."""
         paper = draft_paper(BY_SLUG["presidium"], scope)
-        review(paper.draft, wanted_for_draft(paper.draft, paper.facts, scope.year))
+        review(paper.draft, load_draft_context(paper.draft, paper.facts, scope.year))
 
     def check(copies: int) -> int:
         # No paragraph is like another, or its reading would be reused.

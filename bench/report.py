@@ -15,6 +15,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from daibiao.papers.reports.writing.facts.scope import ReportScope
+
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
@@ -25,7 +27,7 @@ from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.export.exporting import export
-from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.text.documents import docx, html, pdf, txt
 from daibiao.text.documents.reader import read
@@ -56,12 +58,12 @@ def main() -> None:
 def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
     """By name, what is done one after the other; each step is measured by itself."""
     period = period_of(town, YEAR)
-    asked, text = wanted(town, YEAR, period), read(template)
+    asked, text = load_context(ReportScope(town, period), YEAR), read(template)
     report = compose(text, asked)
     paper = report.paper
     folder = Path(FOLDER.name)
     return {
-        "count every figure": lambda: wanted(town, YEAR, period, BY_CODE),
+        "count every figure": lambda: load_context(ReportScope(town, period), YEAR, BY_CODE),
         "read the template": lambda: read(template),
         "compose (bind, edit, proofread)": lambda: compose(text, asked),
         "document: docx": lambda: docx.write(paper),
@@ -69,7 +71,8 @@ def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
         "document: html": lambda: html.write(paper),
         "document: txt": lambda: txt.write(paper),
         "count, compose, write docx": lambda: export(
-            compose(text, wanted(town, YEAR, period)).paper, folder / "report.docx"
+            compose(text, load_context(ReportScope(town, period), YEAR)).paper,
+            folder / "report.docx",
         ),
     }
 

@@ -24,7 +24,7 @@ from daibiao.ops.parser import Parser
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.figure_answers import count_values
 from daibiao.papers.reports.periods import first_half
-from daibiao.papers.reports.queries import review_of, wanted
+from daibiao.papers.reports.queries import load_context, review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.writing.facts.material import state_facts
@@ -83,7 +83,7 @@ def test_the_command_keeps_the_count_beside_the_total(
 
 @pytest.mark.slow
 def test_a_form_and_a_renewed_report(town: Township) -> None:
-    values = wanted(town, 2025, YEAR, CODES).values
+    values = load_context(ReportScope(town, YEAR), 2025, CODES).values
     assert [values[code].value for code in CODES if not values[code].unfilled] == [21]
 
 

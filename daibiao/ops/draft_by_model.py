@@ -32,7 +32,7 @@ from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.composer import table_start
@@ -123,7 +123,7 @@ def _write_paper(
         progress(remark)
     readings = reading.readings
     checked = check_draft(draft, answered.notes, sheet.book, readings, reading.links)
-    reviewed = review(draft, wanted_for_draft(draft, facts, facts.scope.year, (), checked))
+    reviewed = review(draft, load_draft_context(draft, facts, facts.scope.year, (), checked))
     doubted = [sentence for sentence in reviewed.checked if sentence.problems]
     marked, spans = _marked(draft, doubted, [(p.start, p.end) for p in reviewed.open])
     export(paper_of(marked, spans, pictures=read_pictures(sheet.paper.pictures)), args.out)

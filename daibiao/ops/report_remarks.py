@@ -20,7 +20,7 @@ from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
@@ -139,7 +139,7 @@ class PaperRemarks:
 
     def add_comments_to(self, file: Path, blanks: OpenBlanks, written: Draft) -> list[str]:
         """Comment on the open blanks, borrowed words and findings; return why not, if so."""
-        context = wanted_for_draft(self.draft, self.facts, self.facts.scope.year)
+        context = load_draft_context(self.draft, self.facts, self.facts.scope.year)
         borrowed = [one.finding for one in self._borrowed]
         reviewed = review(self.draft, replace(context, unrecorded=(*context.unrecorded, *borrowed)))
         findings = (*(remark.finding for remark in reviewed.remarks), *self._differences())

@@ -26,7 +26,7 @@ from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.export.exporting import export, writer_for
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.facts.store import STATED, ReportFacts
@@ -95,7 +95,7 @@ def run(args: argparse.Namespace) -> int:
     if form.books:  # only a paper on one record or deputy quotes news items
         drafted = _with_news_items(form, drafted, town)
     draft, scope = drafted.draft, drafted.facts.scope
-    reviewed = review(draft, wanted_for_draft(draft, drafted.facts, scope.year))
+    reviewed = review(draft, load_draft_context(draft, drafted.facts, scope.year))
     opens = [(place.start, place.end) for place in reviewed.open]
     opens += [(case.sentence.start, case.sentence.end) for case in reviewed.unseen_cases]
     export(paper_of(draft, opens, pictures=read_pictures(drafted.pictures)), args.out)

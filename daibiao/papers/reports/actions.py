@@ -50,10 +50,10 @@ from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import (
     draft_of_report,
     dress_of,
+    load_context,
+    load_report_context,
     period_of,
     review_of,
-    wanted,
-    wanted_of,
 )
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import FigureValue, format_for_slot
@@ -132,7 +132,7 @@ class VersionedSpan:
 def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -> Chip:
     """Put a figure's chip in place of a blank, a typed number or another chip, and return it."""
     draft, figure = draft_of_report(report), figure_of(code)
-    counted = wanted(report.place, report.year, period_of(report), [code])
+    counted = load_context(ReportScope(report.place, period_of(report)), report.year, [code])
     if figure is None or code not in counted.values:
         raise TargetGone
     existing = draft.chip_at(place.start, place.end)
@@ -283,7 +283,7 @@ def heed_finding(*, report: Report, identity: str, by: Author) -> None:
 
 def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author) -> None:
     """Insert a chart at the end of a section. Raises NoNumber, TargetGone or DraftConflict."""
-    chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
+    chart, counted = CHARTS_BY_SLUG.get(slug), load_report_context(report)
     if chart is None:
         raise TargetGone
     if not nonzero_bars(chart, counted):

@@ -70,18 +70,7 @@ MAX_SIGNED_TEXTS = 24
 _NUMBER_BUT_YEAR = re.compile(r"\d+(?![\d年])|[两二三四五六七八九十][次件条名个项场起期]")
 
 
-def wanted(
-    place: Township | County, year: int, period: Period, codes: Iterable[str] = (), text: str = ""
-) -> ReportContext:
-    """The values of one place and year, with the parts of figures that `text` speaks of.
-
-    `codes` may name parts, sums and lists. A county's are those of all its towns together; its
-    text names no village or person by which a figure could be narrowed.
-    """
-    return wanted_in(ReportScope(place, period), year, codes, text)
-
-
-def wanted_in(
+def load_context(
     scope: ReportScope,
     year: int,
     codes: Iterable[str] = (),
@@ -89,7 +78,12 @@ def wanted_in(
     *,
     is_past: bool = False,
 ) -> ReportContext:
-    """Return the same for a paper of any scope; one that `is_past` is an earlier year's."""
+    """Return a scope's names and figures, with the parts of figures that `text` speaks of.
+
+    `codes` may name parts, sums and lists. A county's are those of all its towns together; its
+    text names no village or person by which a figure could be narrowed. A text that `is_past` is an
+    earlier year's.
+    """
     names = load_place_names(scope.place, scope.period) if text else {}
     return _context(scope, year, codes, text, names, is_past=is_past)
 
@@ -254,13 +248,13 @@ def earlier_of(report: Report) -> EarlierReport:
     return EarlierReport(with_bare_numbers(draft_of_report(report)), period_of(report))
 
 
-def wanted_of(
+def load_report_context(
     report: Report, codes: Iterable[str] = (), facts: ReportFacts | None = None
 ) -> ReportContext:
-    """Every figure, and the parts of figures and the records that the report or `codes` name."""
+    """Return what a stored report is reviewed against, with the figures that `codes` name."""
     facts = facts or recent_facts(ReportScope.of_report(report))
     checked = check_report(report, facts)
-    context = wanted_for_draft(draft_of_report(report), facts, report.year, codes, checked)
+    context = load_draft_context(draft_of_report(report), facts, report.year, codes, checked)
     asked = set[str]().union(*_identities_to_check(report))
     agreeing = frozenset(
         (one.start + value.start, one.start + value.end)
@@ -357,14 +351,14 @@ def _second_readings(report: Report) -> dict[str, str]:
     return readings
 
 
-def wanted_for_draft(
+def load_draft_context(
     draft: Draft,
     facts: ReportFacts,
     year: int,
     codes: Iterable[str] = (),
     checked: tuple[CheckedSentence, ...] = (),
 ) -> ReportContext:
-    """The same for a draft that need not be stored."""
+    """Return what a draft is reviewed against; it need not be stored."""
     counted = _with_chips(draft, facts, year, codes, text_to_bind(draft, checked))
     outlook = (*draft.starts, len(draft.text))[outlook_start(draft)]
     return replace(
@@ -405,7 +399,7 @@ def review_of(report: Report, counted: ReportContext | None = None) -> DraftRevi
     draft = draft_of_report(report)
     return review(
         draft,
-        counted or wanted_of(report),
+        counted or load_report_context(report),
         kept_of(report),
         cached_model_results(draft.text),
         document_of(report).notes,

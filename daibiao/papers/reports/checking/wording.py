@@ -39,6 +39,9 @@ _NEGATION = lazy_re("不(?![断仅但懈少])|未(?!来)|没有?|无(?!论)")
 # Words that say how far a matter has come.
 _IN_PART = r"了?(?:[^，。；\d]{0,6}的)?(?:[约近]?\d{1,2}(?:\.\d+)?[%％]|过半|一半|\d+[件项])"
 _DONE = lazy_re(f"完[工成](?!{_IN_PART})|竣工|建成|办[结成好]|解决|化解|销号|通车|投入使用")
+_SHARE_DONE = lazy_re(r"(?:完[工成]|进度)[^，。；\d]{0,8}(?:\d{1,2}(?:\.\d+)?[%％]|过半|一半)")
+_PAST_VERB = lazy_re(r"([\u4e00-\u9fff]{2})了(?!解)")
+_PROPOSED = lazy_re("建议|希望|要求|请求|呼吁|计划|打算|拟")
 _NOT_YET = lazy_re(f"{_NEGATION.pattern}|即将|正在|还在|仍在|有待|进度|计划|继续")
 _EXPECTED = lazy_re("预计|明年|来年|力争|争取|确保|推动|督促|将|要|需")
 _LEAD_IN = lazy_re(f"[{ONE_TO_TEN}]是[^，了已]{{1,20}}")
@@ -139,8 +142,10 @@ def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[SentenceProble
     for clause in CLAUSE.finditer(text):
         is_done = says_done(clause[0]) and not _EXPECTED.search(clause[0])
         is_satisfied = _SATISFIED in clause[0] and "表示" in clause[0]
-        if (is_done and not _tells_done(source, text)) or (
-            is_satisfied and _SATISFIED not in source
+        if (
+            (is_done and (_is_partly_done(clause[0], source) or not _tells_done(source, text)))
+            or _was_only_proposed(clause[0], source)
+            or (is_satisfied and _SATISFIED not in source)
         ):
             message = f"写的是“{clause[0]}”，信息稿里没有这样说，请对照原文看一看"
             yield SentenceProblem(ProblemLevel.LOOK, ProblemCause.UNSOLVED, message, *clause.span())
@@ -156,6 +161,23 @@ def _tells_done(source: str, text: str) -> bool:
         if not pairs.isdisjoint(character_pairs(sentence))
         for clause in CLAUSE.findall(sentence)
     )
+
+
+def _is_partly_done(clause: str, source: str) -> bool:
+    """Return whether the source's clauses that best name the clause's matter tell a share done."""
+    matter = {*character_pairs(_DONE.sub("，", clause))}
+    shared = {one: len(matter & {*character_pairs(one)}) for one in CLAUSE.findall(source)}
+    most = max(shared.values(), default=0)
+    return most > 0 and all(_SHARE_DONE.search(one) for one in shared if shared[one] == most)
+
+
+def _was_only_proposed(clause: str, source: str) -> bool:
+    """Return whether the clause tells as done what the source has only as a proposal or a plan."""
+    for verb in _PAST_VERB.findall(clause):
+        leads = [one.partition(verb)[0] for one in CLAUSE.findall(source) if verb in one]
+        if leads and all(map(_PROPOSED.search, leads)) and f"{verb}了" not in source:
+            return not _PROPOSED.search(clause)
+    return False
 
 
 def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[SentenceProblem]:

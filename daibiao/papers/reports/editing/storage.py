@@ -31,7 +31,7 @@ from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import document_of, draft_of_report, wanted_of
+from daibiao.papers.reports.queries import document_of, draft_of_report, load_report_context
 from daibiao.papers.reports.writing.facts.recent import recent_facts
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.facts.store import valid_citation
@@ -159,7 +159,7 @@ def _follow_title(report: Report, before: Draft, after: Draft) -> None:
 def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePlace]:
     before = {placed.chip for placed in stored.chips}
     new = [placed.chip.code for placed in draft.chips if placed.chip not in before]
-    outdated = outdated_chips(draft, wanted_of(report, new)) if new else ()
+    outdated = outdated_chips(draft, load_report_context(report, new)) if new else ()
     held = (placed for placed, _ in outdated if placed.chip not in before)
     return [TemplatePlace(placed.start, placed.end, is_held=True) for placed in held]
 
@@ -256,7 +256,7 @@ def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
             raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
     if not new:
         return draft
-    return verify_chips(draft, stored, wanted_of(report, [chip.code for chip in new]))
+    return verify_chips(draft, stored, load_report_context(report, [chip.code for chip in new]))
 
 
 def log_report_event(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:

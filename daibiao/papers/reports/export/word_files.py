@@ -128,10 +128,16 @@ def has_formulas(report: Report) -> bool:
 
 def filled_file(report: Report, draft: Draft, highlighted: Spans = ()) -> bytes | None:
     """Return the report's own file with this text; None if it has none. Raises CannotCarry."""
+    package = file_to_fill(report)
+    return fill_own_file(package, draft, highlighted) if package else None
+
+
+def file_to_fill(report: Report) -> bytes | None:
+    """Return the report's own file as it was given; None if it has none. Raises CannotCarry."""
     package = read_word_file(report)
     if package and any(report.dress.values()):
         raise CannotCarry("这份报告另设了版头或版记")
-    return fill_own_file(package, draft, highlighted) if package else None
+    return package
 
 
 def layout_notice(report: Report, draft: Draft) -> str:

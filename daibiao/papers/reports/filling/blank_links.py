@@ -19,7 +19,7 @@ from daibiao.papers.reports.filling.template_blanks import (
     TemplateBlanks,
     counted_chip,
 )
-from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
 from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, figures_countable_for
 from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS
@@ -104,7 +104,7 @@ class BlankLinker:
         }
         if not all(codes.values()):
             raise LinkGone
-        context = wanted_in(self.scope, self.scope.year, codes.values()) if codes else None
+        context = load_context(self.scope, self.scope.year, codes.values()) if codes else None
         for blank, link in linked.items():
             owner, cell = self.owner_of(blank), self.template.cells.get(blank)
             value: Chip | None = None

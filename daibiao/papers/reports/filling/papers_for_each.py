@@ -42,7 +42,7 @@ from daibiao.papers.reports.filling.template_blanks import (
 )
 from daibiao.papers.reports.links import NO_LINKS, Links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import document_of, draft_of_report, wanted_in
+from daibiao.papers.reports.queries import document_of, draft_of_report, load_context
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
@@ -186,7 +186,7 @@ class SettledPaper:
         for start in range(0, len(subjects), SUBJECTS_AT_ONCE):
             batch = subjects[start : start + SUBJECTS_AT_ONCE]
             codes = (self._moved(code, one) for one in batch for code in self._codes)
-            context = wanted_in(self.scope, self.scope.year, [*filter(None, codes)])
+            context = load_context(self.scope, self.scope.year, [*filter(None, codes)])
             kind, keys = record_kind_of(self.subject.kind), map(self._subject, batch)
             self.facts.load_cited([Citation(kind, NAME, one.offset) for one in keys])
             yield from (self._paper_for(one, context) for one in batch)
@@ -243,7 +243,7 @@ class SettledPaper:
     def _bindings(self) -> dict[int, NumberBinding]:
         """The figures that the program is sure of in the template's blanks, by their offsets."""
         text = self.template.draft.text
-        context = wanted_in(self.scope, self.scope.year, text=text)
+        context = load_context(self.scope, self.scope.year, text=text)
         bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
         return {one.slot.start: one for one in bindings if one.figure and one.slot.is_placeholder}
 

@@ -15,7 +15,7 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_sentences
 from daibiao.papers.reports.drafts.template_places import replaced_values
 from daibiao.papers.reports.links import Links
-from daibiao.papers.reports.queries import signed_texts, wanted_in
+from daibiao.papers.reports.queries import load_context, signed_texts
 from daibiao.papers.reports.uploads.renewing.compose import (
     ANY_TEXT,
     RenewalOptions,
@@ -51,7 +51,7 @@ def renew_for(
     may_be_past = job.renews is not False and not scope.is_several_years
     is_past = may_be_past and is_of_another_year(text, year)
     codes = (chosen.code for chosen in settled.chosen)
-    counted = wanted_in(scope, year, codes, text, is_past=is_past)
+    counted = load_context(scope, year, codes, text, is_past=is_past)
     return compose(text, counted, pictures, settled, job), counted
 
 
@@ -74,7 +74,7 @@ def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft
     """Renew a report that was written here, for another period."""
     text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
     codes = (chosen.code for chosen in settled.chosen)
-    counted = wanted_in(scope, year, codes, text, is_past=not scope.is_several_years)
+    counted = load_context(scope, year, codes, text, is_past=not scope.is_several_years)
     composed = compose(text, counted, structure.pictures, settled)
     return redraw_charts(earlier.restore_layout(draft_of(composed, structure)), counted)
 

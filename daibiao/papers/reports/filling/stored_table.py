@@ -40,8 +40,8 @@ from daibiao.papers.reports.queries import (
     document_of,
     draft_of_report,
     kept_of,
+    load_report_context,
     review_of,
-    wanted_of,
 )
 from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
 from daibiao.papers.reports.writing.facts.recent import recent_facts
@@ -107,7 +107,7 @@ def todos_of(report: Report) -> list[TodoItem]:
     edition = report.editions.filter(version=report.version).first()
     if edition is None:
         return table_of(report).todos
-    counted = wanted_of(report, facts=recent_facts(ReportScope.of_edition(edition)))
+    counted = load_report_context(report, facts=recent_facts(ReportScope.of_edition(edition)))
     review = review_of(report, counted)
     return [*_changed_list_items(report, review), *changed_chip_items(review)]
 
@@ -125,7 +125,10 @@ def _build_table(report: Report, facts: ReportFacts) -> StoredTable:
     document = document_of(report)
     draft, links, places, notes = document.draft, document.links, document.places, document.notes
     reader = reader_of(draft, facts)
-    review, own = review_of(report, wanted_of(report, facts=facts)), own_notes(draft, notes)
+    review, own = (
+        review_of(report, load_report_context(report, facts=facts)),
+        own_notes(draft, notes),
+    )
     checked = checked_sentences(report, facts)
     rows = []
     wrong_totals = {one.finding.start for one in review.heeded if one.finding.kind == WRONG_TOTAL}

@@ -30,7 +30,7 @@ from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import kept_of, period_of, review_of, wanted_of
+from daibiao.papers.reports.queries import kept_of, load_report_context, period_of, review_of
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
     SignOffBlockers,
@@ -157,7 +157,9 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
         raise RecordsMoved(str(drifts[0]))
     if wish.seen_copies != digest_of_copies(wish.copies):
         raise RecordsMoved("各份里有的内容随台账变了")
-    review = review_of(report, wanted_of(report, facts=ReportFacts(ReportScope.of_report(report))))
+    review = review_of(
+        report, load_report_context(report, facts=ReportFacts(ReportScope.of_report(report)))
+    )
     if blockers := sign_off_blockers(review):
         raise NotReady(blockers)
     if before and not wish.why.strip():

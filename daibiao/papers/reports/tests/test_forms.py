@@ -14,7 +14,7 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.signing.overlap import shared_share
 from daibiao.papers.reports.writing.facts.citations import Citation
 from daibiao.papers.reports.writing.facts.kinds import KINDS
@@ -89,7 +89,7 @@ def test_built_in_paper_has_its_parts_and_no_findings(
 ) -> None:
     paper = draft_paper(form, scope_for(form, scope))
     reviewed = review(
-        paper.draft, wanted_for_draft(paper.draft, ReportFacts(paper.facts.scope), 2025)
+        paper.draft, load_draft_context(paper.draft, ReportFacts(paper.facts.scope), 2025)
     )
     assert not BROKEN.search(paper.draft.text)
     assert [

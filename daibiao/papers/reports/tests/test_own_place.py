@@ -8,8 +8,9 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.review import blank_at, review
-from daibiao.papers.reports.queries import draft_of_report, wanted
+from daibiao.papers.reports.queries import draft_of_report, load_context
 from daibiao.papers.reports.values import format_for_slot
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +31,7 @@ def test_every_span_gets_the_answer_of_the_review() -> None:
     start = ReportStart(township=town, year=2025, period=period, words=SEED)
     renewed = draft_of_report(start_report(start=start, by=OPERATOR))
     draft = Draft((*renewed.paragraphs, *TYPED))
-    context = wanted(town, 2025, period, text=draft.text)
+    context = load_context(ReportScope(town, period), 2025, text=draft.text)
     reviewed = {(place.start, place.end): place for place in review(draft, context).open}
     starts = [at for at, sign in enumerate(draft.text) if sign in "X×＿3"]
     spans = ((at, at + length) for at in starts for length in range(1, 8))

@@ -7,6 +7,7 @@ import pytest
 from daibiao.papers.reports.check_results import NEWS_LABEL, Fact, ProblemLevel, SentenceProblem
 from daibiao.papers.reports.checking import wording
 
+SQUARE = "路灯安装已经完工，文化广场完成工程量的70%。"
 CANAL = "6月12日，18名代表视察了灌渠，提出清理淤泥的意见"
 OPEN_MATTER = Fact(
     key="a", text="《关于硬化村道的建议》正在办理", is_unsolved=True, address=("suggestions", 1)
@@ -52,20 +53,13 @@ def test_a_retelling_adds_no_honour_power_or_title(text: str, cited: str, words:
         ("村道已经完工。", "村道正在施工。", ["村道已经完工"]),
         ("村道已经完工。", "村道已于5月完工。", []),
         ("村道已经完工。", "村道正在施工。蓄水池已建成。", ["村道已经完工"]),
-        pytest.param(
-            "文化广场也已建成投用。",
-            "路灯安装已经完工，文化广场完成工程量的70%。",
-            ["文化广场也已建成投用"],
-            marks=pytest.mark.xfail(
-                strict=True, reason="any finished clause of the sentence counts"
-            ),
-        ),
-        pytest.param(
-            "增设了加压泵。",
-            "代表们建议增设2台加压泵。",
-            ["增设了加压泵"],
-            marks=pytest.mark.xfail(strict=True, reason="a verb with 了 is not read as done"),
-        ),
+        ("文化广场也已建成投用。", SQUARE, ["文化广场也已建成投用"]),
+        ("路灯已经完工。", SQUARE, []),
+        ("文化广场已建成。", f"{SQUARE}年底，文化广场建成投用。", []),
+        ("增设了加压泵。", "代表们建议增设2台加压泵。", ["增设了加压泵"]),
+        ("增设了加压泵。", "代表们建议增设加压泵，水利站随即增设2台。", []),
+        ("增设了加压泵。", "水利站按建议增设了2台加压泵。", []),
+        ("代表建议增设了一项议程。", "代表建议增设一项议程。", []),
         ("村道预计年底完工。", "村道正在施工。", []),
         ("代表表示满意。", "代表听取了答复。", ["代表表示满意"]),
         ("代表表示满意。", "代表对答复很满意。", []),

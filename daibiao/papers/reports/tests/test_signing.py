@@ -15,7 +15,7 @@ from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import draft_of_report, wanted
+from daibiao.papers.reports.queries import draft_of_report, load_context
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
     find_drifts,
@@ -37,6 +37,7 @@ from daibiao.papers.reports.signing.sign_off import (
 )
 from daibiao.papers.reports.tests.drafting import ticks
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.proofreading.run import proofread
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
 
@@ -189,6 +190,6 @@ def test_next_year_a_paragraph_that_did_not_change_is_pointed_out(town: Township
         rewrite(last, asked_for, typed)
     sign(last)
     text = draft_of_report(last).text.replace("2025", "2026")
-    asked = wanted(town, 2026, Period(date(2026, 1, 1), date(2026, 12, 31)))
+    asked = load_context(ReportScope(town, Period(date(2026, 1, 1), date(2026, 12, 31))), 2026)
     findings = proofread(text, asked.facts(()))
     assert "same_as_last_year" in {finding.kind for finding in findings}

@@ -32,7 +32,8 @@ def get_desk_and_report(
 ) -> tuple[Desk, Report]:
     """Return the desk, switched to the report's town, and the report as its reader may see it.
 
-    A draft has today's records in it; only a POST stores that. Raises NotLoggedIn, PermissionDenied, Http404.
+    A draft has today's records in it; only a POST stores that.
+    Raises NotLoggedIn, PermissionDenied, Http404.
     """
     desk, report = _find_report(request, key)
     # The parts of an open editor name places by the text that it shows, so that text stays

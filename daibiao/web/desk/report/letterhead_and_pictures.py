@@ -19,7 +19,7 @@ from daibiao.papers.reports.editing.picture_edits import UploadedPhoto, add_phot
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, dress_of, wanted_of
+from daibiao.papers.reports.queries import draft_of_report, dress_of, load_report_context
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
@@ -170,7 +170,7 @@ def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
 def _render_chooser(
     request: HttpRequest, desk: Desk, report: Report, form: ReportPhotoForm | ChartForm
 ) -> HttpResponse:
-    counted = wanted_of(report)
+    counted = load_report_context(report)
     charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
     paragraphs = enumerate(draft_of_report(report).paragraphs)
     context = {

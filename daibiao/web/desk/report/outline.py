@@ -16,7 +16,7 @@ from daibiao.papers.reports.drafts.evidence.proofs import (
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.sentences import written_spans
 from daibiao.papers.reports.filling.todo_list import list_hints
-from daibiao.papers.reports.queries import kept_of, review_of, wanted_of
+from daibiao.papers.reports.queries import kept_of, load_report_context, review_of
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.outlines import BY_SLUG
@@ -50,7 +50,7 @@ class SentenceEvidence:
 @require_safe
 def show_outline(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
-    counted, kept = wanted_of(row), kept_of(row)
+    counted, kept = load_report_context(row), kept_of(row)
     review, may_write = review_of(row, counted), row.is_written_by(desk.author)
     dismissed = (one for one in review.kept if one.finding.code != TO_READ and may_write)
     context = {

@@ -19,9 +19,14 @@ from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.export.masking import hide_in_draft
+from daibiao.papers.reports.export.own_file import fill_own_file
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.export.word_files import filled_file, layout_notice, require_readable
+from daibiao.papers.reports.export.word_files import (
+    file_to_fill,
+    layout_notice,
+    require_readable,
+)
 from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
 from daibiao.papers.reports.filling.papers_for_each import PaperForOne, papers_of, set_for_each
 from daibiao.papers.reports.models import Edition, Report
@@ -101,21 +106,25 @@ def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> Htt
     ending = f"（{number}{len(copies)}份）.zip"
     note_export(report=report, ending=ending, by=by)
     # The files are made after the view has returned, and still need its reader's masks.
-    context = copy_context()
+    context, package = copy_context(), None
+    with suppress(Refused):
+        package = file_to_fill(report)
 
     def files() -> Iterator[tuple[str, bytes]]:
         for name, draft in copies:
-            content = context.run(_word_file, report, paper, draft)
+            content = context.run(_word_file, paper, package, draft)
             yield f"{name}.{'xlsx' if is_workbook(content) else 'docx'}", content
 
     name = safe_file_name(f"{report.year}年各{KINDS_BY_SLUG[report.book].label}")
     return zip_response(name + ending, files())
 
 
-def _word_file(report: Report, paper: Report | Edition, draft: Draft) -> bytes:
+def _word_file(paper: Report | Edition, package: bytes | None, draft: Draft) -> bytes:
+    """Return the copy in the paper's own file if that can carry it, or else laid out anew."""
+    report = paper.report if isinstance(paper, Edition) else paper
     hide_list_cells(report, draft)
     with suppress(Refused):
-        if own := filled_file(report, draft):
+        if own := package and fill_own_file(package, draft):
             require_readable(own, current_reader())
             return own
     shown = hide_in_draft(draft, current_reader().star)

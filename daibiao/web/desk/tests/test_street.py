@@ -35,7 +35,7 @@ from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.figure_answers import answer_questions
-from daibiao.papers.reports.queries import wanted_for_draft
+from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
@@ -108,7 +108,7 @@ def test_every_paper_of_a_street_is_its_working_committees(street: Township) -> 
     forms = [form for form in FORMS if form.is_for(street) and form.scope == "town"]
     for form in (*forms, BY_SLUG["bulletin"]):
         paper = draft_paper(form, ReportScope(street, YEAR))
-        reviewed = review(paper.draft, wanted_for_draft(paper.draft, paper.facts, 2025))
+        reviewed = review(paper.draft, load_draft_context(paper.draft, paper.facts, 2025))
         assert not any("工委" in remark.finding.message for remark in reviewed.remarks)
         text = paper.draft.text
         assert "城关街道人大工委" in text

@@ -18,7 +18,7 @@ from daibiao.papers.reports.editing.storage import UndoableAction, revise
 from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.filling.lists.form_key import form_key
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import wanted_in
+from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign, unfilled_offices
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.uploads.reader import read_template
@@ -81,7 +81,7 @@ def _fillings(
     typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]
-    context = wanted_in(ReportScope.of_report(report), report.year, codes)
+    context = load_context(ReportScope.of_report(report), report.year, codes)
     for start, end in unfilled_offices(draft.text):
         yield (start, end), (chip(TOWN_FIGURE, report.place.name), "人大" if start == end else "")
     for address, span in spans.items():

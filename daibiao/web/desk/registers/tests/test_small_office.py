@@ -14,7 +14,8 @@ from daibiao.core.places.queries import period_of
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.exports.sheet import export
 from daibiao.office.importing.tests.clerk import Clerk, counts
-from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.homes.models import Reception
@@ -67,7 +68,12 @@ def test_an_empty_figure_leads_to_activities_that_are_then_sorted(tmp_path: Path
     page = client.get("/figures/training.sessions/", YEAR).text
     assert hint in page
     assert "确认为0" not in page
-    assert hint in wanted(town, 2025, period_of(town, 2025)).values["training.sessions"].unfilled
+    assert (
+        hint
+        in load_context(ReportScope(town, period_of(town, 2025)), 2025)
+        .values["training.sessions"]
+        .unfilled
+    )
 
     address = "/registers/activities/kinds/?year=2025"
     assert address in page

@@ -7,7 +7,8 @@ import pytest
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.queries import wanted
+from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.proofreading.run import proofread
 from daibiao.web.desk.settings.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import a_county, a_township
@@ -19,7 +20,9 @@ TEXT = "布署工作，发放务工补贴，建成联络站XX个。"
 
 
 def codes(town: Township) -> list[str]:
-    facts = wanted(town, 2025, Period(date(2025, 1, 1), date(2025, 11, 20))).facts(())
+    facts = load_context(
+        ReportScope(town, Period(date(2025, 1, 1), date(2025, 11, 20))), 2025
+    ).facts(())
     return [finding.code for finding in proofread(TEXT, facts)]
 
 
