@@ -53,6 +53,13 @@ def posted_data(request: HttpRequest) -> QueryDict | None:
     return request.POST if request.method == "POST" else None
 
 
+def replace_posted(request: HttpRequest, name: str, value: str) -> None:
+    """Give a posted field another value, for all forms that are bound from now on."""
+    posted = request.POST.copy()
+    posted[name] = value
+    request.POST = posted  # type: ignore[assignment]  # the stubs want an immutable one
+
+
 def cleaned_or_refused(form: forms.BaseForm) -> dict[str, Any]:
     """Return the cleaned data of a form that has no page to go back to. Raises InvalidInput."""
     if not form.is_valid():

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
+from django import forms
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
@@ -24,7 +25,12 @@ from daibiao.papers.reports.signing.confidential import withhold_confidential
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_reporting_desk
 from daibiao.web.desk.report.county_scope import get_county_desk
 from daibiao.web.desk.report.editor_payload import wants_json
+from daibiao.web.form_input import replace_posted
 from daibiao.web.readers import current_reader, hide_cells
+
+
+class ShownVersionForm(forms.Form):
+    version = forms.IntegerField()
 
 
 def get_desk_and_report(
@@ -53,16 +59,14 @@ def _store_what_was_shown(request: HttpRequest, report: Report) -> None:
 
     The form then gets the stored version, unless the records have moved again since.
     """
-    version = parse_number(request.POST.get("version", ""))
-    is_of_plain_page = "version" not in request.POST and not (
-        "HX-Request" in request.headers or wants_json(request)
-    )
-    if version in PREVIEW_VERSIONS or is_of_plain_page:
+    form = ShownVersionForm(request.POST)
+    version = form.cleaned_data["version"] if form.is_valid() else None
+    is_preview = version is not None and version in PREVIEW_VERSIONS
+    is_from_script = "HX-Request" in request.headers or wants_json(request)
+    if is_preview or (version is None and not is_from_script):
         follow_records(report)
-    if version in PREVIEW_VERSIONS and version == preview_version(report):
-        posted = request.POST.copy()
-        posted["version"] = str(report.version)
-        request.POST = posted  # type: ignore[assignment]
+    if is_preview and version == preview_version(report):
+        replace_posted(request, "version", str(report.version))
 
 
 def _withhold_confidential_words(report: Report) -> None:
