@@ -22,6 +22,7 @@ from daibiao.papers.binder.output import NothingToBind, write_record_sheet, writ
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition, RecordNote, Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.writing.stories.story import set_parts
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.activities.models.activities import REPORT_MEETING
@@ -42,6 +43,7 @@ from tests.support.builders import (
     some_opinions,
     some_visits,
 )
+from tests.support.editor_json import tree_of
 from tests.support.file_texts import text_of
 
 pytestmark = pytest.mark.django_db
@@ -88,7 +90,7 @@ def a_paper(town: Township, form: str, title: str, text: str, **about: object) -
         last=TODAY,
         name=title,
         form=form,
-        paragraphs=as_stored(draft),
+        document=tree_of(draft),
         edited_at=timezone.now(),
         **about,
     )
@@ -156,11 +158,11 @@ def test_a_report_is_bound_as_it_was_signed_and_never_as_a_draft(town: Township)
         name=report.name,
         first=report.first,
         last=report.last,
-        paragraphs=report.paragraphs,
+        paragraphs=as_stored(draft_of_report(report)),
         figures=[],
         signed_at=timezone.now(),
     )
-    Report.objects.update(paragraphs=[])
+    Report.objects.update(document=tree_of(Draft(())))
     assert "定稿的话。" in repr(volume_of(town, "总结：工作总结").leaves)
 
 

@@ -16,7 +16,6 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.sentences import fingerprint
-from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.following import refresh
@@ -30,6 +29,7 @@ from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.supervision.models import Inspection
 from daibiao.text.documents.docx import write
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
+from tests.support.editor_json import tree_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2025-12-30"), pytest.mark.slow]
 STORY = {
@@ -138,7 +138,7 @@ def test_a_stored_draft_with_matters_of_the_category_opens_and_loses_them_on_ref
     written = (("event_related.suggestions", fingerprint(pieces)),)
     recipe = new_recipe(("event_background", "event_related")).changed(written=written)
     stored = draft_of_report(report).spliced(3, 3, [Paragraph(BODY, pieces, recipe)])
-    Report.objects.update(paragraphs=as_stored(stored))
+    Report.objects.update(document=tree_of(stored))
     assert "养老补贴" in clerk.get(reverse("report-side", args=[report.pk])).content.decode()
     refresh(report=Report.objects.get(), version=report.version, by=OPERATOR)
     assert "养老补贴" not in draft_of_report(Report.objects.get()).text

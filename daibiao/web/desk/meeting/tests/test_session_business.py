@@ -17,7 +17,9 @@ from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.minutes import build_minutes, find_absent_scrutineers
 from daibiao.papers.meetings.resolution_texts import usual_wording
 from daibiao.papers.meetings.versions import paper_states
+from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition, Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.congress.models import (
     AgendaItem,
     Candidate,
@@ -325,11 +327,12 @@ def write_report(
     report.name, report.first, report.last = name, date(since, 1, 1), date(2025, 12, 31)
     report.save()
     if is_signed:
-        fields = ("name", "first", "last", "paragraphs", "version")
+        fields = ("name", "first", "last", "version")
         Edition.objects.create(
             report=report,
             number=1,
             figures={},
+            paragraphs=as_stored(draft_of_report(report)),
             signed_at=timezone.now(),
             **{field: getattr(report, field) for field in fields},
         )
@@ -359,7 +362,7 @@ def test_the_session_keeps_the_report_that_it_heard(clerk: Clerk) -> None:
     assert "草稿" not in signed
     clerk.begin()
     close(clerk)
-    Edition.objects.update(paragraphs=abandoned.paragraphs)
+    Edition.objects.update(paragraphs=as_stored(draft_of_report(abandoned)))
     write_report(clerk, "term", "会后另写的回顾", is_signed=True, since=2021)
     assert clerk.paper("own_work") == signed
     assert "取自年度报告，文字已留存。" in clerk.get("papers/")
