@@ -62,7 +62,10 @@ class NoSheet(Refused):
 
 
 def form_of(report: Report) -> PaperOutline | None:
-    """Return the form by which a model writes the report; one begun from a file has the usual."""
+    """Return the outline that a model follows to write the report; None for a bare table.
+
+    A report that began from a file gets the outline of its office's main report.
+    """
     if report.is_described:
         return described_form(report.about, report.book, report.requirement)
     if report.form in BY_SLUG:
@@ -71,7 +74,7 @@ def form_of(report: Report) -> PaperOutline | None:
 
 
 def has_fact_sheet(report: Report) -> bool:
-    """Return whether its facts were ever numbered; otherwise ［1］ in a text cites none of them."""
+    """Return whether a fact sheet is stored for the report; if not, ［1］ cites no fact."""
     form, place = form_of(report), {"township": report.township_id, "county": report.county_id}
     sheets = FactSheet.objects.filter(**place, first__lte=report.last, last__gte=report.first)
     return form is not None and sheets.filter(form=form.slug, book=report.book).exists()
@@ -79,7 +82,7 @@ def has_fact_sheet(report: Report) -> bool:
 
 @dataclass(frozen=True)
 class HeldWords:
-    """Words that a sheet does not send. `news` is the item whose cleared text lacks them."""
+    """Words withheld from a model, with the reason; `news` is the news item that had them."""
 
     words: str
     reason: str
@@ -88,11 +91,11 @@ class HeldWords:
 
 @dataclass
 class CurrentFactSheet:
-    """A paper's facts as the records are now, with the numbers that are stored for them.
+    """A paper's facts as the records are now, with the citation numbers stored for them.
 
-    `stored` is unsaved until `make_sheet` has run. `also_chosen` are the keys of cases that leave
-    this once, with no choice being stored. `line` and `told` are the clerk's own words for a paper
-    that has an outline; a described one has them in its form.
+    `stored` is unsaved until `make_sheet` has run. `also_chosen` are the keys of example records
+    sent this once, without storing the choice. `line` and `told` are the clerk's description of a
+    built-in paper and further requirements; a free-form paper has those in its `form`.
     """
 
     form: PaperOutline
@@ -105,7 +108,7 @@ class CurrentFactSheet:
 
     @classmethod
     def of_paper(cls, form: PaperOutline, scope: ReportScope) -> CurrentFactSheet:
-        """Raises NoSheet, NoSuchRecord."""
+        """Return the sheet for a kind of paper and a scope. Raises NoSheet, NoSuchRecord."""
         if form.slug == _WITHOUT_PROSE:
             raise NoSheet("统计表只有数字，不用请大模型起草。")
         paper = draft_paper(form, scope)
@@ -141,7 +144,7 @@ class CurrentFactSheet:
 
     @property
     def outgoing(self) -> OutgoingFilter:
-        """The gate for the present choices. It keeps what it has worded until they change."""
+        """The privacy filter for what is sent, cached until the clerk's choices change."""
         choices = (self.stored.entries, self.also_chosen)
         if self._gate is None or self._gate[0] != choices:
             earlier = self._gate[1] if self._gate else OutgoingFilter(self.book)
@@ -149,7 +152,7 @@ class CurrentFactSheet:
         return self._gate[1]
 
     def offers(self, *, with_others: bool = False) -> list[OfferedFact]:
-        """Return the facts in their order; those that the clerk has added are always among them."""
+        """Return the facts that the sheet can list, in order, with those the clerk added."""
         with_others |= any(entry.choice for entry in self.entries)
         return offers_for(self.form, self.paper.draft, self.book, with_others=with_others)
 
@@ -164,7 +167,7 @@ class CurrentFactSheet:
         return bool(self.stored.pk) and renumbered(self.entries, offers) == self.entries
 
     def numbered(self, offers: list[OfferedFact]) -> list[NumberedFact]:
-        """Return the facts that leave the office."""
+        """Return the facts to send to the model, numbered and with private words removed."""
         numbers = {entry.key: entry.number for entry in self.entries if entry.is_sent}
         sent = (offer for offer in offers if offer.fact.key in numbers)
         outgoing = self.outgoing
@@ -177,7 +180,7 @@ class CurrentFactSheet:
         ]
 
     def _day_of(self, fact: Fact) -> str:
-        """Return the day of an open matter's state, which a paper that is read later must name."""
+        """Return an "as of" date for an unresolved matter, whose state may change later; or ""."""
         record = self.book.record_of(fact.key) if fact.address else None
         if record is None or record.address[0] == "plan-items":
             return ""
@@ -187,12 +190,12 @@ class CurrentFactSheet:
         return self.book.words("（{$as_of}）") if is_open else ""
 
     def cases(self, offers: list[OfferedFact]) -> list[OutgoingCase]:
-        """Return every case that the clerk may choose, the weightiest first."""
+        """Return every example record that the clerk may send, the most important first."""
         outgoing, by_weight = self.outgoing, sorted(offers, key=lambda offer: offer.weight)
         return [case for offer in by_weight if (case := outgoing.case(offer.fact))]
 
     def proposed_cases(self, offers: list[OfferedFact]) -> list[OutgoingCase]:
-        """Return the few that the program would tell."""
+        """Return the example records that a generated draft would use, capped per register."""
         cases = self.cases([offer for offer in offers if offer.is_taken])
         taken: Counter[str] = Counter()
         proposed = []
@@ -203,7 +206,10 @@ class CurrentFactSheet:
         return proposed
 
     def held_back(self, offers: list[OfferedFact], viewer: Author) -> list[HeldWords]:
-        """Return what the sheet's facts lack; of news items only for who may read originals."""
+        """Return the words of the sheet's records that the request omits, each with why.
+
+        Names and the words of news items are listed only if the viewer may read the originals.
+        """
         outgoing, facts = self.outgoing, self.paper.facts
         keys = outgoing.sent_keys
         sent = [offer for offer in offers if offer.fact.key in keys]
@@ -225,7 +231,7 @@ class CurrentFactSheet:
         return [*{one.words: one for one in absent if one.words}.values()]
 
     def opening_line(self, offers: list[OfferedFact]) -> str:
-        """Return the clerk's line on the paper, or else the one that its kind fills in."""
+        """Return the clerk's description of the paper, or else the default for its kind."""
         if is_described(self.form):
             return self.form.about
         if self.line:
@@ -241,9 +247,10 @@ class CurrentFactSheet:
         return request_text(commission, self.numbered(offers), self.outgoing)
 
     def read(self, answer: str, model: str = PASTED, draft: Draft | None = None) -> AnsweredPaper:
-        """Return the answer as a paper, in the frame of a stored `draft` or else of a new one.
+        """Parse a model's reply into a paper, and link its numbers to the records.
 
-        Raises NoSheet, UnusableAnswer.
+        `draft`, or else a generated draft, supplies the parts around the body. Raises NoSheet,
+        UnusableAnswer.
         """
         if self.stored.pk is None:
             raise NoSheet("这份文稿还没有依据清单。请先列出清单，把它发给大模型。")
@@ -253,11 +260,15 @@ class CurrentFactSheet:
 
     @property
     def citable(self) -> dict[int, FactSheetEntry]:
-        """By number. What the clerk left out must not reach the second reader by a citation."""
+        """The entries that a text may cite, by number.
+
+        Those that the clerk left out are omitted, or a citation would send them to the reviewing
+        model.
+        """
         return {entry.number: entry for entry in self.entries if entry.choice is not False}
 
     def uncleared_news(self, viewer: Author) -> list[RecordNote]:
-        """Return the news items that nobody has cleared; only who may read originals gets them."""
+        """Return the news items not yet approved for sending, if the viewer may read them."""
         scope = self.paper.facts.scope
         if scope.town is None or not may_see(viewer, PersonalData.WORKBOOK, scope.town.pk):
             return []
@@ -274,13 +285,13 @@ class CurrentFactSheet:
 
 
 def _not_sent(words: str, request: str) -> str:
-    """Return the statements of held words that the request does not have from another record."""
+    """Return the sentences of withheld `words` that the request does not contain anyway."""
     statements = (one for one in words.split("。") if one)
     return "。".join(one for one in statements if one.rpartition("：")[2] not in request)
 
 
 def outgoing_of(report: Report) -> OutgoingFilter:
-    """Return what every request about this report may hold."""
+    """Return the privacy filter that limits what requests about this report may contain."""
     if form_of(report):
         outgoing = CurrentFactSheet.of_report(report).outgoing
     else:
@@ -296,10 +307,11 @@ def make_sheet(
     ticked: Collection[str] | None = None,
     cases: Collection[str] | None = None,
 ) -> list[OfferedFact]:
-    """Number today's facts, store the numbers and return the offers. Raises NotAllowed.
+    """Number the current facts, store the numbers and return the facts. Raises NotAllowed.
 
-    `ticked` are the keys of all facts that the clerk wants on it, if she has chosen, and
-    `cases` the marks of all the cases. Raises Refused if one of those has changed meanwhile.
+    `ticked` are the keys of all facts that the clerk selected, or None to keep the selection.
+    `cases` are the marks of all selected example records; raises Refused if one has changed
+    meanwhile.
     """
     stored = sheet.stored
     if stored.township_id is None:
@@ -333,9 +345,9 @@ def make_sheet(
 
 
 def describe_again(*, report: Report, line: str, requirement: str, by: Author) -> None:
-    """Change what a model is told of the paper. Its facts keep their numbers and ticks.
+    """Change the description and requirements that a model is given for the paper.
 
-    Raises NotAllowed, Refused.
+    The facts keep their numbers and stay selected. Raises NotAllowed, Refused.
     """
     report.must_be_written_by(by)
     old = CurrentFactSheet.of_report(report)
@@ -367,7 +379,7 @@ def _case_choices(
 
 @transaction.atomic
 def clear_news(*, sheet: CurrentFactSheet, keys: Collection[int], by: Author) -> None:
-    """Record that the clerk has read these news items as they would leave. Raises NotAllowed."""
+    """Record that the clerk has approved these news items for sending. Raises NotAllowed."""
     waiting = {one.pk: one for one in sheet.uncleared_news(by)}
     for key in keys:
         if key not in waiting:

@@ -29,7 +29,7 @@ from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 
 @dataclass(frozen=True)
 class ListedItem:
-    """A news item on the page. `key` is its fact's, which it has once the clerk has read it."""
+    """A news item on the request page. `key` is its fact's, or "" until the clerk approves it."""
 
     note: RecordNote
     news: ClearedNews
@@ -47,10 +47,11 @@ class ListedItem:
 
 @dataclass(frozen=True, kw_only=True)
 class RequestChoices:
-    """The submitted page. `items`, `facts` and `cases` are the ticked marks and keys.
+    """What the clerk submitted on the page that prepares a request to a model.
 
-    Of the `listed_words`, the `masked_words` were ticked; `more_words` were typed. `parts` has the
-    part of the report for each item without a record, by its note's key.
+    `items`, `facts` and `cases` are the marks and keys of the checked boxes. Of the `listed_words`,
+    the `masked_words` were checked for masking; `more_words` were typed. `parts` maps the key of
+    each news item without a record to its part of the report.
     """
 
     line: str
@@ -68,7 +69,10 @@ class RequestChoices:
 def list_items(
     sheet: CurrentFactSheet, offers: Sequence[OfferedFact], viewer: Author
 ) -> list[ListedItem]:
-    """Return the items, the unread first. Those are ticked, but none on a person in need."""
+    """Return the news items for the request page, those not yet approved first.
+
+    Unapproved items start out checked, unless they name a person in need.
+    """
     book, sent = sheet.book, sheet.outgoing.sent_keys
     unread = []
     for note in sheet.uncleared_news(viewer):
@@ -92,7 +96,7 @@ def list_words(
     items: Iterable[ListedItem],
     viewer: Author,
 ) -> list[DoubtfulWord]:
-    """Return each possible name in the texts and cases once; only the clerk may read them."""
+    """Return each possible personal name in the texts to send; [] unless the viewer may see all."""
     town, lines = sheet.paper.facts.scope.town, sheet.outgoing.lines
     if town is None or not may_see_all(viewer, town.pk):
         return []
@@ -114,9 +118,9 @@ def save_choices(
     choices: RequestChoices,
     by: Author,
 ) -> None:
-    """Store the whole page, or nothing of it. `sheet` and `offers` are as the page showed them.
+    """Store all of the request page's choices, or none. Raises NotAllowed, Refused.
 
-    Raises NotAllowed, Refused.
+    `sheet` and `offers` are as the page showed them.
     """
     report.must_be_written_by(by)
     items = list_items(sheet, offers, by)
@@ -145,7 +149,7 @@ def save_choices(
 
 
 def _answers(words: Iterable[DoubtfulWord], choices: RequestChoices) -> dict[str, bool]:
-    """Return whether each word is masked, for those that the clerk was asked about or changed."""
+    """Return {word: whether to mask it} for the listed words that are new or were changed."""
     ticks = {word: word.text in choices.masked_words for word in words}
     return {
         word.text: is_masked
@@ -200,7 +204,7 @@ def _save_item(
 def _corrected(
     news: ClearedNews, choices: RequestChoices, answers: Mapping[str, bool]
 ) -> MaskingChoices:
-    """Return the text's corrections with the clerk's answers, and the words that were typed."""
+    """Return a text's masking choices, updated with the clerk's checked and typed words."""
     own = {name.text: answers[name.text] for name in news.names if name.text in answers}
     own |= {word: True for word in choices.more_words if word in news.original}
     if not own:

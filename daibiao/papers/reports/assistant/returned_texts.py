@@ -100,7 +100,7 @@ class NotThisReport(Refused):
 
 
 def remember_export(report: Report, word_file: bytes) -> None:
-    """Keep the file's lines, so that later only the other person's changes are shown."""
+    """Store an exported Word file's lines, to find the edits when the file comes back."""
     try:
         lines, exports = lines_of(parse_document(word_file).text), list(report.word_exports.all())
     except UnreadableDocument:
@@ -114,7 +114,7 @@ def remember_export(report: Report, word_file: bytes) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class TextOrigin:
-    """The `part` that a text is meant for, its `model`, and the `order` that it answers."""
+    """Context of a returned text: the paragraphs it replaces, its model, the request for it."""
 
     part: range | None = None
     model: str = ""
@@ -151,7 +151,7 @@ def compare_file(report: Report, file: bytes, origin: TextOrigin) -> DraftCompar
 
 
 def _export_behind(returned: Sequence[str], report: Report) -> list[str] | None:
-    """Return the export that the file is an edited copy of, from its beginning to its end."""
+    """Return the lines of the export that the whole file is an edited copy of, or None."""
     exports: list[list[str]] = [export.lines for export in report.word_exports.all()] or [
         _as_exported(report)
     ]
@@ -170,7 +170,7 @@ def _export_behind(returned: Sequence[str], report: Report) -> list[str] | None:
 
 
 def _as_note(comment: Comment, draft: Draft, comparison: DraftComparison) -> MarginNote:
-    """Place the comment at the paragraph most like its own, as that is or as he rewrote it."""
+    """Turn a Word comment into a margin note on the most similar paragraph, old or revised."""
     last = len(draft.paragraphs) - 1
     texts = [
         *enumerate(paragraph.text for paragraph in draft.paragraphs),
@@ -182,7 +182,7 @@ def _as_note(comment: Comment, draft: Draft, comparison: DraftComparison) -> Mar
 
 
 def compare_pasted(report: Report, text: str, origin: TextOrigin) -> DraftComparison:
-    """Return the changes of a text, be it whole or a part, marked or not. Raises Refused."""
+    """Return how a pasted text, whole or partial, would change the report. Raises Refused."""
     draft, order = draft_of_report(report), origin.order or last_order(report)
     people = ResidentNames(report.towns).people_in(draft.text)
     prose, rows = split_off_tables(text, draft)
@@ -217,7 +217,7 @@ def compare_pasted(report: Report, text: str, origin: TextOrigin) -> DraftCompar
 
 
 def _unseen_edits(report: Report, words: str, origin: TextOrigin) -> set[int]:
-    """Return the paragraphs with a person's edit that the writer of `words` seems not to know."""
+    """Return the indexes of edited paragraphs that the writer of `words` seems not to know."""
     draft = draft_of_report(report)
     own = own_notes(draft, document_of(report).notes)
     by_person = [
@@ -244,7 +244,7 @@ def has_own_words(report: Report) -> bool:
 
 
 def is_as_drafted(report: Report) -> bool:
-    """Whether the text is still all the program's own, so that replacing it loses nothing."""
+    """Whether the text is still wholly generated, so that replacing it loses nothing."""
     notes = document_of(report).notes
     return not (any(note.kind != NoteKind.ORIGINAL for note in notes) or has_own_words(report))
 
@@ -274,7 +274,7 @@ def check_revisions(
 
 
 def _new_indexes(revisions: Sequence[RevisedParagraph]) -> list[int | None]:
-    """Return where each revision's paragraph stands afterwards; None if it goes."""
+    """Return each revised paragraph's index after all revisions; None for a deleted one."""
     indexes, shift = [], 0
     for revision in revisions:
         indexes.append(revision.change.index + shift if revision.stays else None)
@@ -319,7 +319,7 @@ def _as_exported(report: Report) -> list[str]:
 def apply_changes(
     *, report: Report, version: int, changes: Sequence[ParagraphChange], by: Author
 ) -> None:
-    """Write the changes. Raises DraftConflict, Refused."""
+    """Save the accepted paragraph changes to the report. Raises DraftConflict, Refused."""
     if report.version != version:
         raise DraftConflict(report)
     draft = draft_of_report(report)

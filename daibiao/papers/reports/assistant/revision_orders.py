@@ -24,9 +24,9 @@ def last_order(report: Report) -> RevisionOrder | None:
 
 
 def place_order(*, report: Report, instruction: str, part: range | None, by: Author) -> str:
-    """Bring the sheet up to date, keep the order with the report, and return its request.
+    """Store an instruction to revise the report, and return the request text for a model.
 
-    Raises NotAllowed, NoSheet.
+    The fact sheet is brought up to date first. Raises NotAllowed, NoSheet.
     """
     report.must_be_written_by(by)
     sheet, draft, earlier = (
@@ -50,7 +50,7 @@ def place_order(*, report: Report, instruction: str, part: range | None, by: Aut
 
 
 def request_text_of(report: Report, order: RevisionOrder) -> str:
-    """Return the order's request again. Raises OutdatedOrder, NoSheet."""
+    """Rebuild the request text of a stored revision order. Raises OutdatedOrder, NoSheet."""
     if not order.is_current(draft_of_report(report)):
         raise OutdatedOrder
     sheet = CurrentFactSheet.of_report(report)

@@ -40,7 +40,7 @@ from daibiao.papers.reports.writing.facts.scope import ReportScope
 def request_for_links(
     report: Report, *, only_sheet: bool = False, choice: LinkChoice = NO_CHOICE
 ) -> LinkRequest | None:
-    """Return all that would leave the office; None if the program wrote every value itself."""
+    """Return the request that asks a model to review the report; None if all is generated."""
     notes = document_of(report).notes
     reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     sentences = _sentences_to_read(report, reader, notes)
@@ -59,7 +59,11 @@ def request_for_links(
 def _sentences_to_read(
     report: Report, reader: PaperReader, notes: Sequence[MarginNote]
 ) -> list[DraftSentence]:
-    """In a paper drafted from the records, the program's own headings and tables need no link."""
+    """Return the sentences to send for a model's review; generated ones are left out.
+
+    In a paper drafted from the records, only edited sentences and those with an unlinked number are
+    sent, with the headings.
+    """
     draft, sentences = reader.draft, whole_paper(reader.draft)
     if not report.form:
         return sentences
@@ -84,10 +88,10 @@ def take_answer(
     by: Author,
     is_unattended: bool = False,
 ) -> list[str]:
-    """Store the answer's links and remarks, and fill the open places that it links.
+    """Store the links and remarks of a model's review, and fill the blanks that it links.
 
-    Return what was done, and then what was not used. If nobody is there to read that
-    (`is_unattended`), it is kept for the signer. Raises NotAllowed, UnusableAnswer, DraftConflict.
+    Return messages: what was done, then what was not used. With `is_unattended` the latter are
+    stored for the signer. Raises NotAllowed, UnusableAnswer, DraftConflict.
     """
     report.must_be_written_by(by)
     draft, notes = draft_of_report(report), document_of(report).notes

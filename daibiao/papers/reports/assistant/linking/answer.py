@@ -46,7 +46,7 @@ _Values = dict[Operand, RecordedValue]
 
 
 class AnswerFault(StrEnum):
-    """Why a line was dropped, in words for the clerk."""
+    """Why a line of the model's reply was ignored, in words for the clerk."""
 
     NO_BLANK = "稿子里没有这个空（稿子可能改过）"
     NO_FACT = "没有这条依据（台账可能改过）"
@@ -70,14 +70,17 @@ _UNFITTING = (
 
 
 class _Dropped(Exception):
-    """One line of the answer cannot be used."""
+    """One line of the model's reply cannot be used."""
 
     def __init__(self, fault: AnswerFault) -> None:
         self.fault = fault
 
 
 class _Line(NamedTuple):
-    """`facts` is empty for a query, and where the model says that no fact has the value."""
+    """One parsed line of the reply: a blank's number, the cited facts' numbers and the value.
+
+    `facts` is empty for a query or for 无 (no fact has the value), and None if the line is cut off.
+    """
 
     blank: int
     facts: tuple[int, ...] | None
@@ -87,9 +90,10 @@ class _Line(NamedTuple):
 
 @dataclass(frozen=True)
 class LinkAnswer:
-    """`readings` has every sentence that was sent, with its remark or with nothing.
+    """What a model's reply gave: `links` by the key of each value, and remarks on sentences.
 
-    `dropped_at` quotes the blanks of the lines that were dropped, by their fault.
+    `readings` maps the key of every sentence sent to its remark, or to "". `dropped_at` quotes the
+    blanks of the ignored lines, by their fault.
     """
 
     links: dict[str, Link] = field(default_factory=dict)
@@ -108,7 +112,7 @@ class LinkAnswer:
 
     @property
     def notices(self) -> list[str]:
-        """What of the answer was not used, and why."""
+        """Messages for the clerk on which parts of the reply were not used, and why."""
         notices = [
             f"答复里有{count}行没有采用：{fault}{_listed(self.dropped_at.get(fault, []))}"
             for fault, count in self.dropped.items()
@@ -131,7 +135,7 @@ def _listed(blanks: Sequence[str]) -> str:
 
 
 def read_link_answer(answer: str, questions: LinkQuestions, reader: PaperReader) -> LinkAnswer:
-    """Return the links and remarks for the paper as it is now. Raises UnusableAnswer."""
+    """Parse a model's reply into links and remarks on the current text. Raises UnusableAnswer."""
     lines, others = _split_answer(answer)
     _require_same_paper(lines, questions)
     remarks = remarks_by_key(others, questions.sentences)
@@ -172,7 +176,7 @@ def _quote(blank: int, questions: LinkQuestions, reader: PaperReader) -> str:
 def _read_lines(
     lines: Sequence[_Line], questions: LinkQuestions, reader: PaperReader, *, may_be_cut: bool
 ) -> tuple[dict[str, Link], list[tuple[int, AnswerFault]]]:
-    """Return the links by place, and each other line's blank and fault. Raises UnusableAnswer."""
+    """Return the links by value key, and each bad line's (blank, fault). Raises UnusableAnswer."""
     sent, records = set(questions.sentences), reader.period.records
     facts = numbered_facts(reader, (s for s, key in reader.sentence_keys.items() if key in sent))
     queries = _count_queries(lines, reader)
@@ -209,7 +213,7 @@ def _read_lines(
 
 
 def _count_queries(lines: Sequence[_Line], reader: PaperReader) -> dict[str, Link]:
-    """Count all queries together, and return the link of each valid one by its words."""
+    """Run the reply's queries in one batch; return each valid one's link by its query text."""
     book, links = reader.period.book, {}
     written = {line.value for line in lines if line.is_query}
     if len(written) > MAX_QUERIES:
@@ -222,7 +226,10 @@ def _count_queries(lines: Sequence[_Line], reader: PaperReader) -> dict[str, Lin
 
 
 def _counted_link(link: Link | None, records: ComparedRecords) -> tuple[Link, AnswerFault | None]:
-    """A query that gives no count links to no record, so that no guess fills in."""
+    """Return the link to store for a query, and the fault if it is invalid or has no count.
+
+    A failed query gets an empty link, so that the program's own guess does not fill the blank.
+    """
     if link is None:
         return Link(LinkAuthor.MODEL, is_unread=True), AnswerFault.NO_QUERY
     if all(records.fact(operand.key) for operand in link.operands):
@@ -239,7 +246,7 @@ def _recorded(operand: Operand, records: ComparedRecords) -> ValueMention:
 
 
 def _split_answer(answer: str) -> tuple[list[_Line], list[str]]:
-    """Return the lines on blanks, and all others that have words."""
+    """Split a reply into parsed lines that answer blanks, and its other lines of text."""
     if len(answer) > MAX_ANSWER_CHARS or "【稿子】" in answer or "【句子】" in answer:
         raise UnusableAnswer("这不是复核的答复，没有记下。请粘贴大模型的答复。")
     raw_lines = clean_reply(answer).splitlines()
@@ -276,7 +283,7 @@ def _parse_line(text: str) -> _Line | None:
 
 
 def _require_same_paper(lines: Sequence[_Line], questions: LinkQuestions) -> None:
-    """Another paper's numbers lie elsewhere, or run across an end of this one's."""
+    """Raise UnusableAnswer if the reply's blank numbers miss or overrun this paper's range."""
     answered, own = {line.blank for line in lines if line.facts is not None}, questions.numbers
     runs_across = any(
         {end, end + step} <= answered for end, step in ((own.start - 1, -1), (own.stop, 1))
@@ -359,7 +366,10 @@ def _amount_link(words: str, said: ValueMention, cited: Sequence[_Values]) -> Li
 def _operand_of(
     words: str, said: ValueMention, cited: Sequence[_Values], taken: Sequence[Operand]
 ) -> Operand:
-    """Return the recorded value that the words copy. In 2+2, each 2 is of another fact."""
+    """Return the value of the cited facts that the model's number copies. Raises _Dropped.
+
+    Facts not yet `taken` are preferred, so each 2 in 2+2 comes from a different fact.
+    """
     amounts = find_amounts(words)
     if len(amounts) != 1 or re.search("[A-Za-z_^]", words.removesuffix("km")):
         raise _Dropped(AnswerFault.NO_FORMULA)
@@ -388,7 +398,7 @@ def _operand_of(
 
 
 def _copies(written: Amount, recorded: ValueMention) -> bool:
-    """Whether it is the recorded number, also without its 万元."""
+    """Whether the written amount equals the recorded one, even if it omits the unit 万元."""
     if recorded.amount is None:
         return False
     shown = find_amounts(recorded.words)[:1]
@@ -398,7 +408,7 @@ def _copies(written: Amount, recorded: ValueMention) -> bool:
 
 
 def _may_go_on(words: str, link: Link, cited: Sequence[_Values]) -> bool:
-    """Whether the end of a cut answer may be the beginning of another value or formula."""
+    """Whether the last line of a truncated reply may be only the start of a value or formula."""
     if len({operand.key for operand in link.operands}) < len(cited):
         return True
     last = _OPERATOR.split(words)[-1]

@@ -17,7 +17,7 @@ SIGNS = str.maketrans("×÷−", "*/-")
 
 
 def offers_of(facts: ReportFacts) -> list[RegisterOffer]:
-    """Return the registers in use, of which the paper's subject has rows. One event has none."""
+    """Return the registers with rows for the paper that a model may query; [] for one event."""
     if _OFFERS not in facts.derived:
         scope = facts.scope
         can_count = scope.town is not None and not scope.is_of_event
@@ -34,10 +34,7 @@ def code_for(query: Query, facts: ReportFacts) -> str:
 
 
 def query_link(words: str, facts: ReportFacts) -> Link:
-    """Return a model's link for one query, or for the four operations on several.
-
-    Raises UnknownQuery.
-    """
+    """Parse a model's query, or arithmetic on several queries, into a link. Raises UnknownQuery."""
     found = [*QUERY.finditer(words)]
     if not 0 < len(found) <= MAX_QUERIES_IN_A_LINE:
         raise UnknownQuery(words)

@@ -22,9 +22,9 @@ _PADDING = " |：:，,.。-"
 
 
 def remarks_by_key(lines: Sequence[str], keys: Sequence[str]) -> dict[str, str]:
-    """Return the remarks on the sentences that were sent with these keys.
+    """Return a model's remarks by sentence key; `keys` are the sentences in the order sent.
 
-    One that cannot be placed is kept under UNPLACED.
+    A remark that names no sentence is kept under UNPLACED.
     """
     remarks: dict[str, list[str]] = {}
     for owners, remark in _read_remarks(lines, keys):
@@ -34,7 +34,7 @@ def remarks_by_key(lines: Sequence[str], keys: Sequence[str]) -> dict[str, str]:
 
 
 def _read_remarks(lines: Sequence[str], keys: Sequence[str]) -> Iterator[tuple[list[str], str]]:
-    """Yield each remark with the keys of its sentences; it may stand on the line below theirs."""
+    """Yield (sentence keys, remark); a remark may be on the line after its sentence numbers."""
     waiting: list[str] = []
     for line in lines:
         owners, end = _named_sentences(line, keys)
@@ -52,7 +52,7 @@ def _read_remarks(lines: Sequence[str], keys: Sequence[str]) -> Iterator[tuple[l
 
 
 def _named_sentences(line: str, keys: Sequence[str]) -> tuple[list[str], int]:
-    """Return the keys of the sentences with whose numbers the line begins, and where these end."""
+    """Return the keys of the sentences that a leading 第12句 names, and that prefix's length."""
     match = _SENTENCES.match(line)
     if match is None:
         return [], 0

@@ -74,7 +74,7 @@ _OWN_BRACKETS = str.maketrans("〔〕［］", "（）（）")
 class LinkQuestions(BaseModel):
     """What a request asked: the keys of its blanks, numbered from `first`, and of its sentences.
 
-    One that `is_abridged` lacked some of the totals.
+    `is_abridged` means that the request lacked some of the totals.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -91,7 +91,10 @@ class LinkQuestions(BaseModel):
 
 @dataclass(frozen=True)
 class LinkRequest:
-    """`facts` are the lines that it holds, by number. `left_out` facts did not fit."""
+    """The text that asks a model which recorded value each number of a paper means.
+
+    `facts` are the lines of facts in it, by number. `left_out` counts the facts that did not fit.
+    """
 
     text: str
     questions: LinkQuestions
@@ -115,10 +118,10 @@ def link_request(
     only_sheet: bool = False,
     choice: LinkChoice = NO_CHOICE,
 ) -> LinkRequest:
-    """Return all that leaves the office about these sentences.
+    """Build the request for a model: the facts, and the sentences with their values blanked.
 
-    `cited` are the keys of their marks. A request that nobody reads first has `only_sheet`: no fact
-    but those that were sent for drafting.
+    `cited` are the keys of the facts that the sentences cite. A request that nobody previews has
+    `only_sheet`: it holds only facts that were already sent for drafting.
     """
     asked = _asked_places(reader, sentences, gate)
     questions = _questions(reader, sentences, asked).model_copy(update={"is_abridged": only_sheet})
@@ -156,7 +159,10 @@ def link_request(
 
 
 def _scope_words(reader: PaperReader) -> str:
-    """Return what the totals are of, unless it is the town's year. No name is in it."""
+    """Return the instruction that totals cover several years or one deputy, group or home.
+
+    It names nobody, and is "" for a town's single year.
+    """
     scope = reader.period.book.facts.scope
     words = _OF_A_TERM if scope.is_several_years else ""
     if scope.subject:
@@ -167,7 +173,7 @@ def _scope_words(reader: PaperReader) -> str:
 def questions_about(
     reader: PaperReader, sentences: Sequence[DraftSentence], gate: OutgoingFilter
 ) -> LinkQuestions:
-    """Return what `link_request` would ask now, without wording the facts."""
+    """Return the blanks and sentences that `link_request` would ask about, without its text."""
     return _questions(reader, sentences, _asked_places(reader, sentences, gate))
 
 
@@ -182,8 +188,10 @@ def cited_keys(notes: Iterable[MarginNote]) -> set[str]:
 
 
 def numbered_facts(reader: PaperReader, sentences: Iterable[DraftSentence]) -> dict[int, Fact]:
-    """Number the period's facts, then every other total that the sentences name or were filled
-    from, last year's where they compare, and the town's profile.
+    """Return the facts that a request may list, by a number derived from each fact's key.
+
+    They are the period's facts, other totals that the sentences name or were filled from, last
+    year's totals where they compare, and the town's profile.
     """
     book, named = reader.period.book, list[Fact]()
     for sentence in sentences:
@@ -204,9 +212,9 @@ def numbered_facts(reader: PaperReader, sentences: Iterable[DraftSentence]) -> d
 
 
 def _register_lines(reader: PaperReader, subjects: PaperSubjects, room: float) -> list[str]:
-    """Return the section on what a query can count; nothing if no register is in use.
+    """Return the request's lines that describe the registers a model may query; [] if none.
 
-    It has the registers that the paper most likely means while there is room, and at least one.
+    The registers most relevant to the paper come first, as many as fit in `room` and at least one.
     """
     facts, lines = reader.period.book.facts, list[str]()
     offers = sorted(offers_of(facts), key=lambda one: -subjects.weight(one.register.register))
@@ -221,9 +229,10 @@ def _register_lines(reader: PaperReader, subjects: PaperSubjects, room: float) -
 def _asked_places(
     reader: PaperReader, sentences: Sequence[DraftSentence], gate: OutgoingFilter
 ) -> dict[DraftSentence, list[ValueSpan]]:
-    """Return the places to blank. The day that opens the story of an event is not one of them.
+    """Return, for each sentence, the values that the request blanks out.
 
-    Without it nobody could tell of which reception the next numbers are. The program checks it.
+    A date that opens the account of an event stays visible, or the model could not tell which event
+    the next numbers belong to. The program checks that date itself.
     """
     asked = {sentence: [*_askable(reader, sentence, gate)] for sentence in sentences}
     last_amounts = {
@@ -241,7 +250,7 @@ def _asked_places(
 def _askable(
     reader: PaperReader, sentence: DraftSentence, gate: OutgoingFilter
 ) -> Iterator[ValueSpan]:
-    """Yield its blanks, numbers and days, less those in words that may not leave."""
+    """Yield a sentence's blanks, numbers and dates, except those in words withheld from a model."""
     places = reader.places_in(sentence)
     held = gate.held_spans(sentence.text) if places else ()
     for place in places:
@@ -252,7 +261,7 @@ def _askable(
 
 
 def _opens_with_day(place: ValueSpan) -> bool:
-    """Whether the place is a day, and its sentence's first clause little else: 3月10日下午，"""
+    """Whether the value is a date that nearly fills the first clause: 3月10日下午，"""
     mention, (clause, comma, _) = place.mention, place.sentence.text.partition("，")
     is_day = mention.time is not None and mention.words.endswith(("日", "号"))
     is_clause = mention.end <= len(clause) <= len(mention.words) + MAX_CHARS_BESIDE_DAY
@@ -291,10 +300,10 @@ def _blanked(
 def _ranked_facts(
     facts: dict[int, Fact], reader: PaperReader, subjects: PaperSubjects, required: Collection[str]
 ) -> list[tuple[int, Fact, float]]:
-    """Return each fact with its number and its nearness to the paper's words, best first.
+    """Return (number, fact, similarity to the paper's words) for each fact, best first.
 
-    Behind those that are `required`, totals and records take turns, so that neither crowds out the
-    other. Totals go by their registers, and records by the words that they share with the paper.
+    After the `required` facts, totals and records alternate, so that neither crowds out the other.
+    Totals are ranked by their register, and records by the words that they share with the paper.
     """
     terms = (
         term for one in reader.sentence_keys for term in reader.read(one).terms if len(term) > 1
@@ -317,9 +326,9 @@ def _fact_lines(
     required: Collection[str],
     room: float,
 ) -> tuple[dict[int, str], int]:
-    """Return the lines that fit by their numbers, and how many facts did not.
+    """Return the lines of the facts that fit in `room`, by number, and how many did not fit.
 
-    A total that is `required` goes in any case.
+    A total that is `required` is always included.
     """
     lines, left_out = {}, 0
     for number, fact, nearness in ranked:
@@ -340,7 +349,10 @@ def _fact_line(
     typed: TypedWords,
     paper: str,
 ) -> str | None:
-    """A total goes with its exact value, which a speech's sheet may have rounded."""
+    """Return a fact's line for the request, or None if none of it may be sent.
+
+    A total gets its exact value, which the fact sheet of a speech may have rounded.
+    """
     if fact.address:
         return typed.line_of(fact, gate, paper, nearness)
     line = gate.fact_text(fact)

@@ -12,9 +12,10 @@ MIN_SLIPPED_LINES = 3
 def find_slip(
     blanks: Mapping[int, ValueMention], answers: Mapping[int, ValueMention]
 ) -> int | None:
-    """Return the number of the blank at which the answers begin to be one line off, if they do.
+    """Return the blank from which a model's values fit the neighbouring blanks better, or None.
 
-    `blanks` are all that were answered, also with 无. `answers` are the values given for them.
+    Both maps are keyed by blank number. `blanks` are all that the model answered, also with 无, and
+    `answers` the values that it gave.
     """
     numbers = sorted(blanks)
     for step in (1, -1):

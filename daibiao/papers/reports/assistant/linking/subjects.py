@@ -13,14 +13,20 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence
 
 @dataclass(frozen=True)
 class PaperSubjects:
-    """`codes` are all figures that the reader offers. `weights` rank the registers, by slug."""
+    """The figures and registers that a paper's numbers may refer to.
+
+    `codes` are all the candidate figures; `weights` rank the registers by relevance, by slug.
+    """
 
     codes: frozenset[str]
     weights: Mapping[str, float]
 
     @classmethod
     def of(cls, reader: PaperReader, sentences: Iterable[DraftSentence]) -> PaperSubjects:
-        """A register weighs more with each offer from it, and if a sentence names its rows."""
+        """Collect the sentences' candidate figures, and weigh the registers.
+
+        A register gains weight for each candidate from it, and if a sentence names its kind of row.
+        """
         codes, named, weights = set[str](), set[str](), dict[str, float]()
         for sentence in sentences:
             figures = reader.figures_in(sentence).values() if reader.places_in(sentence) else ()

@@ -14,7 +14,7 @@ MAX_PROPOSED = 12
 
 @dataclass(frozen=True)
 class LinkChoice:
-    """`cases` are the marks of the cases to send, and `left_out` the keys of unticked records."""
+    """The clerk's choice for a request: marks of examples to send, keys of records to omit."""
 
     cases: frozenset[str] = frozenset()
     left_out: frozenset[str] = frozenset()
@@ -34,9 +34,10 @@ class OutgoingRecord:
 
 @dataclass
 class TypedWords:
-    """Fills as a request's records are worded, those nearest to the paper first.
+    """Collects, for the clerk's preview, the free text of records that a request would send.
 
-    `cases` are on offer, each with whether it is chosen; the `proposed` bear on the paper.
+    `cases` are the example texts that may be added, each with whether it is chosen; `proposed` are
+    those relevant to the paper. The records most like the paper come first.
     """
 
     choice: LinkChoice = NO_CHOICE
@@ -45,7 +46,7 @@ class TypedWords:
     proposed: list[OutgoingCase] = field(default_factory=list)
 
     def line_of(self, fact: Fact, gate: OutgoingFilter, paper: str, nearness: float) -> str | None:
-        """List the record, and return its line; None if nothing of it leaves.
+        """Add the record to the preview, and return its request line; None if it is not sent.
 
         `nearness` is 0 if the record shares no words with the paper.
         """

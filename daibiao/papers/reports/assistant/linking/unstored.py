@@ -17,7 +17,10 @@ from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 
 class UnstoredLinking:
-    """Such a paper has no fact sheet, so a case leaves only if it is chosen for the request."""
+    """Builds the request for links, and reads the reply, for a paper that is not stored.
+
+    It has no fact sheet, so a record's example text is sent only if chosen for this request.
+    """
 
     def __init__(self, draft: Draft, facts: ReportFacts) -> None:
         self.reader, self._sentences = reader_of(draft, facts), whole_paper(draft)
@@ -34,5 +37,5 @@ class UnstoredLinking:
         return {fact.key: n for n, fact in numbered_facts(self.reader, self._sentences).items()}
 
     def read(self, answer: str, questions: LinkQuestions | None = None) -> LinkAnswer:
-        """Without `questions` the answer is to the request as it is now. Raises UnusableAnswer."""
+        """Parse a model's reply to `questions` or the current request. Raises UnusableAnswer."""
         return read_link_answer(answer, questions or self.questions(), self.reader)

@@ -50,7 +50,7 @@ class RevisedParagraph:
 
     @property
     def changed(self) -> list[tuple[str, str]]:
-        """The counted numbers that have another value now, each with its old and new words."""
+        """The (old, new) text of each linked number whose value the revision changed."""
         before = {chip.code: chip for chip in chips_of(self.old.pieces if self.old else ())}
         linked = (chip for chip in chips_of(self.paragraph.pieces) if chip.code in before)
         pairs = ((before[chip.code], chip.text) for chip in linked if chip.is_quantity)
@@ -94,7 +94,7 @@ def apply_revisions(draft: Draft, revisions: Sequence[RevisedParagraph]) -> Draf
 
 
 def _kind_of(text: str, old: Paragraph | None) -> str:
-    """The new words say whether it is a heading; a title, a row or a signature stays one."""
+    """Return heading or body by a paragraph's new text; a title, row or signature stays one."""
     if old and old.kind != BODY and not old.level:
         return old.kind
     if "\t" in text:
@@ -110,7 +110,7 @@ def _kind_of(text: str, old: Paragraph | None) -> str:
 
 
 def _with_untouched(text: str, old: Paragraph) -> Pieces:
-    """Return the text with the insets of the old paragraph, and the chips that no edit touches."""
+    """Return the text as pieces, with the old paragraph's insets and unedited chips restored."""
     pieces: list[Piece] = []
     at = 0
     for start, piece in _untouched(text, old):
@@ -152,7 +152,7 @@ def _shifted(offset: int, edits: Sequence[LineEdit]) -> int:
 
 
 def _linked(pieces: Pieces, old: Sequence[DraftSentence]) -> Pieces:
-    """A sentence that only moved has its chips again."""
+    """Return the pieces of the old sentence with the same text, if any, to restore its chips."""
     text = plain_text(pieces)
     same = [sentence for sentence in old if sentence.text == text]
     if any(sentence.pieces == pieces for sentence in same):

@@ -19,14 +19,13 @@ _BROKEN_INTO_LINES = frozenset({"title", "subtitle", "annex_title"})
 
 
 class ParagraphChange(BaseModel):
-    """The new `text` of a paragraph (empty: it goes), or a new paragraph before `index`.
+    """The new `text` of a paragraph ("" deletes it), or a new paragraph before `index`.
 
-    `is_conflict`: it would undo what a person has written here and its writer has not seen.
-    `is_afterword`: in this line a chat seems to address its user.
-    `is_guess`: the text lacks the paragraph, but may not mean to delete it.
-    `is_tied`: words move between it and a conflict, so taking it alone would lose or double them.
-    `cited` has the sheet's numbers for each sentence, and `model` names the model that wrote them.
-    `kind` is set for a title, a greeting or a signature.
+    `is_conflict`: it would undo a person's edit that its writer has not seen. `is_afterword`: the
+    line seems to be a chat model addressing its user. `is_guess`: the text lacks the paragraph, but
+    may not mean to delete it. `is_tied`: words move between it and a conflict, so accepting it
+    alone would lose or double them. `cited` has each sentence's fact numbers, and `model` names the
+    model that wrote it. `kind` is set for a title, a greeting or a signature.
     """
 
     index: int
@@ -47,9 +46,10 @@ class ParagraphChange(BaseModel):
 
 @dataclass(frozen=True)
 class DraftComparison:
-    """`elsewhere` are changed lines that belong to no paragraph, such as the letterhead.
+    """The changes and comments that a returned text would bring to a draft.
 
-    `doubt` says that the text seems to break off.
+    `elsewhere` are changed lines that belong to no paragraph, such as the letterhead. `doubt` is a
+    warning that the text seems cut off.
     """
 
     changes: list[ParagraphChange]
@@ -64,9 +64,9 @@ def lines_of(text: str) -> list[str]:
 
 
 def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> DraftComparison:
-    """Merge three ways: the lines as exported, the lines that came back, today's draft.
+    """Return a returned file's edits as changes to the current draft, by a three-way merge.
 
-    Whatever typesetting did to a paragraph is in both files, and so is no change.
+    The base is `exported`, so whatever typesetting did to a paragraph is no change.
     """
     paragraphs, alignment = _paragraph_of_lines(exported, draft), align(exported, returned)
     changes: dict[int, ParagraphChange] = {}
@@ -96,10 +96,10 @@ def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> D
 
 
 def tie_to_conflicts(changes: Sequence[ParagraphChange], draft: Draft) -> None:
-    """Mark the changes that join a conflict's paragraph with another, or split it."""
+    """Set `is_tied` on each change that moves words to or from a conflicting paragraph."""
 
     def pairs_of(change: ParagraphChange) -> tuple[set[str], set[str]]:
-        """Return the pairs of characters that it takes away, and those that it brings."""
+        """Return the character pairs that the change removes, and those that it adds."""
         old = set() if change.is_new else character_pairs(draft.paragraphs[change.index].text)
         new = character_pairs(change.text)
         return old - new, new - old
@@ -122,7 +122,7 @@ def tie_to_conflicts(changes: Sequence[ParagraphChange], draft: Draft) -> None:
 def _follow_moves(
     added: list[ParagraphChange], edited: list[ParagraphChange], bases: dict[int, str], draft: Draft
 ) -> None:
-    """Take the clerk's later edits along with a paragraph that he moved."""
+    """Merge the clerk's later edits into each paragraph that the returned file moved."""
     for deletion in (change for change in edited if not change.text):
         base = bases[deletion.index]
         moved = next((c for c in added if fuzz.ratio(c.text, base) >= MIN_MOVED_RATIO), None)

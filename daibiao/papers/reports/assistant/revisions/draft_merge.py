@@ -19,7 +19,7 @@ class MergeSide(StrEnum):
 
 @dataclass(frozen=True)
 class MergeClash:
-    """A place that both sides changed differently; a side that deleted it is empty."""
+    """Paragraphs that both sides changed differently; a side that deleted them is empty."""
 
     theirs: Paragraphs
     ours: Paragraphs
@@ -42,7 +42,7 @@ class MergedDraft:
         return [part for part in self.parts if isinstance(part, MergeClash)]
 
     def settled(self, choices: Sequence[MergeSide] = ()) -> Draft:
-        """Return the draft, given one choice for each clash."""
+        """Return the merged draft, given the side to keep for each clash in order."""
         remaining = iter(choices)
         paragraphs: list[Paragraph] = []
         for part in self.parts:
@@ -80,5 +80,5 @@ def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | MergeClash]
 
 
 def _content(paragraphs: Paragraphs) -> list[Content]:
-    """Leave out the recipes, which the server rewrites at each save."""
+    """Return each paragraph's tokens and kind, without the recipe that each save rewrites."""
     return [Content(paragraph.tokens, paragraph.kind) for paragraph in paragraphs]

@@ -21,9 +21,9 @@ HEADINGS_OF_ONE_PART = 2  # its own, and the main heading above it
 
 @dataclass(frozen=True)
 class ParagraphMatch:
-    """The incoming lines `new` take the place of the paragraphs `old`, or stand before `at`.
+    """The incoming lines `new` replace the paragraphs `old`, or are inserted before `at`.
 
-    One that `is_guess` deletes what the text may merely not have repeated.
+    `is_guess` flags a deletion of paragraphs that the text may merely not have repeated.
     """
 
     at: int
@@ -34,7 +34,7 @@ class ParagraphMatch:
 
 @dataclass(frozen=True)
 class IncomingOutline:
-    """`omissions` are the lines, by index, that stand for text which was not repeated."""
+    """The sections of a returned text; `omissions` are its lines like 其余不变, by index."""
 
     sections: Sequence[HeadedLines]
     has_title: bool = False
@@ -42,14 +42,14 @@ class IncomingOutline:
 
 
 def likeness(first: set[str], second: set[str]) -> float:
-    """Return 0 to 1. A text that was halved or doubled is still alike."""
+    """Return the overlap of two sets of character pairs, 0 to 1, tolerant of unequal sizes."""
     return len(first & second) / max(1.0, float((len(first) * len(second)) ** 0.5))
 
 
 def pair_in_order(
     old_count: int, new_count: int, gain: Callable[[int, int], float]
 ) -> dict[int, int]:
-    """Return the old position for each paired new one, with the greatest sum of positive gains."""
+    """Align two sequences in order for the greatest total `gain`; return {new index: old index}."""
     best = [[0.0] * (new_count + 1) for _ in range(old_count + 1)]
     for old in range(old_count):
         for new in range(new_count):
@@ -101,7 +101,10 @@ def _lines_of(sections: Sequence[HeadedLines]) -> dict[int, str]:
 
 
 class OutlineMatch:
-    """A text replaces the sections that it matches. Another section goes only for a reason."""
+    """Matches the sections of a returned text to those of the draft that they replace.
+
+    An unmatched section of the draft is deleted only if the text seems to drop or absorb it.
+    """
 
     def __init__(self, old: Sequence[HeadedLines], incoming: IncomingOutline) -> None:
         self._old, self._new, self._incoming = old, incoming.sections, incoming
@@ -123,7 +126,7 @@ class OutlineMatch:
 
     @property
     def _completes_draft(self) -> bool:
-        """Whether the draft breaks off, and the text goes on from there to the close."""
+        """Whether the draft is unfinished, and the incoming text continues it to the end."""
         if not (self._closes and self._first) or self._begins or any(map(_closes, self._old)):
             return False
         level = self._first.level
@@ -146,7 +149,7 @@ class OutlineMatch:
         return len(new) * 2 >= len(old)
 
     def replace_all(self, *, keeps_frame: bool) -> list[ParagraphMatch]:
-        """Replace every section; `keeps_frame` keeps an opening or close that the text lacks."""
+        """Return a match that replaces all; `keeps_frame` spares an omitted opening or closing."""
         old = [*self._old]
         if keeps_frame and len(old) > 1 and self._new:
             if not old[0].level and self._new[0].level and not self._incoming.has_title:
@@ -157,7 +160,7 @@ class OutlineMatch:
         return [ParagraphMatch(min(paragraphs, default=0), paragraphs, [*_lines_of(self._new)])]
 
     def replace_parts(self) -> list[ParagraphMatch]:
-        """Return nothing if no line of the text can be placed."""
+        """Return the replacements, insertions and deletions; [] if a line cannot be placed."""
         if self._completes_draft:
             return [ParagraphMatch(max(self._old[-1].lines) + 1, new=[*_lines_of(self._new)])]
         found: list[ParagraphMatch] = []
@@ -184,7 +187,7 @@ class OutlineMatch:
             yield ParagraphMatch(heading, [*old.lines], [*new.lines])
 
     def _is_cut_short(self, position: int) -> bool:
-        """Whether some of its text is omitted; 其余部分不变 speaks of other sections."""
+        """Whether an incoming section omits some of its own text, unlike 其余部分不变."""
         lines, omissions = self._new[position].lines, self._incoming.omissions
         following = omissions.get(max(lines) + 1)
         if following and "部分" not in following:
@@ -192,7 +195,7 @@ class OutlineMatch:
         return any(min(lines) < index < max(lines) for index in omissions)
 
     def _neighbours(self, position: int) -> tuple[int, int]:
-        """Return the old sections of the nearest matches before and after an incoming one."""
+        """Return the draft positions of the nearest matched sections around an incoming one."""
         before = max((old for new, old in self._pairs.items() if new < position), default=-1)
         after = min(
             (old for new, old in self._pairs.items() if new > position), default=len(self._old)
@@ -211,7 +214,7 @@ class OutlineMatch:
         return _match_lines(free, lines, self._place_of(position))
 
     def _place_of(self, position: int) -> int | None:
-        """Return the paragraph before which a section without a match goes."""
+        """Return the paragraph index at which to insert an unmatched section; None if unknown."""
         before, after = self._neighbours(position)
         if before >= 0:
             if self._new[position].level == 1 or self._new[position].stands_apart:
@@ -225,7 +228,7 @@ class OutlineMatch:
         return self._end_of_numbering(first) if first else None
 
     def _end_of_numbering(self, new: HeadedLines) -> int | None:
-        """A （六） goes where the draft's numbering stops at （五）."""
+        """Return the paragraph index where `new` continues the numbering: （六） after （五）."""
         headed = [section for section in self._old if 0 < section.level <= new.level]
         places = []
         for section, following in zip(headed, [*headed[1:], None], strict=False):
@@ -248,7 +251,10 @@ class OutlineMatch:
                 yield ParagraphMatch(min(section.lines), [*section.lines], is_guess=True)
 
     def _is_skipped(self, before: int | None, after: int | None) -> bool:
-        """Whether one half of a paper runs past this place without a break."""
+        """Whether the text runs unbroken from section `before` to `after`, dropping any between.
+
+        It must have the paper's title or its closing.
+        """
         if self._incoming.omissions or after is None:
             return False
         gaps = [*after_gaps(self._new)]
@@ -266,7 +272,7 @@ class OutlineMatch:
         return is_half and not any(one in gaps and one is not first_main for one in passed)
 
     def _is_absorbed(self, position: int) -> bool:
-        """Whether a neighbour's rewrite tells this section too: two parts as one."""
+        """Whether the incoming text merged this draft section into a neighbouring one."""
         section = self._old[position]
         for new, old in self._pairs.items():
             takes_its_number = old == position + 1 and self._new[new].number == section.number
@@ -277,7 +283,7 @@ class OutlineMatch:
         return False
 
     def _is_surplus(self, position: int) -> bool:
-        """Whether its main part came back with other sections, but without this one."""
+        """Whether the text rewrites this subsection's parent section, but leaves this one out."""
         if self._old[position].level == 1 or self._incoming.has_title or self._incoming.omissions:
             return False
         parent = max((n for n in range(position) if self._old[n].level == 1), default=None)
@@ -288,7 +294,10 @@ class OutlineMatch:
 def _match_lines(
     old: Mapping[int, str], new: Mapping[int, str], otherwise: int | None
 ) -> Iterator[ParagraphMatch]:
-    """Each line replaces the paragraph that it rewords, or follows the line before it."""
+    """Yield a match for each new line: it replaces the paragraph that it rewords, or is inserted.
+
+    If no line rewords a paragraph, they go before `otherwise`, or nowhere if that is None.
+    """
     indexes = [*old]
     pairs = pair_paragraphs([*old.values()], [*new.values()], MIN_PARAGRAPH_LIKENESS)
     at = indexes[min(pairs.values())] if pairs else otherwise

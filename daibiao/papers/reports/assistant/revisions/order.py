@@ -24,11 +24,11 @@ _ON_PLACEHOLDERS = "[隐去ABCDE]这样的记号代表不外发的文字，用�
 
 
 class RevisionOrder(BaseModel):
-    """What a model was asked. `seen` has a fingerprint of each paragraph as it stood then.
+    """A stored instruction to a model to revise a report.
 
-    `part` is the first index and the end of the paragraphs to revise, or None for the whole.
-    `hidden` are the words that placeholders stand for, and `answered` the fingerprints of the
-    paragraphs that were taken from a model since.
+    `seen` has a fingerprint of each paragraph at that time. `part` is the first index and the end
+    of the paragraphs to revise, or None for the whole. `hidden` are the words that placeholders
+    stand for, and `answered` the fingerprints of the paragraphs accepted from a model since.
     """
 
     instruction: str
@@ -41,7 +41,7 @@ class RevisionOrder(BaseModel):
         return self.seen == fingerprints_of(draft)
 
     def part_in(self, draft: Draft) -> range | None:
-        """Return where the part stands now, between its neighbours; None if they have changed."""
+        """Return the current indexes of the paragraphs to revise; None for all, or if lost."""
         if self.part is None:
             return None
         now, (first, end) = fingerprints_of(draft), self.part
@@ -64,7 +64,7 @@ def fingerprints_of(draft: Draft) -> list[str]:
 
 
 class RevisionRequest:
-    """All that leaves the office for one order. `hidden` fills as the text is worded."""
+    """Builds the text that asks a model for a revision; `hidden` collects the masked words."""
 
     def __init__(
         self,

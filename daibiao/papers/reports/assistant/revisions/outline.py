@@ -19,10 +19,11 @@ _THANKS = lazy_re("(?:各位代表|同志们).*(?:感谢|敬意)")
 
 @dataclass
 class HeadedLines:
-    """A main or second heading with the lines up to the next, by their indexes.
+    """A section: a first- or second-level heading and its `lines`, by paragraph index.
 
-    Level 0 has no heading: the opening, or what `stands_apart` from the section before it, as the
-    thanks and the close do. `parent` is the main heading above a second one, if the text has it.
+    Level 0 has no heading: the opening, or the thanks and the closing, each of which `stands_apart`
+    from the section before it. `parent` is the main heading above a second-level one, if the text
+    has it.
     """
 
     level: int = 0
@@ -61,7 +62,7 @@ class RevisablePart:
 
 
 def body_indexes(draft: Draft) -> list[int]:
-    """Return the headings and prose, without title, tables, pictures, signature and annexes."""
+    """Return the indexes of headings and prose: no title, table, picture, signature or annex."""
     indexes: list[int] = []
     for index, paragraph in enumerate(draft.paragraphs):
         if paragraph.kind == "annex" and indexes:
@@ -76,7 +77,7 @@ def body_indexes(draft: Draft) -> list[int]:
 
 
 def split_sections(lines: Iterable[tuple[int, str, str]]) -> list[HeadedLines]:
-    """Group lines, each given as index, kind and text."""
+    """Group (index, kind, text) lines into sections, starting a new one at each heading."""
     sections: list[HeadedLines] = []
     for index, kind, text in lines:
         if kind in _LEVELS:

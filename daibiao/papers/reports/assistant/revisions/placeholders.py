@@ -30,7 +30,10 @@ class UnknownPlaceholder(Refused):
 
 
 class PrivacyPlaceholders:
-    """Stand for the given people, those whom the draft quotes, its long numbers and `words`."""
+    """Restores the private words that placeholders such as [隐去ABCDE] replaced in a request.
+
+    It knows the given people, those whom the draft quotes, its long numbers and `words`.
+    """
 
     def __init__(self, draft: Draft, people: Iterable[str], words: Iterable[str] = ()) -> None:
         quoted = (placed.chip.text for placed in draft.chips if names_person(placed.chip.code))
@@ -41,7 +44,7 @@ class PrivacyPlaceholders:
         self._hidden = {tag_of(one): one for one in (*private.findall(draft.text), *words)}
 
     def restore(self, text: str) -> str:
-        """Raises UnknownPlaceholder."""
+        """Return the text with each placeholder's original words. Raises UnknownPlaceholder."""
         for match in _PLACEHOLDER.finditer(text):
             if match[1] not in self._hidden:
                 raise UnknownPlaceholder(match[0])
@@ -49,13 +52,16 @@ class PrivacyPlaceholders:
 
 
 def tag_of(words: str) -> str:
-    """Keyed, so that a name cannot be found by trying; letters, so that it is no number."""
+    """Return the five letters that identify the placeholder of these words.
+
+    The hash is keyed, so that a name cannot be guessed, and uses letters, so that it is no number.
+    """
     digest = salted_hmac(_SALT, words, algorithm="sha256").digest()[:TAG_LETTERS]
     return "".join(ascii_uppercase[byte % len(ascii_uppercase)] for byte in digest)
 
 
 def with_placeholders(text: str, outgoing: OutgoingFilter) -> tuple[str, list[str]]:
-    """Return the text as it may leave, and the words that its placeholders stand for."""
+    """Return the text with private words replaced by placeholders, and the replaced words."""
     spans = [(edit.start, edit.end) for edit in edits_between(text, outgoing.clear(text))]
     # Whole clauses, because a model that rewords around half a word garbles it.
     quoted = outgoing.held_spans(text)

@@ -42,7 +42,7 @@ class NotPlaced(Refused):
 
 
 def split_off_tables(text: str, draft: Draft) -> tuple[str, list[str]]:
-    """Return the text without tables and the draft's annexes, and the rows that the draft lacks."""
+    """Return the text without tables and the draft's annexes, and its table rows that are new."""
     body = set(body_indexes(draft))
     others = (p for n, p in enumerate(draft.paragraphs) if n not in body)
     known = {bare_words(p.text) for p in others if p.kind not in HEAD_KINDS | FOOT_KINDS}
@@ -64,9 +64,9 @@ def split_off_tables(text: str, draft: Draft) -> tuple[str, list[str]]:
 def compare_text(
     lines: Sequence[IncomingLine], draft: Draft, part: range | None = None
 ) -> DraftComparison:
-    """Return the changes. The text stands for the paragraphs `part`, or is placed by its words.
+    """Return the changes that incoming lines make to the draft. Raises NotPlaced.
 
-    Raises NotPlaced.
+    They replace the paragraphs `part`, or without it those that they resemble.
     """
     body = body_indexes(draft)
     if part is not None and len(part) == 1:
@@ -95,7 +95,7 @@ def compare_text(
 def _replacements(
     incoming: IncomingOutline, draft: Draft, part: range | None
 ) -> tuple[list[ParagraphMatch], bool]:
-    """Return what replaces what, and whether the text is the whole paper. Raises NotPlaced."""
+    """Return the line-to-paragraph matches, and if it is the whole paper. Raises NotPlaced."""
 
     def match_to(indexes: Sequence[int]) -> OutlineMatch:
         old = ((n, draft.paragraphs[n].kind, draft.paragraphs[n].text) for n in indexes)
@@ -132,7 +132,7 @@ def _replacements(
 
 
 def _compare_paragraph(lines: Sequence[IncomingLine], draft: Draft, index: int) -> DraftComparison:
-    """The text is meant for this one paragraph, whatever it looks like."""
+    """Return the changes for lines that replace paragraph `index`, however unlike it they are."""
     old = draft.paragraphs[index]
     own = [line for line in lines if line.voice is not LineVoice.OMISSION]
     first = next((line for line in own if line.voice is not LineVoice.CHAT), None)
@@ -149,7 +149,10 @@ def _compare_paragraph(lines: Sequence[IncomingLine], draft: Draft, index: int) 
 def _as_in_draft(
     lines: Sequence[IncomingLine], draft: Draft, body: Sequence[int]
 ) -> Iterator[IncomingLine]:
-    """What the draft has already is no remark of a chat, and keeps its kind and its line breaks."""
+    """Yield the lines, giving those that the draft already has its kind and line breaks.
+
+    A line that resembles the draft counts as the paper's text, not as a chat model's remark.
+    """
     known = {bare_words(p.text): p for p in draft.paragraphs}
     texts = [draft.paragraphs[n].text for n in body]
     waiting = [*reversed(lines)]
@@ -180,9 +183,9 @@ def _as_in_draft(
 def _frame_changes(
     lines: Sequence[IncomingLine], draft: Draft, body: Sequence[int]
 ) -> tuple[list[tuple[int, ParagraphChange]], set[int]]:
-    """Return the changes to title, greeting, signature and annexes, and the lines that they use.
+    """Return the changes to title, greeting, signature and annexes, and the line numbers used.
 
-    What the text lacks of these stays, and so does our signature where a model has made one up.
+    Parts that the text lacks are kept, and so is the signature where a model has made one up.
     """
     inside, is_marked = set(body), any(line.has_mark for line in lines)
     free = {n: p for n, p in enumerate(draft.paragraphs) if n not in inside and p.kind not in ROWS}
@@ -260,7 +263,7 @@ def _change(line: IncomingLine, index: int, *, is_new: bool = False) -> Paragrap
 def _remark(
     number: int, line: IncomingLine, placed: Sequence[tuple[int, ParagraphChange]]
 ) -> ParagraphChange:
-    """Offer the line after the one that it follows."""
+    """Return an unchecked insertion of a likely chat remark, after the line that it followed."""
     earlier = [pair for pair in placed if 0 <= pair[0] < number]
     at = min(change.index for _, change in placed)
     if earlier:
