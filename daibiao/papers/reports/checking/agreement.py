@@ -20,7 +20,7 @@ TEN = 10
 
 
 def are_kindred(said: ValueMention, value: RecordedValue) -> bool:
-    """Whether their measure words differ, and may yet count the same things."""
+    """Whether two values' measure words differ but may count the same things: 人次 and 名."""
     families = {said.family, value.mention.family}
     units = {mention.amount.unit for mention in (said, value.mention) if mention.amount}
     is_of_events = (
@@ -30,14 +30,14 @@ def are_kindred(said: ValueMention, value: RecordedValue) -> bool:
 
 
 def says_in_kindred_words(said: ValueMention, value: RecordedValue) -> bool:
-    """Whether it is true of the recorded value, once its words are known to mean that."""
+    """Whether the text's value agrees with the recorded one, allowing 名 for 人次 and such."""
     if said.amount and value.mention.amount and are_kindred(said, value):
         return said.amount.says(value.mention.amount)
     return said.says(value.mention)
 
 
 def says_total(said: ValueMention, total: RecordedValue) -> bool:
-    """Whether it is true of a total that its words are known to name, in whichever measure word."""
+    """Whether the text's amount agrees with a total, in any measure word and if rounded."""
     amount, recorded = said.amount, total.mention.amount
     if amount is None or recorded is None:
         return False
@@ -57,7 +57,7 @@ def is_rounded_from(amount: Amount, exact: Decimal) -> bool:
 
 
 def contradicts(said: ValueMention, value: RecordedValue) -> bool:
-    """Whether both cannot be true: a lower bound, or a month without its day, leaves room."""
+    """Whether the two values cannot both be true; a lower bound or a bare month may differ."""
     recorded = value.mention
     if said.time and recorded.time:
         return not recorded.time.covers(said.time) and not said.time.is_year
@@ -84,12 +84,12 @@ def may_count_repeats(said: ValueMention, recorded: ValueMention) -> bool:
 
 
 def _quoted_name(value: RecordedValue) -> str:
-    """A total's name stays whole: its conditions and its number stand at the end."""
+    """Return a value's description, shortened unless a total's, which ends in its number."""
     return value.name if value.fact.total else excerpt(value.name, MAX_QUOTED_CHARS)
 
 
 def difference_message(said: ValueMention, value: RecordedValue) -> str:
-    """Return what the fact has instead. A record is named, since many have such a value."""
+    """Return the message that the records have another value, naming the record if needed."""
     name, fact = _quoted_name(value), value.fact
     message = f"依据里是“{name}”，不是“{said.words}”"
     if fact.total or value.sentence or fact.text.startswith(value.name):
@@ -98,7 +98,7 @@ def difference_message(said: ValueMention, value: RecordedValue) -> str:
 
 
 def question_message(said: ValueMention, value: RecordedValue) -> str:
-    """Return both values of a guess."""
+    """Return a message that asks whether the text's value means this differing recorded one."""
     name, fact = _quoted_name(value), value.fact
     is_whole = fact.total or value.sentence or fact.text.startswith(value.name)
     source = "" if is_whole else f"（依据：{excerpt(fact.text, MAX_QUOTED_CHARS)}）"
@@ -107,12 +107,12 @@ def question_message(said: ValueMention, value: RecordedValue) -> str:
 
 
 def disagreement_message(said: ValueMention, column: RecordedValue) -> str:
-    """Return both values where a news item and its own record differ."""
+    """Return the message that a news item and its record have different values."""
     return f"信息稿里是“{said.words}”，这件事的记录里是“{_quoted_name(column)}”，请看以哪个为准"
 
 
 def correction(said: ValueMention, recorded: ValueMention, year: int) -> str:
-    """Return the recorded value as exactly as the sentence has its own; nothing for a bound."""
+    """Return the recorded value worded to replace the text's; "" if it is a lower bound."""
     if said.amount and recorded.amount:
         if recorded.amount.bound is Bound.AT_LEAST:
             return ""
@@ -137,13 +137,13 @@ def correction(said: ValueMention, recorded: ValueMention, year: int) -> str:
 
 
 def _round_below(number: Decimal) -> Decimal:
-    """Return 190 for 197 and for 200, and 7 for 8."""
+    """Return a round number strictly below this one: 190 for 197 and for 200, 7 for 8."""
     step = TEN if number > TEN else 1
     return max(Decimal(0), (number / step).to_integral_value(ROUND_CEILING) - 1) * step
 
 
 def written_like(said: ValueMention, value: Decimal) -> str:
-    """Return the exact value in the said amount's own unit: 680000 as 68万元."""
+    """Format a value in the unit that the text's amount uses: 680000 as 68万元."""
     if said.amount is None:
         return format_number(value)
     unit = (

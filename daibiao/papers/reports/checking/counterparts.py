@@ -52,12 +52,12 @@ _OF_ONE_OCCASION = frozenset({"day", "session", ValueKind.VILLAGE, ValueKind.PER
 
 @dataclass(frozen=True, kw_only=True)
 class SentenceClues:
-    """A sentence with all that hints at its facts.
+    """A sentence with the clues to which facts it is about.
 
-    `cited` are those of its marks and chips, or of the sentence that it replaced, and `nearby`
-    those of its neighbours. `context` has the terms of the heading and of the sentences before it.
-    `figures` are keyed by the offset of a number's digits. `event` is the one that the paragraph
-    has named last. A person who wrote the sentence may know more than its facts say.
+    `cited` are the facts of its citations and chips, or of the sentence that it replaced, and
+    `nearby` those of its neighbours. `context` weighs the search terms of the heading and of
+    earlier sentences. `figures` are keyed by the offset of a number's digits. `event` is the one
+    that the paragraph named last. With `is_by_person`, the writer may know more than the facts say.
     """
 
     text: ReadText
@@ -71,13 +71,13 @@ class SentenceClues:
 
     @property
     def key(self) -> Hashable:
-        """Equal for equal clues on the same `text`."""
+        """A cache key, equal for equal clues on the same `text`."""
         facts = (*self.cited,), (*self.nearby,), (*self.figures.items(),)
         terms = frozenset(self.context.items())
         return self.text, facts, terms, self.is_plan, self.is_by_person, self.event
 
     def event_of(self, mention: ValueMention, best_fit: Fact | None) -> tuple[Fact, ...] | None:
-        """Return the records of the event that the amount is a number of; None if it is of none."""
+        """Return the records of the last named event if the amount belongs to it, else None."""
         if self.event is None or self.cited:
             return None
         return self.event.records if self.event.owns(mention, self.text.text, best_fit) else None
@@ -93,7 +93,7 @@ class SentenceClues:
         return score * CITED_NEARBY if fact in self.nearby else score
 
     def words_before(self, mention: ValueMention) -> tuple[int, int]:
-        """Return the span from the last semicolon to the end of the value's label."""
+        """Return the span from the last semicolon to the end of the words naming the value."""
         return self.text.text.rfind("；", 0, mention.start) + 1, self.text.label_span(mention)[1]
 
     def occasion_of(self, mention: ValueMention) -> list[ValueMention]:
@@ -116,10 +116,10 @@ class SentenceClues:
 
 @dataclass(frozen=True)
 class RankedCounterpart:
-    """`label_fit` is the part of the score that the two labels give.
+    """A recorded value with a score for how likely a value of the text means it.
 
-    A total `is_opposite` if it counts what is done and the words speak of what is not,
-    or the reverse.
+    `label_fit` is the part of the score from the words that name the two values. A total
+    `is_opposite` if it counts what is done and the text speaks of what is not, or the reverse.
     """
 
     value: RecordedValue
@@ -166,7 +166,10 @@ class _Ranking:
         return {term: weight * self._index.rarity(term) for term, weight in closeness.items()}
 
     def _subject_fit(self, entry: IndexedFact, sentence: frozenset[str]) -> float:
-        """Return how much the words share with a fact; those of its `sentence` count in full."""
+        """Return a score for the search terms that the text shares with a fact.
+
+        Terms in `sentence`, the news sentence that has the recorded value, get full weight.
+        """
         if (entry, sentence) not in self._subjects:
             near, far, context = (
                 fsum(
@@ -207,7 +210,7 @@ class _Ranking:
         return sorted(found, key=lambda candidate: -candidate.score)
 
     def _may_mean(self, value: RecordedValue) -> bool:
-        """An amount of another unit is ranked too, to tell that 800吨 should be 800米."""
+        """Whether a recorded value is of the text value's kind; any unit, to catch 800吨/800米."""
         mention = self._mention
         if mention.amount or mention.family == "year":
             return value.mention.kind is mention.kind
@@ -250,7 +253,7 @@ class _Ranking:
         return factor if value.fact.key in contents().totals else factor * SELDOM_TOLD
 
     def _share_named(self, value: RecordedValue) -> float:
-        """Return 1 if all of the recorded label is said beside the value, down to 0.5 for none.
+        """Return 1 if the text's value has all the words naming the recorded one, 0.5 if none.
 
         代表建议8件 shares as much with 重点督办代表建议 as with the whole, but lacks 重点督办.
         """

@@ -17,7 +17,7 @@ Placed = Mapping[int, CheckedValue]  # amounts, by their offsets in the paper
 
 
 def derived_verdicts(text: str, amounts: Placed) -> dict[int, CheckedValue]:
-    """Return new verdicts for the amounts that the numbers beside them prove or contradict."""
+    """Return, by offset, new verdicts for amounts that the text's sums and shares decide."""
     if len(amounts) < MIN_NUMBERS:
         return {}
     document, known = parse(text), dict(amounts)
@@ -33,7 +33,11 @@ def derived_verdicts(text: str, amounts: Placed) -> dict[int, CheckedValue]:
 
 
 def _check_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
-    """The share may be true where its part is the wrong number, so that must not be in doubt."""
+    """Return a new verdict for a percentage, by its offset, from its part and whole; or {}.
+
+    A correction is offered only if the part is not in doubt, since the part may be the wrong
+    number.
+    """
     if relation.formula.operation is not Operation.PERCENT:
         return {}
     share, part, whole = (amounts[quantity.start] for quantity in _quantities(relation))
@@ -56,7 +60,10 @@ def _check_share(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]
 
 
 def _check_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
-    """One part that no record has is what the others leave of the whole."""
+    """Return a new verdict, by offset, for the last unconfirmed number of a sum; or {}.
+
+    A single part that no record has agrees if it equals the whole minus the other parts.
+    """
     whole, *parts = (quantity.start for quantity in _quantities(relation))
     unproved = [at for at in (whole, *parts) if amounts[at].verdict is not ValueVerdict.AGREES]
     if not unproved or any(amounts[at].is_error for at in unproved):
@@ -75,7 +82,7 @@ def _check_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
 
 
 def _unlinked(value: CheckedValue) -> CheckedValue:
-    """Arithmetic takes the place of a guess."""
+    """Return the value without its guessed counterpart, so that arithmetic can judge it."""
     return replace(value, counterpart=None, is_question=False)
 
 
@@ -84,7 +91,10 @@ def _quantities(relation: Relation) -> tuple[Quantity, ...]:
 
 
 def _is_open(value: CheckedValue) -> bool:
-    """The clerk's word that no record has a value stands; a model's leaves arithmetic to do."""
+    """Whether arithmetic may judge the value: it has only a guessed counterpart, or none.
+
+    Not if the clerk, rather than a model, said that no record has it.
+    """
     is_guess = value.is_question and value.linker is LinkAuthor.PROGRAM
     return is_guess or (
         value.verdict is ValueVerdict.NOT_COMPARED and value.linker is not LinkAuthor.CLERK

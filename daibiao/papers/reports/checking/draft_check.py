@@ -61,10 +61,10 @@ def check_draft(
     readings: Mapping[str, str] = NO_READINGS,
     links: Links = NO_LINKS,
 ) -> tuple[CheckedSentence, ...]:
-    """Return those sentences with their facts, values and problems, in the order of the text.
+    """Check each sentence that a person or a model wrote; return the results in text order.
 
-    `readings` holds what the second reader said of each sentence that it read, by its key.
-    A value that has one of the `links` is compared by that, and any other by the program's own.
+    `readings` has a reviewing model's remark on each sentence that it read, by sentence key. A
+    value with one of the `links` is compared with that; for any other the program finds the record.
     """
     own = own_notes(draft, notes)
     if not own:
@@ -86,7 +86,7 @@ def check_draft(
 def _with_derived_values(
     draft: Draft, checked: Sequence[CheckedSentence]
 ) -> Iterator[CheckedSentence]:
-    """Yield the sentences with their shares and remainders worked out."""
+    """Yield the sentences with sums and shares checked, and a problem for each difference."""
     amounts = {
         one.start + value.start: value
         for one in checked
@@ -102,9 +102,9 @@ def _with_derived_values(
 
 
 def _cited_keys(sentence: DraftSentence, note: MarginNote | None) -> list[str]:
-    """Return the keys of the facts that were noted for a sentence, and of the records it quotes.
+    """Return the keys of the facts that a sentence's note cites, and of the records it quotes.
 
-    The chip of a total hints only at its own number, or linking would change the other verdicts.
+    A total's chip is left out, or linking one number would change the verdicts on the others.
     """
     noted = (key for key, _ in (note.facts if note else None) or ())
     return [*dict.fromkeys([*noted, *(chip.code for chip in sentence.chips if chip.cites_record)])]
@@ -124,7 +124,7 @@ def _with_reading(
 
 @dataclass(frozen=True)
 class _Compared:
-    """A sentence with its verdicts. `told` are the facts that its words tell, cited or not."""
+    """A sentence with its values' verdicts. `told` are the facts it mentions, cited or not."""
 
     sentence: DraftSentence
     statement: SentenceClues
@@ -138,7 +138,7 @@ class _Compared:
 
     @property
     def facts(self) -> tuple[Fact, ...]:
-        """A record and its news item are one fact."""
+        """The cited and mentioned facts, counting a record and its news item as one."""
         by_record: dict[object, Fact] = {}
         for fact in (*self.statement.cited, *self.told):
             by_record.setdefault(fact.address or fact.key, fact)
@@ -158,7 +158,7 @@ class _Checker:
         )
 
     def check_paragraph(self, sentences: Sequence[DraftSentence]) -> Iterator[CheckedSentence]:
-        """Yield those that somebody wrote; the others only help to understand them."""
+        """Yield the checked sentences of a person or a model; generated ones are only context."""
         keys = [_cited_keys(one, self._own.get(one.identity)) for one in sentences]
         self._book.load(key for own in keys for key in own)
         cited = [self._book.facts_of(own) for own in keys]
@@ -213,7 +213,7 @@ class _Checker:
     def _key_of(
         self, sentence: DraftSentence, statement: SentenceClues, places: Sequence[ValueSpan]
     ) -> Hashable:
-        """Return all that a comparison rests on, beside the records."""
+        """Return the cache key of a sentence's comparison: all its inputs but the records."""
         typed, answers = self._book.facts.typed, []
         for place in places:
             link = self._links.get(place.key)
@@ -266,7 +266,10 @@ class _Checker:
         return SentenceComparison(tuple(values), tuple(known), statement.event)
 
     def _linked(self, by_program: CheckedValue, place: ValueSpan) -> CheckedValue:
-        """Return the link's verdict; the program's stays only where a model's link has lapsed."""
+        """Return a value's verdict by its stored link.
+
+        The verdict `by_program` is used where a model's link is no longer valid or names no record.
+        """
         link, records = self._links[place.key], self._period.records
         value = compare_linked(place.mention, link, records)
         if value is None and link.linker is LinkAuthor.CLERK:
@@ -277,14 +280,15 @@ class _Checker:
         return replace(value, is_filled=link.has_filled, is_in_bulk=link.is_in_bulk)
 
     def _was_typed_here(self, place: ValueSpan) -> bool:
-        """Whether the clerk was asked for the number and typed it; no guess questions it then."""
+        """Whether the clerk typed this number for this paper, so that it is not questioned."""
         typed = self._book.facts.typed.get(TYPED + self._reader.phrase_of(place))
         return typed is not None and typed[1] == self._draft.title
 
     def _against_typed(self, place: ValueSpan) -> CheckedValue | None:
-        """Compare a number with what was typed for the same words. Either may be the wrong one.
+        """Compare a number with the one that the clerk once typed for the same phrase.
 
-        In the paper that it was typed into, being equal proves nothing.
+        A difference is only a question, since either may be wrong. None if nothing was typed, or if
+        they are equal in the paper that it was typed into.
         """
         key = TYPED + self._reader.phrase_of(place)
         if key not in self._book.facts.typed or place.mention.amount is None:
@@ -298,11 +302,11 @@ class _Checker:
     def _compare_chip(
         self, chip: Chip, mention: ValueMention, statement: SentenceClues, *, is_by_model: bool
     ) -> CheckedValue:
-        """A chip is its value's link: the recount compares it with its figure or record.
+        """Return a chip's verdict: it agrees, unless its words now name another total or unit.
 
-        What is asked here is only whether words that were changed around it now name another total,
-        or give it another unit. Nobody chose a chip in a model's sentence: an earlier release made
-        one of any equal number.
+        The recount, not this, compares a chip with its figure or record. In a model's sentence a
+        mismatch is an error, not a question: an earlier release made a chip of any equal number
+        there.
         """
         fact, figure = self._book.fact(chip.code), statement.figure_of(mention)
         if chip.is_quantity and figure.is_certain and fact not in figure.names:
@@ -438,7 +442,10 @@ def _problem_of(value: CheckedValue) -> SentenceProblem:
 
 
 def _unless_it_agrees(linked: CheckedValue, by_program: CheckedValue) -> CheckedValue:
-    """A model's link raises no error against a number that agrees with what its words name."""
+    """Return the `linked` verdict, softened to a question if only a model's link faults it.
+
+    That is so when the number agrees with the record that the program found.
+    """
     is_rival = by_program.verdict is ValueVerdict.AGREES and by_program.recorded
     if not (linked.is_error and linked.linker is LinkAuthor.MODEL and is_rival):
         return linked
@@ -452,8 +459,8 @@ def _unless_it_agrees(linked: CheckedValue, by_program: CheckedValue) -> Checked
 def _without_record(by_program: CheckedValue, unlinked: CheckedValue) -> CheckedValue:
     """Return the verdict on a value for which a model named no record.
 
-    It was not shown every record, so a verdict by a record or a part stays. A total's error is a
-    question.
+    It was not shown every record, so the program's verdict by a record or a filtered total stays.
+    An error against a plain total becomes a question.
     """
     fact = by_program.counterpart
     if by_program.verdict is ValueVerdict.NOT_COMPARED:

@@ -20,8 +20,10 @@ MIN_FACTS = 100  # rarity is taken among at least so many, or nothing is rare in
 
 @dataclass(frozen=True, eq=False)
 class RecordedValue:
-    """A value of a fact. `label` are the terms of its `name`, and `sentence` those of the
-    sentence of a news item in which it stands. The first of its family `is_main`.
+    """A number, time or name in a fact; `name` is the words around it.
+
+    `label` has the search terms of `name`, and `sentence` those of its sentence if it is in a news
+    item. The fact's first value of each family `is_main`.
     """
 
     fact: Fact
@@ -33,7 +35,7 @@ class RecordedValue:
 
 
 class IndexedFact:
-    """`weights` say how much each term tells of the fact, from 0 to 1."""
+    """A fact with its values, and a weight from 0 to 1 for each of its search terms."""
 
     def __init__(self, fact: Fact, reader: MentionReader) -> None:
         self.fact = fact
@@ -81,8 +83,9 @@ class IndexedFact:
         return frozenset(m.family for text, _ in self._texts for m in text.mentions)
 
     def column_for(self, told: RecordedValue) -> RecordedValue | None:
-        """Return the record's own value for one of its news item: an equal one, or else the one
-        that the item tells otherwise.
+        """Return the value in the record's columns that matches a value of its news item.
+
+        That is an equal one, or else one that the item gives differently; None if there is neither.
         """
         if not told.sentence:
             return None
@@ -98,7 +101,7 @@ class IndexedFact:
         return next((one for one in untold if is_only and label & one.label), None)
 
     def _total_values(self, total: FactTotal) -> Iterator[RecordedValue]:
-        """Yield the number once for each of its names; what precedes a stop is only the subject."""
+        """Yield a total's number once for each of its names, then any village or month in it."""
         words, bound = total.said + total.per + total.unit, Bound.EXACT
         if total.is_lower_bound:
             words, bound = f"至少{words}", Bound.AT_LEAST
@@ -118,7 +121,7 @@ def _rarity(term: str, texts_with_it: int, texts: int) -> float:
 
 
 class _Memo[Value](dict[str, Value]):
-    """Works out the value of a term when it is first asked for."""
+    """A dict that computes and caches a missing key's value."""
 
     def __init__(self, work_out: Callable[[str], Value]) -> None:
         self._work_out = work_out
@@ -129,10 +132,10 @@ class _Memo[Value](dict[str, Value]):
 
 
 class FactIndex:
-    """Nothing in it changes what a later search finds, so requests may share it.
+    """A search index of facts. Searching does not change results, so requests may share it.
 
-    The `facts` are read when they are first searched. Until then, `completed` may tell how one
-    stands among them. What is in an `earlier` index with the same reader is not read again.
+    The `facts` are indexed at the first search. Until then, `completed` may supply the full version
+    of a single fact. Entries of an `earlier` index with the same reader are reused.
     """
 
     def __init__(
@@ -189,24 +192,27 @@ class FactIndex:
         return _rarity(term, self._labels_with[term], len(self._labels))
 
     def facts_on(self, day: ValueMention) -> Iterator[Fact]:
-        """Yield the records whose own day it is."""
+        """Yield the records whose first date is this day."""
         for entry, _ in self._postings[day.term]:
             days = (value for value in entry.values if value.mention.family == "day")
             if (own := next(days, None)) and day.says(own.mention):
                 yield entry.fact
 
     def rarity(self, term: str) -> float:
-        """Return how well the term tells facts apart: about 1 for a pair that only one has."""
+        """Return a search term's weight: about 1 for a character pair in only one fact."""
         return self._rarities[term]
 
     def label_weight(self, terms: Iterable[str]) -> float:
-        """Return how well the terms tell labels apart; 答复 does, though many records have it."""
+        """Return the sum of the search terms' rarities among the names of totals.
+
+        答复 is rare among those, though many records have it.
+        """
         return fsum(map(self._label_rarities.__getitem__, terms))
 
     def search(
         self, closeness: Mapping[str, float], also: Iterable[Fact] = ()
     ) -> dict[IndexedFact, float]:
-        """Return how much each fact shares with the terms; the facts `also` are always there."""
+        """Return a score for each fact that has one of the weighted terms, or is in `also`."""
         extra = [*map(self.entry, also)]
         scores: dict[IndexedFact, float] = defaultdict(float, dict.fromkeys(extra, 0.0))
         unindexed = [entry for entry in scores if entry.fact not in self._entries]

@@ -24,5 +24,5 @@ def house_style(township: Township) -> HouseStyle:
 
 
 def save_settings(*, row: ProofreadingSettings, by: Author) -> None:
-    """Raises NotAllowed or ValidationError."""
+    """Validate and save an office's proofreading settings. Raises NotAllowed, ValidationError."""
     save(row=row, township=row.township_id, by=by)

@@ -9,9 +9,9 @@ from daibiao.papers.reports.links import Links
 
 
 def place_links(reader: PaperReader, links: Links, after: Draft | None = None) -> list[ValueLink]:
-    """Return the links of the reader's values, where those stand in its draft or in `after`.
+    """Return the links with their values' offsets in the reader's draft, or in `after`.
 
-    A key covers its sentence's words, so that a link lapses when they are rewritten. Filling a
+    A key hashes its sentence's words, so that a link lapses when they are rewritten. Filling a
     blank is no rewriting, so each link gets the key that its value has in `after`.
     """
     before, places = reader.draft, reader.places if links else {}

@@ -38,7 +38,7 @@ _PER = {times: word for word, times in MULTIPLES}
 
 @dataclass(frozen=True)
 class BlankFilling:
-    """`pieces` take the place of `start:end`. Without a `linked` value it is unfilled again."""
+    """An edit that puts `pieces` at `start:end`: the `linked` value, or else text or a blank."""
 
     start: int
     end: int
@@ -54,14 +54,14 @@ class BlankFilling:
 
 @dataclass(frozen=True)
 class FilledDraft:
-    """The offsets of the `fillings` are those of the draft as it was."""
+    """A draft after filling, with its notes and the `fillings` at their old offsets."""
 
     draft: Draft
     notes: list[MarginNote]
     fillings: list[BlankFilling]
 
     def marked(self, links: Links) -> dict[str, Link]:
-        """Return those of the links that filled a place, marked as such."""
+        """Return the links that filled a blank, by key, each with `has_filled` set."""
         filled = (one.key for one in self.fillings if one.linked)
         return {key: replace(links[key], has_filled=True) for key in filled}
 
@@ -80,10 +80,10 @@ def fill_from_links(
     guessed: Collection[int] = (),
     template: Sequence[TemplatePlace] = (),
 ) -> FilledDraft:
-    """Fill the open places that have a link. No word that somebody wrote changes.
+    """Fill each blank or 【待核】 number that has a link. No word that somebody wrote changes.
 
     `guessed` are the offsets of chips that the program chose by itself, which a link replaces.
-    `template` says how a blank was written, in case it is opened again.
+    `template` says how a blank was written, in case it is emptied again.
     """
     places = [place for key, place in reader.places.items() if key in links]
     fillings = _as_in_template(_fillings(reader, places, links, guessed), reader.draft, template)
@@ -99,7 +99,7 @@ def fill_as_chosen(
     *,
     template: Sequence[TemplatePlace] = (),
 ) -> FilledDraft:
-    """Write what the clerk `typed`, and fill only the places whose links she has just `chosen`."""
+    """Write what the clerk `typed`, and fill only the values whose links were just `chosen`."""
     links = merge_links(earlier, chosen)
     places = [reader.places[key] for key in chosen if key in links]
     fillings = [*_fillings(reader, places, links, ()), *typed]
@@ -187,9 +187,10 @@ def _filled(
 def _refillings(
     reader: PaperReader, notes: Sequence[MarginNote], earlier: Links, place: ValueSpan, link: Link
 ) -> list[BlankFilling]:
-    """Return the change to a value that was filled in, now that the clerk has chosen its link.
+    """Return the edit to a value that was filled in, now that the clerk has changed its link.
 
-    It takes the new link's value, or is a blank again. What somebody wrote is only compared.
+    It gets the new link's value, or becomes a blank again. A value that somebody wrote is not
+    edited.
     """
     draft, said, records = reader.draft, place.mention, reader.period.records
     start, end = place.span_in(draft)
@@ -239,12 +240,12 @@ def _fillings(
 
 
 def _withdraws(link: Link, placed: PlacedChip, reader: PaperReader) -> bool:
-    """Whether the link says "no record" of a total that the request held."""
+    """Whether the link says "no record" although the chip's total was in the model's request."""
     return not link.operands and reader.period.book.fact(placed.chip.code) is not None
 
 
 def _doubt(linked: LinkedValue, link: Link, place: ValueSpan, reader: PaperReader) -> str:
-    """Return why a model's link waits for the clerk; nothing if it may fill the place."""
+    """Return why the clerk must confirm a model's link; "" if it may fill the blank at once."""
     if reader.layout.is_plan(place.sentence):
         return IN_A_PLAN
     if _is_quotient_for_a_count(link, place):
@@ -264,14 +265,14 @@ def _is_quotient_for_a_count(link: Link, place: ValueSpan) -> bool:
 
 
 def _counts_persons_by_visits(said: ValueMention, linked: LinkedValue) -> bool:
-    """Whether a total of 人次 would become so many 名, though some came more than once."""
+    """Whether a count of attendances (人次) would be written as a count of persons (名)."""
     total = linked.value.fact.total
     is_of_visits = linked.exact is None and total is not None and total.unit == "人次"
     return is_of_visits and said.amount is not None and said.amount.unit in _PERSONS
 
 
 def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, ...]:
-    """A total becomes a chip, so that it follows the records."""
+    """Return the pieces that fill a blank: a chip for a total, so it updates; else plain text."""
     total, amount = linked.value.fact.total, place.mention.amount
     is_derived = linked.exact is not None or place.mention.is_exceeded
     if is_derived or total is None or not total.code or amount is None:
@@ -284,7 +285,7 @@ def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, .
 def _unlinked_chips(
     draft: Draft, places: Sequence[ValueSpan], links: Links
 ) -> Iterator[BlankFilling]:
-    """Yield as plain words each chip of another figure than its link's; a recount would move it."""
+    """Yield edits that unlink chips of another figure than their link's, so no recount applies."""
     for place in places:
         placed = _chip_in(draft, *place.span_in(draft))
         if placed and not _links_to(links[place.key], placed):

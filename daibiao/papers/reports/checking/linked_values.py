@@ -39,7 +39,7 @@ _TENTH = Decimal("0.1")
 
 @dataclass(frozen=True)
 class LinkedValue:
-    """What a link stands for today. `value` is its only operand, or the result of its formula."""
+    """A link's current value, from its only operand or its formula, with the facts used."""
 
     value: RecordedValue
     facts: tuple[Fact, ...]
@@ -47,7 +47,7 @@ class LinkedValue:
     is_taken_in_part: bool = False  # a county's sum that lacks a township, chosen by its officer
 
     def words_like(self, said: ValueMention, year: int) -> str:
-        """Return it in the form of the said value or blank; nothing unless it is known exactly."""
+        """Return the value formatted like the text's value or blank; "" unless it is exact."""
         recorded = self.value.mention
         if recorded.amount is None:
             return correction(said, recorded, year)
@@ -58,7 +58,10 @@ class LinkedValue:
 
 
 def operands_of(fact: Fact, index: FactIndex) -> dict[Operand, RecordedValue]:
-    """Return each value of a fact as a link names it: by its words, which outlast a recount."""
+    """Return each value of a fact, keyed by the operand with which a link refers to it.
+
+    The operand hashes the words around the value, which outlast a recount.
+    """
     values = index.entry(fact).values
     if fact.total or is_query(fact.key):
         return {Operand(fact.key): values[0]}
@@ -72,7 +75,7 @@ def operands_of(fact: Fact, index: FactIndex) -> dict[Operand, RecordedValue]:
 
 
 def may_stand_for(said: ValueMention, recorded: ValueMention) -> bool:
-    """Whether they are of one kind: two days, two names, or amounts in measures that fit."""
+    """Whether two values are comparable: two days, two names, or amounts in compatible units."""
     if not (said.amount and recorded.amount):
         return said.family == recorded.family
     families = {said.family, recorded.family} - {""}
@@ -85,7 +88,7 @@ def may_stand_for(said: ValueMention, recorded: ValueMention) -> bool:
 
 
 def resolve(link: Link, said: ValueMention, records: ComparedRecords) -> LinkedValue | None:
-    """Return None if a record is gone or lacks the value now, or if it cannot be the said one."""
+    """Return a link's current value; None if that is gone, or is not of the kind of `said`."""
     values = []
     for operand in link.operands:
         fact = records.fact(operand.key)
@@ -127,7 +130,7 @@ def _calculated(
 
 
 def compare_linked(said: ValueMention, link: Link, records: ComparedRecords) -> CheckedValue | None:
-    """Return the verdict that the link gives; None if it has lapsed."""
+    """Compare a text's value with what its link points to; None if the link no longer resolves."""
     unsure = CheckedValue(
         kind=said.kind,
         start=said.start,
@@ -180,7 +183,11 @@ def _agrees(said: ValueMention, linked: LinkedValue) -> bool:
 
 
 def _differs(said: ValueMention, linked: LinkedValue) -> bool:
-    """The link vouches for the measure word, so only a bound or a missing unit leaves room."""
+    """Whether a value that does not agree with its linked one is certainly wrong.
+
+    The measure word is ignored, so only an inexact amount, a missing unit or repeat visits excuse
+    it.
+    """
     value = linked.value
     amount, recorded = said.amount, value.mention.amount
     if not (amount and recorded):

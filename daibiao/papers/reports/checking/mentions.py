@@ -38,7 +38,7 @@ _ENDS_CLAUSE = "，。；、！"
 
 @dataclass(frozen=True, eq=False)
 class ValueMention:
-    """One value with its place in a text. Only values of one `family` can be counterparts.
+    """A number, time or name with its offsets in a text. Only those of one `family` compare.
 
     It has an `amount`, a `time`, or else a `name`: that of a village in full, or an ordinal's
     number. A name that no register has `may_be_a_word`, such as 幸福村.
@@ -56,7 +56,7 @@ class ValueMention:
     is_exceeded: bool = False  # a blank behind 超过, which takes a number below the true one
 
     def says(self, recorded: ValueMention) -> bool:
-        """Whether it is a true way to say the recorded value."""
+        """Whether this value is a true, perhaps less exact, statement of the recorded one."""
         if self.amount and recorded.amount:
             is_same_unit = self.family == recorded.family or not (self.family and recorded.family)
             return is_same_unit and self.amount.says(recorded.amount)
@@ -71,7 +71,7 @@ class ValueMention:
 
     @property
     def term(self) -> str:
-        """The value as a word that may lead to the record of another value."""
+        """The value as a search term, which helps to find the record of a nearby value."""
         if self.amount:
             return f"{self.kind}:{self.amount.value.normalize()}{self.family}"
         if self.time and self.time.days:
@@ -80,7 +80,7 @@ class ValueMention:
 
 
 class MentionReader:
-    """Reads the texts of a paper on `year`."""
+    """Finds the amounts, times, ordinals and names in the texts of a paper about `year`."""
 
     def __init__(self, names: NameReader, year: int) -> None:
         self.names, self.year = names, year

@@ -38,9 +38,9 @@ _DECIDED_IN_SESSION = ("livelihood.chosen", "livelihood.candidates", "livelihood
 
 @dataclass(frozen=True)
 class NamedEvent:
-    """`records` are those of its day, or none. `since` is where the sentence named it.
+    """The event that a text last named by a day or a session, with its `records`, if any.
 
-    For the sentences after that one, it `is_earlier`.
+    `since` is the offset after its naming. `is_earlier` means that an earlier sentence named it.
     """
 
     records: tuple[Fact, ...]
@@ -48,15 +48,15 @@ class NamedEvent:
     is_earlier: bool = False
 
     def carried_past(self, text: str) -> NamedEvent | None:
-        """Return the event for the sentence after `text`, unless that has turned to the year."""
+        """Return the event for the next sentence; None if `text` moves on, as with 全年."""
         if _ENDS_EVENT.search(text, self.since):
             return None
         return replace(self, since=0, is_earlier=True)
 
     def owns(self, amount: ValueMention, text: str, meant: Fact | None) -> bool:
-        """Whether the amount is this event's. `meant` is what its own words would suggest.
+        """Whether an amount belongs to this event; `meant` is the fact that its words suggest.
 
-        The text may go on to another matter, or to a total that no such event adds to.
+        Not if the text has moved on to another matter, or to a total that no such event adds to.
         """
         if _ENDS_EVENT.search(text, self.since, amount.start):
             return False
@@ -104,7 +104,7 @@ def event_after(
 
 
 def refers_to_event(text: str, amount: ValueMention) -> bool:
-    """Whether words such as 当天 or 与会 give the amount to an event that was named before."""
+    """Whether words such as 当天 or 与会 tie the amount to an event that was named before."""
     return _REFERS_TO_EVENT.search(text, 0, amount.start) is not None
 
 

@@ -30,14 +30,14 @@ MAX_TEXTS_KEPT = 4
 
 @dataclass(frozen=True)
 class NamedFigure:
-    """What the reader finds in one number or blank.
+    """The totals that one number or blank of a paper may count.
 
-    It `names` the total of its settled figure or first offer, and perhaps one that is as true.
-    With `is_certain` a blank would be filled from the first, and another number is an error; with
-    `is_likely` that is a question. `offers` are all that it may count, and `codes` their figures.
-    `why` says what keeps it open, and `selection` of which rows its text speaks. `compared` has
-    last year's total of a number that `is_change`, which says by how much that rose or fell.
-    `rivals` are the totals of the next offers of a number that is not settled.
+    `names` has the total of its identified figure or best candidate, and perhaps an equally valid
+    one. With `is_certain` a blank would be filled from the first, and another number is an error;
+    with `is_likely` that is a question. `offers` are all candidates, and `codes` their figures.
+    `why` says why it is not filled, and `selection` which rows its text is about. `compared` has
+    last year's total if the number `is_change`, a rise or fall. `rivals` are the runner-up totals
+    of an unidentified number.
     """
 
     names: tuple[Fact, ...] = ()
@@ -53,7 +53,7 @@ class NamedFigure:
 
     @property
     def is_out_of_scope(self) -> bool:
-        """Whether it may be of other years or of somebody else, so that no total fits it."""
+        """Whether the number may be of another time or another body, so that no total fits."""
         return bool(self.selection.other_time or self.selection.other_actor)
 
 

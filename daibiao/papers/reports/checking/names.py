@@ -91,7 +91,7 @@ class NameReader:
                 yield FoundName(kind, start, end, name, is_unsure or _is_common(name[:2]))
 
     def _is_near_a_village(self, name: str) -> bool:
-        """Whether it differs from one of the town's in a character; any word may end in 村."""
+        """Whether the name differs by one character from one of the town's villages."""
         stem = _VILLAGE_SUFFIX.sub("", name)
         return any(Hamming.distance(stem, known) == 1 for known in self._village_stems)
 
@@ -114,9 +114,9 @@ def _ordinary_words() -> frozenset[str]:
 
 
 def _villages(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the names of villages that no register has.
+    """Yield the spans of what look like village names: two characters before 村 or 社区.
 
-    One that is an ordinary word, such as 幸福村, is none where it does something or says a kind.
+    A common word counts (幸福村) only if it is no verb and no kind of village (贫困村).
     """
     for match in _PLACE.finditer(text):
         start, end = match.span()
@@ -133,7 +133,7 @@ def _villages(text: str) -> Iterator[tuple[int, int]]:
 
 
 def _persons(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the names beside a post. A surname inside a common word begins none: 提高代表."""
+    """Yield the spans of names beside a job title, but not a surname inside a word: 提高代表."""
     for match in _BEFORE_POST.finditer(text):
         starts = range(max(match.start(), match.end() - MAX_NAME_LENGTH), match.end() - 1)
         first = next((at for at in starts if _begins_name(text, at, match.end())), None)
@@ -149,7 +149,7 @@ def _persons(text: str) -> Iterator[tuple[int, int]]:
 
 
 def _listed_before(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the names in a list that a post ends: 郭占魁、……代表."""
+    """Yield the spans of names in a list that ends in a job title: 郭占魁、……代表."""
     for match in _LISTED.finditer(text):
         starts = range(match.start(), match.end() - 1)
         first = next((at for at in starts if _begins_name(text, at, match.end())), None)

@@ -26,9 +26,9 @@ def link_numbers(
     skipped: Collection[str] = (),
     links: Links = NO_LINKS,
 ) -> tuple[Draft, list[MarginNote]]:
-    """Return the draft with the chips, and its notes. No word changes.
+    """Turn each number that agrees with a total into a chip; return the draft and its notes.
 
-    Sentences with the identities `skipped` stay as they are.
+    No word changes. Sentences with the identities `skipped` stay as they are.
     """
     linked = draft
     for sentence in check_draft(draft, notes, book, links=links):
@@ -64,7 +64,7 @@ def _chips_for(sentence: CheckedSentence) -> Iterator[tuple[int, Chip]]:
 
 
 def _chip_for(value: CheckedValue) -> Chip | None:
-    """Return the number with the 近 or 余 that make it true; None if it cannot be a chip."""
+    """Return a chip for a number that agrees with a total, with any 近 or 余; else None."""
     total = value.counterpart.total if value.counterpart else None
     if value.kind is not ValueKind.AMOUNT or value.verdict is not ValueVerdict.AGREES:
         return None

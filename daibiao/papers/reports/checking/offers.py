@@ -14,7 +14,10 @@ from daibiao.papers.reports.links import Operand
 
 
 def offered_by_words(place: ValueSpan, reader: PaperReader) -> Iterator[Operand]:
-    """Yield the likeliest value, if any is likely. A record's column goes before its news item."""
+    """Yield the recorded value whose wording best fits a blank, if any fits well enough.
+
+    A value in a record's column is preferred to the same one in its news item.
+    """
     sentence, index = place.sentence, reader.period.records.index
     mentions = [one.mention for one in reader.places_in(sentence)]
     statement = SentenceClues(text=ReadText(sentence.text, mentions))

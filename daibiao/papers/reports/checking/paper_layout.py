@@ -16,8 +16,9 @@ _ANNOUNCES = lazy_re("以下|如下|下面|做好|抓好|报告")
 
 
 class PaperLayout:
-    """A paper has a review, then shortcomings, then plans. A table or an annex is no plan,
-    unless the whole paper is one: 工作要点.
+    """Tells which part of a paper a sentence is in: the review, shortcomings or plans.
+
+    A table or an annex is never in the plans, unless the whole paper is a plan: 工作要点.
     """
 
     def __init__(self, draft: Draft) -> None:
@@ -50,7 +51,7 @@ class PaperLayout:
                 self._plans.add(index)
 
     def _ends_outlook(self, paragraph: Paragraph, index: int) -> bool:
-        """Whether the heading goes on with a numbering that began in the review."""
+        """Whether a heading ends a passage of plans by resuming the review's numbering."""
         if not paragraph.level or index - 1 not in self._outlook:
             return False
         if paragraph.text.lstrip("（(").startswith(("一", "1")):
@@ -70,7 +71,7 @@ class PaperLayout:
                 self._blocks[index] = starts[first], starts[last] + len(paragraphs[last].text)
 
     def block_of(self, sentence: DraftSentence) -> tuple[int, int]:
-        """Return the offsets of its paragraph, or of its whole table."""
+        """Return the offsets of the sentence's paragraph, or of its whole table."""
         return self._blocks[sentence.paragraph]
 
     def heading_above(self, sentence: DraftSentence) -> str:
@@ -80,12 +81,12 @@ class PaperLayout:
         return sentence.paragraph not in self._outlook
 
     def is_plan(self, sentence: DraftSentence) -> bool:
-        """A plan may look back at last year."""
+        """Whether the sentence is in the plans; not one that opens with 去年 in a work plan."""
         looks_back = self._is_all_plan and sentence.text.startswith(_LOOKS_BACK)
         return sentence.paragraph in self._plans and not looks_back
 
     def is_heading(self, sentence: DraftSentence) -> bool:
-        """Also a title, a greeting or a signature."""
+        """Whether the sentence is a heading, a title, a greeting or a signature."""
         paragraph = self._draft.paragraphs[sentence.paragraph]
         if paragraph.level:
             return sentence.start == self._draft.starts[sentence.paragraph]
@@ -96,7 +97,7 @@ class PaperLayout:
         return not (is_row or self.is_heading(sentence))
 
     def states_facts(self, sentence: DraftSentence) -> bool:
-        """The paper's own date and number are in no record."""
+        """Whether the sentence can be checked, unlike the paper's date, number or imprint."""
         return self._draft.paragraphs[sentence.paragraph].kind not in _WITHOUT_FACTS
 
     def counts_own_parts(self, sentence: DraftSentence, mention: ValueMention) -> bool:

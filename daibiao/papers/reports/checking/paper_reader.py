@@ -56,7 +56,10 @@ _Wording = tuple[str, Sequence[tuple[int, ValueMention, bool]]]
 
 @dataclass(frozen=True)
 class ValueSpan:
-    """A value of a sentence. The `mention` of one that `is_blank` has only its kind and unit."""
+    """A number, time, name or blank in a sentence, with the `key` under which it is linked.
+
+    The `mention` of a blank has only its kind and unit.
+    """
 
     key: str
     sentence: DraftSentence
@@ -64,7 +67,7 @@ class ValueSpan:
     is_blank: bool = False
 
     def span_in(self, draft: Draft) -> tuple[int, int]:
-        """Return its offsets in the draft, where review marks take room too."""
+        """Return the value's offsets in the draft's text, allowing for marks such as 【待核】."""
         start, end = (
             self.sentence.start + self.mention.start,
             self.sentence.start + self.mention.end,
@@ -84,7 +87,7 @@ class PaperReader:
         self._linked: dict[int, str] = {}
 
     def with_links(self, links: Links) -> PaperReader:
-        """Return a reader for which the rows of a linked number hold for the next ones too."""
+        """Return a reader that knows the linked figures, as context for the numbers after them."""
         places = ((self.places.get(key), link) for key, link in links.items() if link.operands)
         linked = {
             place.span_in(self.draft)[0]: link.operands[0].key
@@ -109,7 +112,10 @@ class PaperReader:
     def _read_anew(
         self, sentence: DraftSentence, text: str, skipped: Sequence[tuple[int, int]]
     ) -> ReadText:
-        """`text` is the sentence's with its years rewritten. A resident's name is no value."""
+        """Find a sentence's values without the cache, skipping residents' names and `skipped`.
+
+        `text` is the sentence with words such as 去年 shifted to the reported year.
+        """
         unread = [*self.period.resident_spans(sentence.text), *skipped]
         mentions = [
             replace(one, words=sentence.text[one.start : one.end]) if one.time else one
@@ -120,7 +126,7 @@ class PaperReader:
         return ReadText(text, in_cells, headings)
 
     def figures_in(self, sentence: DraftSentence) -> dict[int, NamedFigure]:
-        """Return what the reader of figures finds in a sentence, by offsets in its text."""
+        """Return the candidate totals of each number or blank, by its offset in the sentence."""
         text = self.draft.text
         return {
             len(MARKS.sub("", text[sentence.start : at])): figure
@@ -129,7 +135,7 @@ class PaperReader:
         }
 
     def figure_at(self, place: ValueSpan) -> NamedFigure:
-        """Return what it finds in one number or blank."""
+        """Return the candidate totals of one number or blank; empty for a date, name or plan."""
         said = place.mention
         if said.amount is None or self.layout.is_plan(place.sentence):
             return NamedFigure()
@@ -137,7 +143,7 @@ class PaperReader:
         return next((one for at, one in figures if said.start <= at < said.end), NamedFigure())
 
     def phrase_of(self, place: ValueSpan) -> str:
-        """Return the words around a number, by which another paper knows it; "" if too few."""
+        """Return the words around a number, to recognise it in other papers; "" if too few."""
         start, end = place.span_in(self.draft)
         return next((self._phrases[at] for at in range(start, end) if at in self._phrases), "")
 
@@ -149,8 +155,10 @@ class PaperReader:
 
     @cached_property
     def _figures(self) -> dict[int, list[tuple[int, NamedFigure]]]:
-        """By paragraph. The whole paper is read, as when it is filled: its title and its headings
-        bear on every number. Only paragraphs that the program wrote are left out, for speed.
+        """The (offset, candidate totals) of each number or blank, by paragraph index.
+
+        The whole paper is read, as when it is filled, since its title and headings bear on every
+        number. Only generated paragraphs are left out, for speed.
         """
         draft, typed = self.draft, {one.paragraph for one in self._wordings}
         signs = list(draft.text)
@@ -166,7 +174,7 @@ class PaperReader:
 
     @cached_property
     def _with_own_years(self) -> Callable[[str], str]:
-        """Rewrites 去年 and 今年 as of the reported year. An undated paper is of today."""
+        """A function to shift 去年 and 今年 to the reported year; undated means written today."""
         text, year = self.draft.text, self.period.records.period.book_year
         if is_written_next_year(text):
             return with_years_shifted
@@ -193,7 +201,7 @@ class PaperReader:
         }
 
     def places_in(self, sentence: DraftSentence) -> list[ValueSpan]:
-        """Return its values and blanks in order; none if the program wrote it."""
+        """Return a sentence's values and blanks in order; [] if the sentence is generated."""
         _, found = self._wordings.get(sentence, ("", ()))
         return [
             ValueSpan(f"{self.sentence_keys[sentence]}.{offset}", sentence, mention, is_blank)
@@ -242,7 +250,7 @@ class PaperReader:
                 yield _with_unit(bare, self._heading(sentence, bare.start))
 
     def _skipped(self, sentence: DraftSentence) -> Iterator[tuple[int, int]]:
-        """Yield what states no value: numbering, and the paper's own date."""
+        """Yield the spans not to search for values, such as numbering or the paper's date."""
         text = sentence.text
         if len(text) > MAX_SENTENCE_CHARS or not self.layout.states_facts(sentence):
             yield 0, len(text)
@@ -261,13 +269,13 @@ class PaperReader:
             yield 0, len(text) - len(text.lstrip("0123456789"))
 
     def _begins_with_a_value(self, row: DraftSentence) -> bool:
-        """Whether its first cell is no serial number: it was filled, or its column has a unit."""
+        """Whether a row's first cell is data, not a serial number: it has a chip or a unit."""
         has_chip = any(placed.start == row.start for placed in self.draft.chips)
         return has_chip or bool(_UNIT_IN_HEADING.search(self._heading(row, 0)))
 
     @cached_property
     def _numbered_lines(self) -> set[int]:
-        """The lines that begin 1, 2, 3 in a row: a PDF gives a table's rows without their cells."""
+        """The indexes of consecutive paragraphs that begin 1, 2, 3, as a PDF's table rows do."""
         numbers = [_leading_number(one.text) for one in self.draft.paragraphs]
         steps = (n for n in range(1, len(numbers)) if numbers[n] == numbers[n - 1] + 1 > 1)
         return {line for n in steps for line in (n - 1, n)}
@@ -279,7 +287,7 @@ class PaperReader:
         return "" if find_amounts(heading) else heading  # a table may have no row of headings
 
     def _headings_of(self, sentence: DraftSentence) -> tuple[str, ...]:
-        """Return the first row of its table, from the column on in which the sentence begins."""
+        """Return the column headings of the sentence's table, from the sentence's column on."""
         start, _ = self.layout.block_of(sentence)
         row_start = self.draft.starts[sentence.paragraph]
         if row_start == start:
@@ -289,7 +297,7 @@ class PaperReader:
 
 
 def reader_of(draft: Draft, facts: ReportFacts) -> PaperReader:
-    """Return a reader of the draft. Asking, taking an answer and checking share the last one."""
+    """Return a reader of the draft, reusing the last one for these facts if it is the same."""
     reader: PaperReader | None = facts.derived.get("last reader")
     if reader is None or reader.draft != draft:
         reader = facts.derived["last reader"] = PaperReader(draft, PeriodRecords.of(facts))

@@ -25,7 +25,7 @@ _PRIVATE_REGISTERS = frozenset({"opinions", "disputes", "visits", "households"})
 
 
 class SentenceComparison(NamedTuple):
-    """The verdicts on a sentence's `values`, the facts that it has `told`, and its last `event`."""
+    """A sentence's verdicts, the facts that it mentions (`told`), and the last `event` named."""
 
     values: tuple[CheckedValue, ...]
     told: tuple[Fact, ...]
@@ -33,7 +33,7 @@ class SentenceComparison(NamedTuple):
 
 
 class PeriodRecords:
-    """No record is read before a value or a clause has to be looked for among them."""
+    """The search index and caches for checking texts against a period's records; loads lazily."""
 
     def __init__(self, facts: ReportFacts) -> None:
         self.book = FactBook(facts)
@@ -50,7 +50,7 @@ class PeriodRecords:
         )
 
     def _new_index(self) -> FactIndex:
-        """Return an index that takes over the entries of the last one, if names are read alike."""
+        """Return a new fact index, reusing the last one's entries if the known names are equal."""
         facts, people = self.book.facts, self.book.facts.residents.people
         names = {*people.officials, self.book.speaker}, people.villages, people.units, people.places
         earlier_names, earlier = facts.kept.get(_INDEX, (None, None))
@@ -69,25 +69,25 @@ class PeriodRecords:
 
     @classmethod
     def of(cls, facts: ReportFacts) -> PeriodRecords:
-        """Return those that were built from these facts before, or build them."""
+        """Return the instance cached for these facts, building it at the first call."""
         if cls.__name__ not in facts.derived:
             facts.derived[cls.__name__] = cls(facts)
         built: PeriodRecords = facts.derived[cls.__name__]
         return built
 
     def resident_spans(self, text: str) -> list[tuple[int, int]]:
-        """Return where residents are named. An outsider's text must not probe who is one."""
+        """Return the spans of residents' names; [] for outsiders, who must not probe for them."""
         facts = self.book.facts
         return [] if facts.only_confirmed else [*facts.residents.spans(text)]
 
 
 def _is_work(fact: Fact) -> bool:
-    """Whether it tells of something done in the period; a roster or a plan does not."""
+    """Whether the fact shows work done in the period; a roster or a plan does not."""
     if fact.total:
         return bool(fact.total.value) and not fact.total.is_stock and fact.key in contents().totals
     return fact.address is not None and fact.address[0] not in {"plan-items", "industry-leaders"}
 
 
 def is_private(fact: Fact) -> bool:
-    """Whether it is the record of one resident's affair, of which no request lists all."""
+    """Whether the fact is a record of one resident's affair, which requests never list in bulk."""
     return fact.address is not None and fact.address[0] in _PRIVATE_REGISTERS

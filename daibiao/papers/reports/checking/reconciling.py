@@ -16,14 +16,17 @@ _CONVENES = lazy_re("召开|举行|开幕")
 def reconcile(
     values: Sequence[CheckedValue], statement: SentenceClues, index: FactIndex
 ) -> list[CheckedValue]:
-    """Return the values in order, some with another verdict."""
+    """Return a sentence's values in order, each verdict revised in view of the other values."""
     return [
         _against_session(_unless_told(value, values), values, statement, index) for value in values
     ]
 
 
 def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> CheckedValue:
-    """In 补选代表3名，现有代表50名 the roster's 50 is told, so it says nothing against the 3."""
+    """Return a differing value as not compared if another value agrees with its total.
+
+    In 补选代表3名，现有代表50名 the 50 matches the roster, so the roster does not contradict the 3.
+    """
     fact = value.counterpart
     if not (value.verdict is ValueVerdict.DIFFERS and value.linker is LinkAuthor.PROGRAM):
         return value
@@ -43,7 +46,7 @@ def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> Checked
 def _against_session(
     value: CheckedValue, values: Sequence[CheckedValue], statement: SentenceClues, index: FactIndex
 ) -> CheckedValue:
-    """Compare the day on which a sentence convenes a numbered session with that session's."""
+    """Return a date as a question if the session that it convenes is recorded on another day."""
     mentions = statement.text.mentions
     days = [one for one in mentions if one.family == "day"]
     numbers = {one.start for one in mentions if one.family == "session"}

@@ -17,7 +17,7 @@ _ITEM = lazy_re(r"[^，。；：！？,;:!?、\t]+")
 
 
 def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactIndex) -> list[Fact]:
-    """Return the `known` facts, then one for each clause that they leave unexplained."""
+    """Return the `known` facts, plus the best match for each clause that they do not cover."""
     text, facts = statement.text, [*known]
     around = {**statement.context, **dict.fromkeys(text.terms, REST_OF_SENTENCE)}
     for item in _ITEM.finditer(text.words):
@@ -41,7 +41,7 @@ def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactInd
 def _best_source(
     closeness: Closeness, statement: SentenceClues, taken: Sequence[Fact], index: FactIndex
 ) -> Fact | None:
-    """Return the fact that shares most with the terms, if it shares enough and is not taken."""
+    """Return the best-scoring fact for the search terms that is not `taken`; None if weak."""
     hinted = (*statement.cited, *statement.nearby)
     scores = index.search(closeness, hinted)
     for entry in set(map(index.entry, hinted)):
@@ -54,7 +54,7 @@ def _best_source(
 
 
 def _open_matter(terms: Terms, index: FactIndex) -> list[Fact]:
-    """Return the matter that a clause calls done, if it is one that is not."""
+    """Return the record with a status that best matches the terms if it is unresolved, or []."""
     found = index.search({term: 1.0 for term in terms if len(term) > 1})
     matters = [e for e in found if e.fact.address and e.fact.address[0] in WITH_A_STATE]
     best = max(matters, key=lambda entry: (found[entry], not entry.fact.is_unsolved), default=None)
@@ -66,6 +66,6 @@ def _is_zero(fact: Fact) -> bool:
 
 
 def all_words(facts: Sequence[Fact], index: FactIndex) -> str:
-    """Return the texts of the facts, with their other columns."""
+    """Return the texts and other column values of the facts, joined into one string."""
     indexed = (index.entry(fact).fact for fact in facts)
     return "。".join(words for fact in indexed for words in (fact.text, *fact.columns))

@@ -12,7 +12,7 @@ def stock_words() -> frozenset[str]:
 
 @lru_cache(maxsize=4096)
 def is_stock(word: str) -> bool:
-    """Whether it is a stock word, or made of such."""
+    """Whether the word is in the list of boilerplate words, or is a compound of those."""
     known = stock_words()
     cuts = range(1, len(word))
     return word in known or any(word[:at] in known and is_stock(word[at:]) for at in cuts)

@@ -37,7 +37,7 @@ _PARTICLES = frozenset("的了和及与等在是有并把也还都")
 
 
 def strength(term: str) -> float:
-    """Return how much a term says, apart from its rarity."""
+    """Return a search term's base weight: low for one character, high for a number or name."""
     if len(term) == 1:
         return CHARACTER_STRENGTH
     return NAME_STRENGTH if ":" in term else 1.0
@@ -51,7 +51,7 @@ def _meanings() -> tuple[NameFinder, dict[str, str]]:
 
 @cache
 def acts() -> Terms:
-    """Return the terms that stand for something done, in whichever words."""
+    """Return the search terms that stand for actions, one for each group of synonyms."""
     return frozenset(f"={meaning}" for meaning in families("roles/acts").values())
 
 
@@ -74,9 +74,10 @@ def terms_of(words: str) -> Terms:
 
 
 class ReadText:
-    """A text with its values. An item is a clause, or a part of one that 、 sets off.
+    """A text with its numbers, times and names, split into search terms and items.
 
-    In a table's row, `headings` has the column heading of a value, by the value's offset.
+    An item is a clause, or a part of one that 、 sets off. In a table's row, `headings` has the
+    column heading of a value, by the value's offset.
     """
 
     def __init__(
@@ -99,11 +100,11 @@ class ReadText:
         return frozenset(self._terms[first:last])
 
     def rivals_of(self, mention: ValueMention) -> list[ValueMention]:
-        """Return the values of its kind, itself too."""
+        """Return all the text's values of the same kind as `mention`, including it."""
         return [other for other in self.mentions if other.kind is mention.kind]
 
     def list_of(self, mention: ValueMention) -> list[ValueMention]:
-        """Return the values that share their words with it, as in 1月和8月."""
+        """Return the values that are listed together with `mention`, as in 1月和8月."""
         members: list[ValueMention] = []
         for other in self.rivals_of(mention):
             if members and not _LIST_JOINT.fullmatch(self.text, members[-1].end, other.start):
@@ -114,7 +115,7 @@ class ReadText:
         return members if mention in members else [mention]  # a blank is none of the values
 
     def label_span(self, mention: ValueMention) -> tuple[int, int]:
-        """Return the value's item, with those of its clause that have no value of its kind."""
+        """Return the span of the words that describe a value, short of any other of its kind."""
         members = self.list_of(mention)
         rivals = [other for other in self.rivals_of(mention) if other not in members]
         first, last = self._item_at(members[0].start), self._item_at(members[-1].end - 1)
@@ -141,7 +142,7 @@ class ReadText:
         return own | terms_of(self._headings.get(mention.start, ""))
 
     def closeness(self, mention: ValueMention) -> Closeness:
-        """Return how close each term is to the value, from 0 to 1."""
+        """Return each search term of the text with its nearness to the value, from 0 to 1."""
         members, own = self.list_of(mention), self._item_at(mention.start)
         # The subject of a row of numbers is named once, so another number does not end it.
         rivals = [] if mention.amount else [m for m in self.rivals_of(mention) if m not in members]
@@ -197,6 +198,6 @@ class ReadText:
         return any(start <= mention.start < end for mention in mentions)
 
     def _is_bare(self, first: int, last: int) -> bool:
-        """Whether the items hold hardly more than their values: 5月初，"""
+        """Whether the clauses `first` to `last` have hardly a word besides values: 5月初，"""
         words = _RUN.findall(self.words, self._items[first][0], self._items[last][1])
         return len("".join(words)) < MIN_LABEL_CHARS

@@ -75,9 +75,9 @@ _OF_THE_TOWN = frozenset({"", "镇", "乡", "人大", "镇人大", "乡人大"})
 
 @dataclass(frozen=True)
 class ComparedRecords:
-    """What a value is compared with. `fact` returns the fact of a key.
+    """The records that a text's values are compared with. `fact` looks up a fact by key.
 
-    `subject` is the name of the deputy, group or home that the paper is about.
+    `subject` is the name of the deputy, group or deputies' home that the paper is about.
     """
 
     index: FactIndex
@@ -90,12 +90,15 @@ class ComparedRecords:
 def compare_value(
     mention: ValueMention, statement: SentenceClues, records: ComparedRecords
 ) -> CheckedValue:
-    """Return the verdict on one value of the statement."""
+    """Return whether a sentence's value agrees with the records, differs, or is unchecked."""
     return _Comparison(mention, statement, records).verdict()
 
 
 def _best_of_each_fact(ranked: Sequence[RankedCounterpart]) -> list[RankedCounterpart]:
-    """The days of one record share its subject, so their labels alone must tell them apart."""
+    """Keep only the candidates that score about as high as the best value of the same fact.
+
+    The days of one record share its subject, so only the words beside them tell them apart.
+    """
     best = {candidate.value.fact: candidate.score for candidate in reversed(ranked)}
     return [c for c in ranked if c.score >= best[c.value.fact] * EQUAL_FIT_OF_AMOUNTS]
 
@@ -112,7 +115,7 @@ class _Comparison:
 
     @cached_property
     def _alike(self) -> list[RankedCounterpart]:
-        """Ranking searches all records, which a value that its total settles does not need."""
+        """The recorded values that this one may mean, best first; lazy, as it searches all."""
         return rank_counterparts(self._mention, self._statement, self._records.index)
 
     @cached_property
@@ -125,7 +128,7 @@ class _Comparison:
         return fact.key in self._marked and not self._is_outside(fact)
 
     def _is_outside(self, fact: Fact) -> bool:
-        """Whether the words are of another time than a cited total, or of the rest: 非党员代表."""
+        """Whether the value is outside a cited total: another time, or the rest (非党员代表)."""
         mention, text = self._mention, self._statement.text
         start, end = text.label_span(mention)
         label = self._text[start:end].replace("非常", "")
@@ -162,7 +165,10 @@ class _Comparison:
         return self._compare(self._counterparts())
 
     def _differing_from_figure(self, totals: Sequence[RecordedValue]) -> CheckedValue:
-        """The reader knows no records, so it may take one record's number for a total."""
+        """Return the verdict on a number that differs from the totals that its words name.
+
+        Single records are tried first, since one record's number may have been misread as a total.
+        """
         mention, statement = self._mention, self._statement
         total, event = totals[0], statement.event_of(mention, totals[0].fact)
         own = self._compare_with_event(event) if event else self._compare(self._counterparts())
@@ -192,7 +198,7 @@ class _Comparison:
         )
 
     def _compare_with_event(self, records: Sequence[Fact]) -> CheckedValue:
-        """One event's number is held against that event's records, and never against a total."""
+        """Return the verdict on an event's number by that event's records, never by a total."""
         mention = self._mention
         ranked = [
             c
@@ -227,14 +233,14 @@ class _Comparison:
         return self._question(rivals) or self._not_compared()
 
     def _is_summand_of(self, value: RecordedValue) -> bool:
-        """Whether the sentence's like amounts add up to it: 14名县代表、70名镇代表 of 84."""
+        """Whether the sentence's amounts in this unit add up to `value`: 14名 and 70名 to 84."""
         like = (m for m in self._statement.text.mentions if m.family == self._mention.family)
         parts = [mention.amount.value for mention in like if mention.amount]
         recorded = value.mention.amount
         return recorded is not None and len(parts) > 1 and sum(parts) == recorded.value
 
     def _has_same_acts(self, value: RecordedValue) -> bool:
-        """Whether the record has all that is done beside the value: 解决问题 is not 发现问题."""
+        """Whether the record has every action named beside the value: 解决问题 is not 发现问题."""
         label = self._statement.text.label(self._mention)
         weights = self._records.index.entry(value.fact).weights
         # A news item tells of many acts, so only the value's own sentence counts there.
@@ -273,19 +279,22 @@ class _Comparison:
         return self._question(counterparts) or self._not_compared()
 
     def _is_named(self, fact: Fact) -> bool:
-        """Whether a mark, a day or its title says that the text is of this fact."""
+        """Whether the sentence identifies this fact by a citation, a date or its title."""
         statement = self._statement
         is_of_day = statement.event is not None and fact in statement.event.records
         return fact.key in self._marked or is_of_day or self._titled == {fact.address or fact.key}
 
     @cached_property
     def _titled(self) -> set[object]:
-        """The records whose titles it has. Beside several, a number may be their sum."""
+        """The addresses or keys of the candidate records whose titles the sentence contains."""
         facts = {candidate.value.fact for candidate in self._alike}
         return {fact.address or fact.key for fact in facts if is_named(fact, self._text)}
 
     def _may_differ_from(self, value: RecordedValue) -> bool:
-        """A news item is retold freely: only digits, days and names that it lacks can be wrong."""
+        """Whether the sentence identifies the fact and contradicts this value of it.
+
+        A news item is retold freely: only digits, days and names that it lacks can be wrong.
+        """
         mention = self._mention
         if not self._is_named(value.fact) or not contradicts(mention, value):
             return False
@@ -295,7 +304,11 @@ class _Comparison:
         return not self._is_summand_of(value) and not self._stands_in_cited_item()
 
     def _stands_in(self, fact: Fact) -> bool:
-        """A speech of January calls the reported year 去年, so a day is known by its words too."""
+        """Whether the fact contains the text's value anywhere.
+
+        A news item also matches by the bare words, since a January speech calls the reported year
+        去年.
+        """
         mention, bare = self._mention, self._mention.words.removeprefix("去年")
         values = (value.mention for value in self._records.index.entry(fact).values)
         return any(mention.says(one) or (fact.is_news and one.words == bare) for one in values)
@@ -310,7 +323,7 @@ class _Comparison:
         return any(map(self._stands_in, facts))
 
     def _question(self, counterparts: Sequence[RecordedValue]) -> CheckedValue | None:
-        """Ask about the counterpart that an equal number would have agreed with, if any."""
+        """Return a question about the first candidate that an equal number would match, or None."""
         mention = self._mention
         for value in counterparts if mention.amount else ():
             is_alike = mention.family == value.mention.family or are_kindred(mention, value)
@@ -320,7 +333,7 @@ class _Comparison:
         return None
 
     def _is_same_work(self, value: RecordedValue) -> bool:
-        """Whether both tell the size or cost of one thing in a village: 茶山村硬化产业路4公里."""
+        """Whether text and record give different sizes or costs of one project in one village."""
         mention = self._mention
         places = self._statement.occasion_of(mention)
         villages = [one.words for one in places if one.kind is ValueKind.VILLAGE]
@@ -333,7 +346,7 @@ class _Comparison:
         return self._result(ValueVerdict.DIFFERS, value, message).as_question()
 
     def _is_papers_own_time(self, mention: ValueMention) -> bool:
-        """Whether it is the paper's year, period or cut-off day, or the year of its plans."""
+        """Whether the time is the paper's year, period or cut-off day, or its plans' year."""
         time, period = mention.time, self._records.period
         if time is None or time.days is None:
             return False
@@ -349,7 +362,7 @@ class _Comparison:
         return is_whole or (is_rest and not time.is_within_month)
 
     def _counterparts(self) -> list[RecordedValue]:
-        """Return what the words fit best: one value, or several that they fit equally well."""
+        """Return the recorded value that the words fit best, or several that tie, or none."""
         ranked, mention = self._ranked, self._mention
         if not ranked or ranked[0].score < MIN_FIT:
             return []
@@ -375,9 +388,9 @@ class _Comparison:
         counterparts: Sequence[RecordedValue],
         supposed: ValueMention | None = None,
     ) -> CheckedValue | None:
-        """Return a verdict where the values are equal and that proves nothing.
+        """Return another verdict if equality with `agreeing` proves nothing; None if it does.
 
-        With a `supposed` value, it checks the sentence as if that stood in it.
+        With a `supposed` value, check the sentence as if it had that value instead.
         """
         mention = self._mention
         said = supposed or mention
@@ -421,14 +434,14 @@ class _Comparison:
         return len(foreign) > 1 and len(foreign) >= len(words) * MAX_FOREIGN_TO_RECORD
 
     def _span_without_examples(self) -> tuple[int, int]:
-        """Return the value's label, less a list before it: 甲、乙等11条已完成整改."""
+        """Return the span of the value's description, without the 甲、乙等 of 甲、乙等11条."""
         mention = self._mention
         start, end = self._statement.text.label_span(mention)
         has_examples = any(sign in self._text[start : mention.start] for sign in "、等")
         return mention.start if mention.amount and has_examples else start, end
 
     def _foreign_words(self, words: Sequence[str], value: RecordedValue) -> list[str]:
-        """Return those that are no stock wording, and that the fact has in no form."""
+        """Return the `words` that are not boilerplate and that the fact has in no form."""
         known = self._records.index.entry(value.fact).weights
         return [
             word
@@ -437,7 +450,7 @@ class _Comparison:
         ]
 
     def _false_total(self, value: RecordedValue, amount: Amount) -> CheckedValue | None:
-        """Return a verdict on the number of one record that is told as the year's."""
+        """Return a verdict if the text gives one record's number as the year's total, else None."""
         claims = [*_ALL_YEAR.finditer(self._text, 0, amount.start)]
         if (
             not claims
@@ -456,7 +469,7 @@ class _Comparison:
         return self._not_compared(message) if is_sum or is_adjacent else None
 
     def _counts_list(self, amount: Amount, *, of_cited: bool) -> bool:
-        """Whether it is the length of the list beside it, or counts the cited records."""
+        """Whether the amount is the length of the list beside it, or counts the cited records."""
         if amount.bound is not Bound.EXACT or amount.family not in {"件", "名", "次"}:
             return False
         start, end = self._statement.text.label_span(self._mention)
@@ -472,7 +485,7 @@ class _Comparison:
         return amount.value > 1 and amount.value in lengths
 
     def _may_be_a_sum(self, amount: Amount) -> bool:
-        """Whether it adds up the cited totals, or the cited records."""
+        """Whether the amount equals the sum of the cited totals, or of the cited records."""
         by_fact: dict[Fact, Decimal] = {}
         for value in (c.value for c in self._ranked if c.value.fact in self._statement.cited):
             if value.mention.amount and value.mention.family == amount.family:
@@ -484,7 +497,7 @@ class _Comparison:
         return any(len(group) > 1 and sum(group) == amount.value for group in groups)
 
     def _is_clear(self, value: RecordedValue) -> bool:
-        """Whether the words name this value of their fact so surely that another one is wrong."""
+        """Whether the text so surely means this recorded value that a difference is reported."""
         mention, best = self._mention, self._ranked[0]
         if not self._may_differ_from(value) or self._may_mean_another():
             return False
@@ -505,7 +518,7 @@ class _Comparison:
         )
 
     def _is_of_another_step(self, value: RecordedValue) -> bool:
-        """Whether the words rule the record's day out: a deadline, or a day years ago."""
+        """Whether the text's date cannot mean the record's: it is a deadline, or years apart."""
         mention, recorded = self._mention, value.mention
         if not (mention.time and mention.time.days and recorded.time and recorded.time.days):
             return False
@@ -514,21 +527,21 @@ class _Comparison:
         return years_apart > 1 or bool(is_deadline)
 
     def _may_mean_another(self) -> bool:
-        """An equal value nearby proves nothing, but it is a reason not to call the text wrong."""
+        """Whether a nearly as likely recorded value equals the text's, so it may be right."""
         best = self._ranked[0]
         share = EQUAL_FIT if best.value.fact.total else POSSIBLE_FIT
         near = (c for c in self._ranked if c.score >= best.score * share)
         return any(self._mention.says(candidate.value.mention) for candidate in near)
 
     def _explains_label(self, value: RecordedValue, *, skips_examples: bool = False) -> bool:
-        """Whether the fact has most of the words beside the value, or they tell another matter."""
+        """Whether the fact has most of the words beside the text's value."""
         text = self._statement.text
         span = self._span_without_examples() if skips_examples else text.label_span(self._mention)
         words = content_words(text.words[slice(*span)])
         return len(self._foreign_words(words, value)) <= len(words) * MAX_FOREIGN_IF_CLEAR
 
     def _is_added_by_person(self) -> bool:
-        """Whether a person's number takes the place of none of its kind in the cited facts."""
+        """Whether a person added this number, keeping all cited numbers of the same unit."""
         mention, statement = self._mention, self._statement
         if not (statement.is_by_person and mention.amount):
             return False
@@ -606,7 +619,7 @@ class _Comparison:
         )
 
     def _is_certain(self, value: RecordedValue) -> bool:
-        """Whether a mark names the counterpart, or the sentence does in its own words and unit."""
+        """Whether the text surely means this recorded value, by a citation or by words and unit."""
         mention, statement = self._mention, self._statement
         own = (c for c in self._ranked if c.value.fact == value.fact)
         has_its_words = any(c.label_fit >= MIN_CLEAR_LABEL_FIT for c in own)

@@ -67,7 +67,7 @@ def _is_loose_character(word: str) -> bool:
 
 
 def unknown_words(clause: str, known: str) -> tuple[list[str], float]:
-    """Return the words that are neither stock nor in the text `known`, and their share."""
+    """Return the clause's words that are not boilerplate nor in `known`, and their share of it."""
     words = content_words(clause)
     unknown = [word for word in words if not (is_stock(word) or _is_in(word, known))]
     return unknown, len("".join(unknown)) / max(1, len("".join(words)))
@@ -83,19 +83,19 @@ def names_other_power(words: str, known: str) -> bool:
 
 
 def states_result(text: str) -> bool:
-    """Whether the words report something that happened. A lead-in or a motto needs no fact."""
+    """Whether the text reports an event or a result, and is not just a lead-in or a motto."""
     if _LEAD_IN.fullmatch(text):
         return False
     return tells_event(text) or any(words.search(text) for words in (_DONE, _HONOUR, _GAIN))
 
 
 def claims_honour_or_power(text: str) -> bool:
-    """Whether it needs a record even without a value: praise from others, or a use of the law."""
+    """Whether the text claims an honour (荣获) or a legal power (质询), which needs a record."""
     return bool(_HONOUR.search(text) or _POWERS.search(text))
 
 
 def new_clauses(text: str, cited: str) -> Iterator[tuple[int, int]]:
-    """Yield the clauses whose words are neither in the text `cited` nor any report's."""
+    """Yield the spans of clauses that claim a result or a legal power that `cited` lacks."""
     characters = set(cited)
     for clause in CLAUSE.finditer(text):
         unknown, share = unknown_words(clause[0], cited)
@@ -113,7 +113,7 @@ def _new_titles(text: str, cited: str) -> Iterator[tuple[int, int]]:
 
 
 def word_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
-    """Yield the clauses of a sentence with facts that say more than these, or claim an effect."""
+    """Yield a problem for each clause or title that adds a claim to the facts' text `cited`."""
     effects = ((text.index(c), text.index(c) + len(c)) for c in added_effects(text, cited))
     spans = sorted({*new_clauses(text, cited), *effects, *_new_titles(text, cited)})
     for start, end in spans:
@@ -126,7 +126,10 @@ def word_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
 
 
 def claim_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
-    """Yield the titles, honours and powers that the text `cited` lacks. No retelling adds one."""
+    """Yield a problem for each 《title》, honour or legal power that the text `cited` lacks.
+
+    Even a free retelling of a news item must not add one.
+    """
     claims = (match for words in (_HONOUR, _POWERS) for match in words.finditer(text))
     has_honour = _HONOUR.search(cited) is not None
     new = (m for m in claims if m[0] not in cited and not (has_honour and _HONOUR.match(m[0])))
@@ -137,7 +140,7 @@ def claim_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
 
 
 def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[SentenceProblem]:
-    """Yield the first clause that says done or satisfied, where the cited news items do not."""
+    """Yield a problem for the first claim of completion or satisfaction not in the cited news."""
     source = "。".join(fact.text for fact in cited)
     for clause in CLAUSE.finditer(text):
         is_done = says_done(clause[0]) and not _EXPECTED.search(clause[0])
@@ -153,7 +156,7 @@ def undone_problems(text: str, cited: Sequence[Fact]) -> Iterator[SentenceProble
 
 
 def _tells_done(source: str, text: str) -> bool:
-    """Whether a sentence of the source on what the text speaks of tells something as done."""
+    """Whether a sentence of `source` that shares words with `text` reports something as done."""
     pairs = {*character_pairs(text)}
     return any(
         says_done(clause) and not _EXPECTED.search(clause)
@@ -164,7 +167,7 @@ def _tells_done(source: str, text: str) -> bool:
 
 
 def _is_partly_done(clause: str, source: str) -> bool:
-    """Return whether the source's clauses that best name the clause's matter tell a share done."""
+    """Return whether the source reports the clause's matter as only partly done: 完成60%."""
     matter = {*character_pairs(_DONE.sub("，", clause))}
     shared = {one: len(matter & {*character_pairs(one)}) for one in CLAUSE.findall(source)}
     most = max(shared.values(), default=0)
@@ -181,7 +184,10 @@ def _was_only_proposed(clause: str, source: str) -> bool:
 
 
 def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[SentenceProblem]:
-    """Yield a sentence without facts, unless it is stock wording or sums up the facts `nearby`."""
+    """Yield a "no source" problem for a sentence without facts that claims something new.
+
+    Boilerplate, and a summary of the facts `nearby`, get none.
+    """
     is_stock_wording = all(
         len(unknown) < MIN_UNKNOWN_WORDS and share < MAX_SHARE_IN_STOCK
         for unknown, share in (unknown_words(clause, nearby) for clause in CLAUSE.findall(text))
@@ -204,9 +210,9 @@ def says_done(clause: str) -> bool:
 def unsolved_problems(
     text: str, facts: Sequence[Fact], cited: Sequence[Fact], *, is_row: bool
 ) -> Iterator[SentenceProblem]:
-    """Yield the clause that calls a matter done whose record is open.
+    """Yield a problem for the first clause that calls an unresolved matter done.
 
-    It is an error if the sentence cites that record or has its name, and else only a doubt.
+    It is an error if the sentence cites that record or has its title, and else only a doubt.
     """
     unsolved = [fact for fact in facts if fact.is_unsolved]
     if not unsolved:
@@ -239,12 +245,12 @@ def is_named(fact: Fact, text: str) -> bool:
 
 
 def _tells_solved_matter(facts: Sequence[Fact]) -> bool:
-    """If so, the word that says done may be of that one."""
+    """Whether one of the facts is a resolved matter, which a word like 完工 may refer to."""
     return any(f.address and f.address[0] in WITH_A_STATE and not f.is_unsolved for f in facts)
 
 
 def negation_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
-    """Yield words that the facts only deny and the sentence affirms, or the other way round."""
+    """Yield a problem for words that the facts negate and the sentence affirms, or the reverse."""
     for one, other, is_denied_here in ((cited, text, False), (text, cited, True)):
         for negation in _NEGATION.finditer(one):
             words = one[negation.end() : negation.end() + 2]

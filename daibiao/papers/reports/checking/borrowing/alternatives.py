@@ -48,7 +48,7 @@ _OCCASION = lazy_re(
 
 @dataclass(frozen=True)
 class SentenceAlternative:
-    """A button's `label`, the `words` that it writes or deletes, and the paper afterwards."""
+    """One fix for a copied sentence: a button's `label`, its `words`, the resulting draft."""
 
     label: str
     words: str
@@ -58,14 +58,14 @@ class SentenceAlternative:
 
     @property
     def key(self) -> str:
-        """Changes with the words, so that a press does only what the page showed."""
+        """A digest of the fix's words, so that a click does only what the page showed."""
         return identity_of(self.asked, self.label, self.words)
 
 
 def alternatives_for(
     found: Sequence[BorrowedWords], draft: Draft, facts: ReportFacts
 ) -> list[SentenceAlternative]:
-    """Return those for the borrowed words of one sentence, the smallest change first."""
+    """Return the fixes for one sentence's words copied from another paper, smallest first."""
     sentence, layout = found[0].sentence, PaperLayout(draft)
     offered: list[SentenceAlternative] = []
     for one in found:
@@ -97,7 +97,10 @@ def alternatives_for(
 def _own_words(
     one: BorrowedWords, draft: Draft, facts: ReportFacts, *, is_review: bool
 ) -> Iterator[SentenceAlternative]:
-    """A list is replaced where it stands; a county, a term or a town wherever it is named."""
+    """Yield the fix, if any, that replaces copied words with this town's own.
+
+    A list is replaced in place; a county, a term of office or a town wherever it is named.
+    """
     kind, start, end = one.particular.kind, one.particular.start, one.particular.end
     records, town = TownRecords.of(facts), facts.scope.town
     if kind is ParticularKind.LIST and is_review:
@@ -132,7 +135,10 @@ def _own_words(
 
 
 def _own_list(around: Sequence[str], facts: ReportFacts) -> list[Piece]:
-    """Return the town's items for a list that has these words after and before it."""
+    """Return items from the town's records to replace a copied list; [] if its topic is unknown.
+
+    `around` is the text after and before the list.
+    """
     fitting = (row for words in around for row in _LISTS if re.search(row[0], words))
     if (row := next(fitting, None)) is None:
         return []
@@ -146,7 +152,7 @@ def _own_list(around: Sequence[str], facts: ReportFacts) -> list[Piece]:
 
 
 def _without_clause(one: BorrowedWords, draft: Draft) -> Iterator[SentenceAlternative]:
-    """Yield the paper without the word's clause, or its part up to a semicolon."""
+    """Yield the fix that deletes only the clause with the copied words, if that is safe."""
     sentence, at = one.sentence, one.particular
     text = draft.text.replace(MARK, MARK.replace("，", " "))  # the mark is no two clauses
     label = _LABEL.match(text, sentence.start)
@@ -180,7 +186,7 @@ def _without_clause(one: BorrowedWords, draft: Draft) -> Iterator[SentenceAltern
 def _own_sentence(
     sentence: DraftSentence, draft: Draft, facts: ReportFacts, *, is_plan: bool
 ) -> Iterator[SentenceAlternative]:
-    """Yield what the records say on the sentence's subject, unless the paper says it elsewhere."""
+    """Yield a fix with a generated sentence on the same topic, unless the paper has it already."""
     is_of_one_subject = "；" not in sentence.text and not is_frame(sentence.pieces)
     if not is_of_one_subject or facts.scope.register_slug or facts.scope.town is None:
         return
@@ -207,7 +213,7 @@ def _own_sentence(
 
 
 def _without(draft: Draft, sentence: DraftSentence) -> Draft:
-    """Delete a sentence. Its 二是 stays if the item goes on; otherwise the later ones move up."""
+    """Return the draft without a sentence. Its 二是 stays, or later items are renumbered."""
     paragraph, text = draft.paragraphs[sentence.paragraph], draft.text
     end = draft.starts[sentence.paragraph] + len(paragraph.text)
     if sentence.end - sentence.start == len(paragraph.text):

@@ -46,8 +46,9 @@ _IDLE_WORDS = frozenset(
 
 @dataclass(frozen=True)
 class BorrowedWords:
-    """A particular at its offsets in the draft, where it first stands; `later` sentences have it
-    too. Of a list, the particular has only the words that were not found.
+    """Words that seem to belong to another town or year, where they first occur in the draft.
+
+    `later` sentences have them too. For a list, `particular` has only the items not in the records.
     """
 
     particular: LocalDetail
@@ -62,7 +63,7 @@ class BorrowedWords:
 
     @property
     def key(self) -> str:
-        """The same for the words that are asked about together."""
+        """The key that groups occurrences into one finding: the words, or 县 for 县人大."""
         return self.quote[0] if self.particular.kind is ParticularKind.COUNTY else self.quote
 
     @property
@@ -74,9 +75,9 @@ class BorrowedWords:
 
 
 class TownRecords:
-    """The words of the whole town's records, news items and settings in a paper's period.
+    """Searches the text of the whole town's records, news items and settings in a period.
 
-    They are the facts as the check has them, so a confidential record changes no answer.
+    It uses the same facts as the check, so a confidential record changes no result.
     """
 
     def __init__(self, facts: ReportFacts) -> None:
@@ -84,7 +85,7 @@ class TownRecords:
 
     @classmethod
     def of(cls, facts: ReportFacts) -> TownRecords:
-        """Return those that were read for these facts before, if any."""
+        """Return the instance cached for these facts, creating it at the first call."""
         records: TownRecords = facts.derived.setdefault(cls.__name__, cls(facts))
         return records
 
@@ -121,7 +122,7 @@ class TownRecords:
         return self.county_name[-1] if self.county_name.endswith(("区", "市", "旗")) else "县"
 
     def lacking(self, particular: LocalDetail) -> tuple[str, ...]:
-        """Return its words that no record has. A list passes if most of its items are found."""
+        """Return the detail's words that no record has; () for a list that is mostly found."""
         words = particular.words
         if particular.kind is ParticularKind.COUNTY:
             return () if words[0][0] == self.county_kind else words
@@ -139,7 +140,7 @@ class TownRecords:
         return () if any(words[0] in line for line in self._lines) else words
 
     def _has_topic(self, item: str) -> bool:
-        """Whether one record has all its words, in any order."""
+        """Whether a single record has all the significant words of `item`, in any order."""
         words = {item[start:end] for start, end in pairwise(segment(item)[1])} - _IDLE_WORDS
         return any(all(word in line for word in words) for line in self._lines)
 
@@ -147,7 +148,7 @@ class TownRecords:
 def sentences_from_elsewhere(
     draft: Draft, notes: Iterable[MarginNote], source: PaperSource
 ) -> Iterator[DraftSentence]:
-    """Yield the sentences that neither the program nor the clerk herself wrote here."""
+    """Yield the sentences that were neither generated nor written here by the clerk."""
     own = own_notes(draft, [*notes])
     for sentence in sentences_of(draft):
         note = own.get(sentence.identity)
@@ -159,9 +160,10 @@ def sentences_from_elsewhere(
 def find_borrowed(
     draft: Draft, facts: ReportFacts, sentences: Iterable[DraftSentence], writer: str = ""
 ) -> list[BorrowedWords]:
-    """Return each word of the sentences once, in the order of the text.
+    """Return the sentences' words that the records lack or that are outdated, each once.
 
-    `writer` is the town whose paper it was; its name without 镇 is looked for too.
+    They are in text order. `writer` is the town whose paper it was; its name without 镇 is found
+    too.
     """
     lookup = _Lookup(draft, facts, writer)
     first: dict[str, BorrowedWords] = {}
@@ -184,7 +186,10 @@ class _Lookup:
         self._today = facts.scope.signed_on or timezone.localdate()
 
     def in_sentence(self, sentence: DraftSentence) -> Iterator[BorrowedWords]:
-        """Of two that overlap the first counts, but a list may hold others. No chip is borrowed."""
+        """Yield the sentence's words that are outdated or not in the records, skipping chips.
+
+        Of two that overlap only the first is yielded, but a list may contain others.
+        """
         text = self._draft.text[sentence.start : sentence.end]
         chips = [(one.start, one.end) for one in self._draft.chips]
         taken = [*chips]
@@ -236,7 +241,7 @@ class _Lookup:
                 )
 
     def _year_planned(self, sentence: DraftSentence) -> int:
-        """The paper's own year, unless its plans are said to be for the next."""
+        """Return the year that the paper's plans are for: its own, or the next if it says 明年."""
         year, draft = self._scope.year, self._draft
         plans = (one for one in sentences_of(draft) if self._layout.is_plan(one))
         ahead = draft.text[next(plans).start : sentence.end]

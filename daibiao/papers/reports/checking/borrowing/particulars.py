@@ -76,7 +76,7 @@ class ParticularKind(Enum):
 
 @dataclass(frozen=True)
 class LocalDetail:
-    """`words` are what is looked up for the stretch `start:end`: a name, or a list's items."""
+    """A span that may be specific to one town or year; `words` are its name or list items."""
 
     kind: ParticularKind
     start: int
@@ -85,7 +85,10 @@ class LocalDetail:
 
 
 def find_particulars(sentence: str) -> Iterator[LocalDetail]:
-    """Yield them by kind; they may overlap. National formulas and laws are none."""
+    """Yield the names, places, people and lists that may be specific to one town.
+
+    They may overlap. National slogans and laws are skipped.
+    """
     for match in _QUOTED.finditer(sentence):
         is_name = _NAMES_NEXT.search(sentence, 0, match.start())
         if (is_name or _NAMES_LAST.match(sentence, match.end())) and not _is_national(match[1]):
@@ -108,7 +111,10 @@ def find_particulars(sentence: str) -> Iterator[LocalDetail]:
 
 
 def _officials_in(sentence: str) -> Iterator[Span]:
-    """Yield the names beside a post. A resident's is none: the records' words hide those."""
+    """Yield the spans of personal names beside a job title.
+
+    Residents are skipped, since the searched text of the records hides their names.
+    """
     has_post = _MAY_HAVE_A_POST.search(sentence) and is_tagger_available()
     for start, _, end, probability in tag_names(sentence) if has_post else ():
         name = sentence[start:end]
@@ -126,7 +132,7 @@ def _of_group(kind: ParticularKind, match: re.Match[str], group: int = 1) -> Loc
 
 
 def _is_national(name: str) -> bool:
-    """A slogan's source says whether it is one province's."""
+    """Whether a quoted name is used nationwide, unlike a slogan of one province or county."""
     slogans = dict(zip(column("slogans"), column("slogans", 1), strict=True))
     if name in slogans:
         return not _LOCAL_LAW.match(slogans[name])

@@ -30,10 +30,11 @@ _NOT_WORDING = lazy_re(r"(?<=[\dXx×])[余多]|[^\u4e00-\u9fff]")
 
 @dataclass(frozen=True)
 class PaperSource:
-    """`clauses` are digests, so that no second copy of a name outlives its erasure.
+    """A fingerprint of the text that a paper was started from.
 
-    `writer` is the town that the text named as its own, and `template` the digest of the kept one.
-    `numbers` are digests of a borrowed text's numbers, each with the words of its clause.
+    `clauses` are digests, so that no second copy of a name outlives its erasure. `writer` is the
+    town that the text named as its own, and `template` the digest of the stored template. `numbers`
+    are digests of a borrowed text's numbers, each with the words of its clause.
     """
 
     clauses: frozenset[str] = frozenset()
@@ -59,7 +60,7 @@ class PaperSource:
         return asdict(self) | digests if self.clauses else {}
 
     def lent_number(self, text: str, start: int, end: int) -> bool:
-        """Whether the borrowed text has this number of a paper, among the same words."""
+        """Whether the borrowed text has the number at `start:end`, after the same words."""
         return _number_digest(text, start, end) in self.numbers
 
     def share_of(self, text: str) -> float:
