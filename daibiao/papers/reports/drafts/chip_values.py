@@ -28,7 +28,7 @@ _HOME_LOOKBACK = 12
 
 @dataclass(frozen=True)
 class ChipChange:
-    """One chip that was counted anew."""
+    """A linked value whose text a recount changed from `old` to `new`."""
 
     code: str
     name: str
@@ -59,7 +59,7 @@ def current_text(draft: Draft, placed: PlacedChip, context: ReportContext) -> st
 
 
 def _column_sum(draft: Draft, total: PlacedChip, context: ReportContext) -> str | None:
-    """Return the sum of its column, with each chip there as it is counted today."""
+    """Return the current sum of the column above a total's chip; None if there is none."""
     numbers = (one for one in draft.chips if one.chip.is_number and one.chip.code != COLUMN_SUM)
     now = {one.start: current_text(draft, one, context) or one.chip.text for one in numbers}
     sums = (words for cell, words in column_sums(draft.text, now) if cell.start == total.start)
@@ -67,7 +67,7 @@ def _column_sum(draft: Draft, total: PlacedChip, context: ReportContext) -> str 
 
 
 def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
-    """A stored 3.031万 is still right, and must not be flagged as changed."""
+    """Whether a chip in 万 or 亿 equals its figure unrounded, so that 3.031万 is no change."""
     counted = context.values.get(stored.code)
     if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
         return False
@@ -85,7 +85,10 @@ def number_of(code: str, per: str, context: ReportContext) -> str | None:
 
 
 def _home_names(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:
-    """As many names as before; the town-level home is left out where the words name it."""
+    """Return the current names of the deputies' homes, as many as the chip listed.
+
+    The town-level home is left out if the preceding words mention 机关 or 政府.
+    """
     before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
     homes = list(context.known.homes)
     if "机关" in before or "政府" in before:
@@ -95,7 +98,7 @@ def _home_names(draft: Draft, placed: PlacedChip, context: ReportContext) -> str
 
 
 def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[PlacedChip, str]]:
-    """Yield each number that today's records give otherwise, with what they give."""
+    """Yield each numeric chip that differs from the current records, with its current text."""
     for placed in (one for one in draft.chips if one.chip.is_quantity):
         now = current_text(draft, placed, context)
         if now not in {None, placed.chip.text}:
@@ -107,9 +110,9 @@ def refresh_chips(
 ) -> tuple[Draft, tuple[ChipChange, ...]]:
     """Return the draft with current numbers, dates and names in its chips, and the changes.
 
-    Quoted wording is left alone: other words would not fit the sentence around it. At the
-    offsets `own` stand the sentences of a person or a model, in which what quotes a record's
-    words stays too: only numbers and figures change. The chips at the offsets `held` stay.
+    Quoted wording is left alone: other words would not fit the sentence around it. In the spans
+    `own`, which a person or a model wrote, no text from a record changes, only numbers and figures.
+    The chips at the offsets `held` do not change.
     """
 
     def is_quoted_by_author(placed: PlacedChip) -> bool:

@@ -38,7 +38,7 @@ NAME_FIGURES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 
 def draft_of(composed: RenewedText, structure: SourceStructure = NO_STRUCTURE) -> Draft:
-    """Convert a composed text. `structure` holds the template's headings, notes and insets."""
+    """Convert a filled or renewed text to a draft, with the headings and insets of `structure`."""
     insets = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in structure.held]
     lines = list(_lines(composed, insets))
     is_past = (
@@ -59,7 +59,7 @@ def _classified(
     structure: SourceStructure,
     finish: Callable[[Sequence[Piece]], Sequence[Piece]] = tuple,
 ) -> Draft:
-    """Return a paragraph of its kind for each line that is not blank."""
+    """Return a draft with a paragraph for each non-blank line, classified as title, body etc."""
     line_texts = ["".join(map(piece_text, line)) for line in lines]
     text_lines = [
         n
@@ -101,7 +101,7 @@ def draft_as_written(text: str, structure: SourceStructure, clean: Callable[[str
 
 
 def _mark_pictures(line: Iterable[Piece]) -> list[Piece]:
-    """Mark each picture: it shows last year's events, so the clerk decides whether it stays."""
+    """Return the line with a "last year's" mark after each picture, for the clerk to review."""
     marked: list[Piece] = []
     for piece in line:
         marked += [piece, MARK] if isinstance(piece, DraftInset) and piece.key else [piece]

@@ -11,7 +11,7 @@ MIN_SIMILARITY = 0.4  # less similar paragraphs are shown as wholly different
 
 @dataclass(frozen=True)
 class ComparedText:
-    """Words of a paragraph, and whether only this side has them."""
+    """A run of text in a side-by-side diff; `is_own` if the other side lacks it."""
 
     words: str
     is_own: bool

@@ -22,9 +22,11 @@ type StoredScope = tuple[str, str]  # a subject and some months: `filling/paragr
 
 @dataclass(frozen=True)
 class Document:
-    """`fields` are by their offsets in the text of the `draft`, and `scopes` by paragraph.
+    """A stored paper: its `draft` with links, template blanks, margin notes and scopes.
 
-    `tree.py` stores each of them on its own node.
+    `fields` (links and blanks) are placed by offsets in the draft's text. `scopes` gives the
+    subject and months that a paragraph is limited to, by its index. `tree.py` stores each on its
+    own node.
     """
 
     draft: Draft
@@ -48,20 +50,20 @@ class Document:
 
     @property
     def left_spans(self) -> frozenset[tuple[int, int]]:
-        """The blanks that are to stay."""
+        """The spans of the blanks that the clerk chose to leave empty."""
         return frozenset((one.start, one.end) for one in self.places if one.is_left)
 
     @property
     def held_starts(self) -> frozenset[int]:
-        """The offsets of the chips that do not follow the records."""
+        """The offsets of the chips that a recount must not change."""
         return frozenset(one.start for one in self.places if one.is_held)
 
     def with_places(self, places: Iterable[TemplatePlace]) -> Document:
-        """Return it with these places instead of its own."""
+        """Return a copy with its template positions replaced by these."""
         return replace(self, fields=(*dict.fromkeys(places), *self.linked_values))
 
     def with_links(self, values: Iterable[ValueLink]) -> Document:
-        """Return it with these links too. A model's link never replaces the clerk's."""
+        """Return a copy with these links added. A model's link never replaces the clerk's."""
         new = {one.key: one for one in values}
         links = merge_links(self.links, {key: one.link for key, one in new.items()})
         kept = [
@@ -73,11 +75,11 @@ class Document:
         return replace(self, fields=(*self.places, *kept, *added))
 
     def with_text(self, draft: Draft, marked: Sequence[Field] = ()) -> Document:
-        """Return it with another text, in which its fields, notes and scopes have their places.
+        """Return a copy with a new text, and its fields, notes and scopes moved to match.
 
-        `marked` are the fields that came with that text from the editor. Those that are stored keep
-        their attributes, and only move. Any other is taken in, such as one that an undo brought
-        back. Where the editor says nothing, the two texts are compared.
+        `marked` are the fields that the editor sent with that text. Known ones keep their stored
+        attributes and only move; others are added, such as one that an undo brought back. Fields
+        that the editor did not send are placed by comparing the two texts.
         """
         known, sent = {one.id: one for one in self.fields}, {one.id for one in marked}
         unmarked = [one for one in self.fields if one.id not in sent]
@@ -111,7 +113,7 @@ class Document:
         return moved
 
     def _scopes_in(self, draft: Draft, moved: Mapping[int, int]) -> dict[int, StoredScope]:
-        """Return the scopes there. Each goes with its sentences, and with its edited paragraph."""
+        """Return the scopes by paragraph of `draft`, each following its sentences or paragraph."""
         by_identity = {
             sentence.identity: self.scopes[sentence.paragraph]
             for sentence in sentences_of(self.draft)
@@ -131,7 +133,7 @@ class Document:
 
 
 def _replaces(stored: Field, other: Field) -> bool:
-    """Return whether a stored field says what the other would: of one value, or of one place."""
+    """Return whether `stored` makes `other` redundant: the same link key, or overlapping blanks."""
     if isinstance(stored, ValueLink):
         return isinstance(other, ValueLink) and stored.key == other.key
     return isinstance(other, TemplatePlace) and overlap(stored, other)

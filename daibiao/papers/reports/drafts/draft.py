@@ -63,7 +63,7 @@ KINDS = {
 
 
 class CutsAChip(Refused):
-    """The change would break a number that was counted."""
+    """The edit would split a linked value, or span two paragraphs."""
 
     def __init__(self) -> None:
         super().__init__("这一处跨着台账数字或者跨着两段，不能一次改好，请到正文里改。")
@@ -71,7 +71,7 @@ class CutsAChip(Refused):
 
 @dataclass(frozen=True)
 class Chip:
-    """`text` is what the paper says; it is the figure divided by `per` (万, 亿)."""
+    """A value in the text, linked to the figure or record `code`; shown in `per` (万, 亿)."""
 
     code: str
     text: str
@@ -85,7 +85,7 @@ class Chip:
 
     @property
     def cites_record(self) -> bool:
-        """Whether it quotes a record (`writing/facts/citations.py`), and counts no figure."""
+        """Whether the chip quotes a record (`writing/facts/citations.py`) rather than a figure."""
         return self.code.startswith(RECORD_PREFIX)
 
     @property
@@ -136,7 +136,7 @@ def piece_text(piece: Piece) -> str:
 
 @dataclass(frozen=True)
 class Paragraph:
-    """`recipe` is set on a paragraph that was written from the records."""
+    """One paragraph or table row of a draft; a generated one has its settings in `recipe`."""
 
     kind: str
     pieces: tuple[Piece, ...]
@@ -178,7 +178,7 @@ class PlacedChip:
 
 @dataclass(frozen=True)
 class Draft:
-    """Offsets count characters of `text`, in which paragraphs are lines."""
+    """A paper's text as paragraphs. Offsets index `text`, which joins them with newlines."""
 
     paragraphs: tuple[Paragraph, ...]
 
@@ -249,7 +249,7 @@ class Draft:
         return self._replace_pieces(number, [*before, *pieces, *insets, *after])
 
     def changed_all(self, changes: Iterable[tuple[int, int, Sequence[Piece]]]) -> Draft:
-        """Make changes that do not overlap, each as `changed` does. Raises CutsAChip."""
+        """Apply several non-overlapping replacements, as `changed` does. Raises CutsAChip."""
         changed: dict[int, Draft] = {}
         for start, end, pieces in sorted(changes, key=lambda change: -change[0]):
             number = self.paragraph_at(start)
@@ -290,7 +290,7 @@ class Draft:
         return Draft((*self.paragraphs[:number], *replacement, *self.paragraphs[number + 1 :]))
 
     def with_words(self, text: str) -> Draft:
-        """Return it with the characters of `text`, which is as long as its own."""
+        """Return a copy with the characters of an equally long `text`, keeping chips and insets."""
         paragraphs = []
         for start, paragraph in zip(self.starts, self.paragraphs, strict=True):
             pieces: list[Piece] = []

@@ -14,12 +14,12 @@ _SENTENCE = lazy_re(r"[^。\n]+")
 
 @dataclass(frozen=True, order=True)
 class TemplatePlace:
-    """A place of the template. A blank that `is_left` is not open.
+    """A span of a paper where its template had a blank or another value.
 
-    `before` is the value that the template had there. `blank` is the template's blank, whatever has
-    been written into it since. `link` is what the clerk said the blank is
-    (`filling/template_blanks.py`). A chip that `is_held` has a number that a person wrote against
-    the records, and does not follow them. A field gets its `id` when it is first stored.
+    `before` is that value, and `blank` that blank, whatever has been written into it since.
+    `is_left`: the clerk chose to leave it empty. `link` is what the clerk said it stands for
+    (`filling/template_blanks.py`). `is_held`: a person wrote a number that differs from the
+    records, and a recount must not change it. The `id` is assigned when it is first stored.
     """
 
     start: int
@@ -32,13 +32,13 @@ class TemplatePlace:
     id: str = field(default="", compare=False)
 
     def outlasts(self, words: str) -> bool:
-        """Return whether it stays when its words are replaced by these."""
+        """Return whether this span is kept when its text is replaced by `words`."""
         return bool(self.blank or (self.before and len(words) <= MAX_VALUE_CHARS))
 
 
 @dataclass(frozen=True)
 class ValueLink:
-    """A value with its `link`, which applies while the value's sentence gives it this `key`."""
+    """A value's span with its `link` to the records, valid while the value has this `key`."""
 
     start: int
     end: int
@@ -47,7 +47,7 @@ class ValueLink:
     id: str = field(default="", compare=False)
 
     def outlasts(self, words: str) -> bool:
-        """Return whether it stays when its words are replaced by these."""
+        """Return whether the link is kept when its value is replaced by `words`: unless empty."""
         return bool(words)
 
 
@@ -59,7 +59,7 @@ def overlap(one: Field, other: Field) -> bool:
 
 
 def follow_fields[F: Field](fields: Sequence[F], old: str, new: str) -> list[F]:
-    """Return the fields of the text `old` at their offsets in `new`, less those that are gone."""
+    """Return the annotated spans of `old` at their offsets in `new`, without those deleted."""
     if old == new or not fields:
         return [*fields]
     starts_after, followed, edited = _unique_sentences(new), [], []

@@ -16,10 +16,10 @@ BORROWED, NOT_RECORDED, OUT_OF_DATE = "borrowed", "R011", "R012"
 
 @dataclass(frozen=True)
 class DraftFinding:
-    """A located finding.
+    """A proofreading finding with its paragraph; `is_kept` if the clerk dismissed it.
 
-    `mended` is the draft after its one-click fix, if any; `unmarked` is the draft that keeps a
-    matter of last year without its mark.
+    `mended` is the draft after its one-click fix, if any; `unmarked` is the draft with the text
+    kept and its "last year's" mark removed.
     """
 
     finding: Finding
@@ -36,7 +36,7 @@ def remark_of(
     dismissed: Collection[str],
     fixes: tuple[Draft | None, Draft | None],
 ) -> DraftFinding:
-    """Build a remark. `fixes` is the pair (mended draft, unmarked draft)."""
+    """Locate and identify a finding in the draft. `fixes` is (mended draft, unmarked draft)."""
     identity = identity_of(draft, finding)
     if identity not in dismissed and finding.level != "error" and finding.kind != BORROWED:
         identity = _identity_without_numbers(draft, finding)
@@ -47,7 +47,7 @@ def remark_of(
 def identity_of(draft: Draft, finding: Finding) -> str:
     """Hash the finding with its context, so that edits to other paragraphs do not change it.
 
-    A borrowed word is asked about once, wherever it stands.
+    A word copied from another paper is hashed without context, so one decision covers every use.
     """
     if finding.kind == BORROWED:
         return sha256(f"{finding.code}\x1f{finding.quote}".encode()).hexdigest()[:32]
@@ -64,9 +64,9 @@ def identity_of(draft: Draft, finding: Finding) -> str:
 
 
 def _identity_without_numbers(draft: Draft, finding: Finding) -> str:
-    """Hash a reminder so that it stays settled when a blank beside it is filled.
+    """Hash a warning ignoring nearby numbers, so it stays dismissed when a blank is filled.
 
-    Its own words and its message are kept whole, so it is asked again once those change.
+    Its quoted words and its message are hashed whole, so it reappears once those change.
     """
     number = draft.paragraph_at(finding.start)
     at, paragraph = draft.starts[number], draft.paragraphs[number]

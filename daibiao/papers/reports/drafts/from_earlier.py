@@ -24,7 +24,7 @@ _REPEATED_MARK = re.compile(f"({MARKS.pattern})\\1+")
 
 
 class SentenceKey(NamedTuple):
-    """A sentence with its context: elsewhere the same words may be about another village."""
+    """A sentence with its heading and the sentence before, which may name its village."""
 
     heading: str
     before: str
@@ -58,7 +58,7 @@ class EarlierReport:
                 yield chosen
 
     def settled(self, period: Period) -> PriorBindings:
-        """Return the bindings of the whole text, for a new report on `period`."""
+        """Return the figures that the old text's numbers link to, for a new report on `period`."""
         text = self.draft.text
         return PriorBindings(
             stretches=((0, len(text)),),
@@ -80,7 +80,7 @@ class EarlierReport:
 def recognize_sentences(
     text: str, signed: Iterable[EarlierReport], period: Period
 ) -> PriorBindings:
-    """Return the bindings of sentences that a signed report has verbatim in the same context."""
+    """Return the figure links of sentences found verbatim, in context, in a signed report."""
     known = _index_sentences(
         (one for one in signed if is_same_part_of_year(one.period, period)), period
     )

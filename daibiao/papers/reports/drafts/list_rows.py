@@ -35,7 +35,7 @@ def is_list_code(code: str) -> bool:
 
 
 def is_of_table(code: str) -> bool:
-    """Whether a chip is a list's cell or a column's sum, which no figure stands behind."""
+    """Whether the chip code is that of a list's cell or a column's sum, rather than a figure."""
     return code == COLUMN_SUM or is_list_code(code)
 
 
@@ -44,7 +44,7 @@ def table_chip_name(code: str) -> str:
 
 
 def row_code(key: int) -> str:
-    """Return the code of the cells of a record, whose key is counted from its town's."""
+    """Return the chip code for a record's cells; `key` is its primary key minus its town's."""
     return f"{LIST_PREFIX}{'r' if key >= 0 else 'm'}{abs(key)}"
 
 
@@ -55,7 +55,7 @@ def code_of_row(row: Paragraph) -> str:
 
 
 def is_as_listed(row: Paragraph) -> bool:
-    """Whether it is a record's row without a blank or a typed number, which needs no check."""
+    """Whether a record's row has no blank or typed number, and so needs no check."""
     typed = (piece for piece in row.pieces if isinstance(piece, str))
     return bool(code_of_row(row)) and not any(map(_TO_CHECK.search, typed))
 
@@ -74,7 +74,7 @@ def cell_text(cell: CellPieces) -> str:
 
 
 def is_written(cell: CellPieces) -> bool:
-    """Whether a person or the form put words there; a count's chip may have a % behind it."""
+    """Whether a cell has plain text, not only chips, a blank or a trailing %."""
     words = "".join(piece for piece in cell if isinstance(piece, str)).strip().removesuffix("%")
     return bool(words) and not is_blank_cell(words)
 
@@ -84,7 +84,7 @@ def join_cells(cells: Iterable[Sequence[Piece]]) -> Paragraph:
 
 
 def find_header(draft: Draft, header: str, start: int = 0) -> int | None:
-    """Return the first paragraph from `start` on that is this row of headings, or nearly so."""
+    """Return the index of the first row from `start` that equals or resembles `header`, or None."""
     wanted = "".join(header.split())
     rows = {
         index: "".join(paragraph.text.split())
@@ -97,7 +97,7 @@ def find_header(draft: Draft, header: str, start: int = 0) -> int | None:
 
 
 def rows_below(draft: Draft, header: int, *, has_total_above: bool = False) -> range:
-    """Return the paragraphs of the list under a header, without its examples and its total."""
+    """Return the paragraph indexes of a list's rows, without example rows and the total."""
     paragraphs, first = draft.paragraphs, header + 1
     for row in paragraphs[first:]:
         cells = row.text.split("\t")
@@ -114,7 +114,10 @@ def rows_below(draft: Draft, header: int, *, has_total_above: bool = False) -> r
 
 
 def _is_added_row(row: Paragraph, header: Paragraph) -> bool:
-    """Return whether a row without a record is one of the list; a card's divides it otherwise."""
+    """Return whether a row without a record belongs to the list, not to a following table part.
+
+    A row that merges the list's columns, or repeats its header, does not.
+    """
     pairs = zip(split_cells(row), header.text.split("\t"), strict=False)
     merges_columns = any(cell == MERGED_CELL and heading.strip() for cell, heading in pairs)
     is_next_header = row.text == header.text

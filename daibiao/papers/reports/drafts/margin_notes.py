@@ -19,11 +19,12 @@ class NoteKind(StrEnum):
 
 @dataclass(frozen=True)
 class MarginNote:
-    """`text` is the comment, or an original with its chips as tokens.
+    """A Word comment, or the sources of a hand- or model-written sentence, or a removed sentence.
 
-    `facts` are the keys of a sentence's facts, each with the digest that its writer saw, if one is
-    known. They are None in a comment, and in an original that was nobody's own.
-    `model` names the model that drafted the sentence; it `is_edited` if a person changed it since.
+    `text` is the comment, or the removed sentence with its chips as tokens. `facts` are the keys of
+    a sentence's facts, each with the digest that its writer saw, if known. They are None for a
+    comment, and for a removed sentence that no person or model wrote. `model` names the model that
+    drafted the sentence; `is_edited` means that a person changed it since.
     """
 
     kind: str

@@ -19,9 +19,9 @@ _CODES = {ProblemLevel.ERROR: AGAINST_FACTS, ProblemLevel.LOOK: TO_LOOK_AT, None
 
 
 def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> DraftFinding:
-    """Return the one decision that a sentence takes; it is asked again if a problem changes.
+    """Return one finding for all of a checked sentence's problems; it reopens if they change.
 
-    A chip that differs from the records has a block of its own, which no reason lifts.
+    Outdated chips are left out: they block the sign-off separately, and cannot be dismissed.
     """
     problems = [p for p in sentence.problems if p.cause is not ProblemCause.CHANGED_CHIP]
     levels = {problem.level for problem in problems}

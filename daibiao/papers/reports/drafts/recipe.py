@@ -16,7 +16,7 @@ class ParagraphLength(IntEnum):
 
 
 class Readership(StrEnum):
-    """For whom a paragraph selects: the file copy holds everything."""
+    """A paragraph's audience, which decides what it includes; the file copy has everything."""
 
     FILE = "file"
     HALL = "hall"
@@ -24,12 +24,12 @@ class Readership(StrEnum):
 
 
 class ParagraphRecipe(BaseModel):
-    """The clerk's choices for one paragraph. It travels through the editor, so it is validated.
+    """The settings for generating one paragraph, validated because the editor sends them back.
 
-    A *slot* names one sentence pattern, and for a case also its record. `written` pairs each slot
-    with the fingerprint of its sentence: a sentence with another fingerprint is the clerk's own.
-    `pinned` slots are written at any length; `skipped` cases are chosen last. `highlights` are
-    those of the paper: what they tell is not told here again.
+    A *slot* names one sentence pattern, and for an example also its record. `written` pairs each
+    slot with the fingerprint of its sentence: a sentence with another fingerprint is the clerk's
+    own. `pinned` slots are written at any length; `skipped` examples are chosen last. `highlights`
+    are the subjects with their own heading in the paper, whose content is not repeated here.
     """
 
     model_config = ConfigDict(frozen=True)

@@ -59,11 +59,10 @@ _LEFT_TO_WRITE = "台账里没有这一处的内容，请补写"
 
 @dataclass(frozen=True)
 class OpenPlace:
-    """A range of text without a figure.
+    """A blank, or a typed number, that is not linked to a figure.
 
-    `why` is what the registers or the layout say against filling it, if anything. `offers` are
-    candidate codes, best first, and `meant` those chosen for this phrase before. `per` is the 万 of
-    its table column.
+    `why` is the reason it was not filled, if any. `offers` are candidate figure codes, best first,
+    and `meant` those chosen for this phrase before. `per` is the 万 of its table column.
     """
 
     start: int
@@ -89,36 +88,37 @@ class ShownChip:
 
     @property
     def is_stated(self) -> bool:
-        """Whether it rests on the clerk's word and on no record."""
+        """Whether the value was entered or confirmed by the clerk, not taken from records."""
         return self.is_confirmed_total or self.placed.chip.code.startswith(_STATED)
 
     @property
     def is_changed(self) -> bool:
-        """Also where a quoted record is gone, or is no longer what its sentence says."""
+        """Whether the chip differs from its current value, or quotes a record that is gone."""
         chip = self.placed.chip
         return chip.cites_record if self.now is None else self.now != chip.text
 
 
 @dataclass(frozen=True)
 class UnseenCase:
-    """A sentence with `chips` that quote a record's own words, which nobody has confirmed."""
+    """A sentence whose `chips` quote text of a record that nobody has confirmed yet."""
 
     sentence: DraftSentence
     chips: tuple[Chip, ...]
 
     @property
     def identity(self) -> str:
-        """Changes with the words, so that a press confirms only those that it showed."""
+        """A digest of the sentence, so that a click confirms only the words that were shown."""
         return identity_of(self.sentence.text, *(chip.code for chip in self.chips))
 
 
 @dataclass(frozen=True)
 class DraftReview:
-    """`open` must be filled by somebody; `loose` are typed numbers without a figure.
+    """What a check of a draft found: its chips, blanks, unlinked numbers and findings.
 
-    `checked` are the sentences that a person or a model wrote. `noted` holds one remark for each
-    of them, in their order, and then the comments. `left` are the blanks that are to stay, and
-    `agreeing` the spans of the values that the check found in the records.
+    `open` are blanks to fill, `left` those that stay empty, and `loose` typed numbers without a
+    figure. `checked` are the sentences that a person or a model wrote; `noted` has one finding for
+    each, in order, and then the comments. `agreeing` are the spans of the values found in the
+    records.
     """
 
     draft: Draft
@@ -138,7 +138,7 @@ class DraftReview:
 
     @property
     def stated(self) -> list[PlacedChip]:
-        """The chips that rest on the clerk's word and on no record."""
+        """The chips whose values the clerk entered or confirmed, not taken from records."""
         return [shown.placed for shown in self.chips if shown.is_stated]
 
     @property
@@ -147,7 +147,7 @@ class DraftReview:
 
     @property
     def proposals(self) -> list[int]:
-        """The paragraphs that were proposed and are not accepted yet."""
+        """The indexes of the suggested paragraphs that the clerk has not accepted yet."""
         recipes = enumerate(paragraph.recipe for paragraph in self.draft.paragraphs)
         return [index for index, recipe in recipes if recipe and recipe.is_proposal]
 
@@ -158,12 +158,12 @@ class DraftReview:
 
     @property
     def reminders(self) -> int:
-        """How many of the heeded remarks every page counts; hints are only listed."""
+        """The number of undismissed errors and warnings; hints are not counted."""
         return sum(remark.finding.level != "hint" for remark in self.heeded)
 
     @property
     def borrowed(self) -> list[DraftFinding]:
-        """The words from elsewhere on which the clerk has not decided."""
+        """The undismissed findings on words that seem to come from another town or year."""
         return [remark for remark in self.heeded if remark.finding.kind == BORROWED]
 
     @property
@@ -172,12 +172,12 @@ class DraftReview:
 
     @property
     def reworded(self) -> list[DraftFinding]:
-        """The checked sentences that wait for a tick."""
+        """The findings of sentences that a person or a model wrote, still to be confirmed."""
         return [remark for _, remark in self.unsettled if remark.finding.level != "error"]
 
     @property
     def errors(self) -> list[DraftFinding]:
-        """The checked sentences that wait to be mended, or kept with a reason."""
+        """The findings of checked sentences with an error, not yet fixed or dismissed."""
         return [remark for _, remark in self.unsettled if remark.finding.level == "error"]
 
     @property
@@ -192,14 +192,14 @@ class DraftReview:
 
     @property
     def counts_as_written(self) -> VerdictCounts:
-        """The verdicts of the chips in the sentences that stand as the program wrote them."""
+        """How many chips in unedited generated sentences agree with or differ from the records."""
         chips = [c for c in self.chips if _is_written(self.draft, c.placed.start, c.placed.end)]
         agreeing = sum(not (c.is_changed or c.is_prose or c.is_stated) for c in chips)
         return VerdictCounts(agreeing, sum(shown.is_changed for shown in chips))
 
     @property
     def counts(self) -> VerdictCounts:
-        """The verdicts of the checked sentences, and the chips and typed numbers of the others."""
+        """How many values of the whole draft agree, differ, were filled in or are unchecked."""
 
         def is_checked(offset: int) -> bool:
             return any(one.start <= offset < one.end for one in self.checked)
@@ -299,7 +299,7 @@ def _with_changed_chips(sentence: CheckedSentence, chips: Sequence[ShownChip]) -
 
 
 def _is_left_to_check(finding: Finding, checked: Sequence[CheckedSentence]) -> bool:
-    """Whether the finding guesses at what the check of a sentence with facts knows."""
+    """Whether a finding is redundant, since its sentence was compared with its facts."""
     around = (one for one in checked if one.start <= finding.start < one.end)
     return finding.kind in _CHECKED_FINDING_KINDS and any(one.facts for one in around)
 
@@ -315,11 +315,12 @@ def unseen_cases(draft: Draft, codes: Collection[str]) -> tuple[UnseenCase, ...]
 
 @lru_cache(maxsize=8)
 def text_to_bind(draft: Draft, checked: tuple[CheckedSentence, ...] = ()) -> str:
-    """Return the text in which numbers and marks need a meaning, or "" if none does.
+    """Return the text to search for what unlinked numbers count, or "" if there are none.
 
-    Binding is slow, so what was written from the records is blanked, except in the paragraphs of
-    such numbers, the paragraphs before them and the headings. So are tables without such a number.
-    A number that the `checked` sentences prove needs none. Offsets stay as they are.
+    That search is slow, so generated sentences are blanked out, except in the paragraphs of such
+    numbers or of review marks, the paragraphs before them and the headings. So are tables without
+    such a number. A number that the `checked` sentences confirm is not searched. Offsets stay as
+    they are.
     """
     slots = parse(draft.text).slots
     starts = [slots[number].start for number in _unbound_slots(draft, slots, checked)]
@@ -341,7 +342,10 @@ def text_to_bind(draft: Draft, checked: tuple[CheckedSentence, ...] = ()) -> str
 
 
 def _is_backed(draft: Draft, finding: Finding) -> bool:
-    """Whether the finding doubts what the records say; a slip in the clerk's note still shows."""
+    """Whether to drop a finding because its text comes from the records.
+
+    Most errors still show, and so does a typo in a note that the clerk typed.
+    """
     start, end = finding.start, finding.end
     if finding.kind == _PLACEHOLDER and _is_in_listed_cell(draft, start, end):
         return True
@@ -362,7 +366,7 @@ def _is_backed(draft: Draft, finding: Finding) -> bool:
 
 
 def _is_in_listed_cell(draft: Draft, start: int, end: int) -> bool:
-    """Return whether the stretch is in a record's own words, which are no template."""
+    """Return whether the span is inside a list cell copied from a record, so is no blank."""
     index = bisect_right(draft.chips, start, key=lambda placed: placed.start)
     around = draft.chips[max(0, index - 1) : index]
     return any(end <= placed.end and is_list_code(placed.chip.code) for placed in around)
@@ -378,7 +382,7 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
 def _with_objection(
     binding: NumberBinding, context: ReportContext, outliers: Mapping[int, str]
 ) -> NumberBinding:
-    """The binding with the reason for which its figure was not filled in."""
+    """Return the binding with `why` set to any reason against filling in its figure."""
     why = withholding_reason(binding, context) if binding.figure in context.values else ""
     why = why or outliers.get(binding.slot.start, "")
     return replace(binding, why=why) if why else binding
@@ -402,7 +406,7 @@ def _current_chips(
 
 
 def open_places(draft: Draft, left: Collection[tuple[int, int]] = ()) -> tuple[OpenPlace, ...]:
-    """Return the unfilled places but those that are `left`, without counting or proofreading."""
+    """Return the unfilled blanks outside the spans `left`, without counting or proofreading."""
     has_blank = UNCHECKED in draft.text or any(s.is_placeholder for s in parse(draft.text).slots)
     text = text_to_bind(draft) if has_blank else ""
     bindings = [NumberBinding(slot=slot, figure=None) for slot in parse(text).slots]
@@ -416,9 +420,9 @@ def _is_left(blank: OpenPlace, left: Collection[tuple[int, int]]) -> bool:
 
 
 def blank_at(draft: Draft, start: int, end: int) -> OpenPlace | None:
-    """Return the blank, such as XX条, that its own paragraph shows at exactly these offsets.
+    """Return the blank, such as XX条, at exactly these offsets, reading only its paragraph.
 
-    None decides nothing: table cells, marks and typed numbers need the review.
+    None is inconclusive: table cells, marks and typed numbers need the full review.
     """
     if not 0 <= start < end <= len(draft.text):
         return None
@@ -435,7 +439,7 @@ def blank_at(draft: Draft, start: int, end: int) -> OpenPlace | None:
 def _unbound_slots(
     draft: Draft, slots: Sequence[Slot], checked: Sequence[CheckedSentence] = ()
 ) -> list[int]:
-    """Return the indexes of blanks, and of numbers that no chip, pattern or fact accounts for."""
+    """Return the indexes of blanks, and of numbers that are not linked, generated or confirmed."""
 
     def is_accounted_for(slot: Slot) -> bool:
         is_proved = any(one.proves(slot.start, slot.end) for one in checked)
@@ -479,7 +483,7 @@ def _open_and_loose_places(
 def _bind_text(
     text: str, context: ReportContext
 ) -> tuple[list[NumberBinding], list[NumberBinding]]:
-    """Return the bindings of numbers with a unit, and of marked table cells without one."""
+    """Return the figure matches of numbers with a unit, and of bare 【待核】 table cells."""
     bindings = context.figures_in(text)
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
     doubts = doubts_in_tables(bare, [one for one in bindings if one.is_cell], context.names)
@@ -515,7 +519,7 @@ def _slot_place(
 
 
 def _mark_place(draft: Draft, mark: re.Match[str]) -> OpenPlace:
-    """Return the place of a mark that follows a session, day or caption instead of a number."""
+    """Return the span and reason for a 【待核】 mark on a session, day, name or caption."""
     paragraph = draft.paragraph_at(mark.start())
     before = draft.text[draft.starts[paragraph] : mark.start()]
     if marked := explain_mark(

@@ -20,18 +20,18 @@ def spoken(chip: Chip) -> Chip:
 
 
 def says_truly(words: str, exact: Chip) -> bool:
-    """Whether the words are the exact chip's own text, or a true form of its number."""
+    """Whether `words` equal the chip's text or round its number correctly: 近300 for 298."""
     return words == exact.text or (exact.is_number and is_true_form(words, Decimal(exact.text)))
 
 
 def following(old: Chip, text: str) -> Chip:
-    """Return the chip with its current text; one that was rounded is rounded again."""
+    """Return the chip with a new `text`, rounded again if the old text was rounded."""
     new = replace(old, text=text)
     return spoken(new) if is_rounded(old.text) else new
 
 
 def with_forms_of(old: Paragraph, new: Paragraph) -> Paragraph:
-    """Return a paragraph that was written again, with its numbers said as they were in `old`."""
+    """Return the regenerated paragraph, keeping the rounding that its numbers had in `old`."""
     earlier: dict[str, list[Chip]] = defaultdict(list)
     for piece in old.pieces:
         if isinstance(piece, Chip) and piece.is_quantity:

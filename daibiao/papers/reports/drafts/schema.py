@@ -17,7 +17,7 @@ type Span = Annotated[int, Field(ge=1, le=MAX_SPAN)]
 
 
 class PlaceAttrs(TypedDict):
-    """A `TemplatePlace`. `size` is the length of its words, by which an edit of them is noticed."""
+    """The JSON of a `TemplatePlace`. `size` is its text's length, which reveals an edit."""
 
     id: Name
     size: int
@@ -118,7 +118,7 @@ type Inline = Annotated[
 
 
 class LineAttrs(TypedDict, total=False):
-    """What a paragraph or a row holds. The editor gets neither `notes` nor `scope`."""
+    """The attributes of a paragraph or row node. The editor gets neither `notes` nor `scope`."""
 
     kind: str
     recipe: dict[str, Any]
@@ -133,7 +133,7 @@ class ParagraphNode(TypedDict):
 
 
 class CellAttrs(TypedDict, total=False):
-    """`padding` is how many of its columns only fill up a short row, and are no merge."""
+    """A cell node's attributes; `padding` is the part of `colspan` that pads a short row."""
 
     colspan: Span
     rowspan: Span
@@ -153,7 +153,7 @@ class Row(TypedDict):
 
 
 class TableAttrs(TypedDict, total=False):
-    """A chart is a table of the kind "bar". `widths` are those of its file, in percent."""
+    """A table node's attributes: a chart has the kind "bar"; `widths` are column percentages."""
 
     kind: Literal["row", "bar"]
     widths: list[float]

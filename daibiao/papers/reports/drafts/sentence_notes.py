@@ -27,7 +27,7 @@ MAX_ORIGINALS = 400
 
 @dataclass(frozen=True)
 class RemovedSentence:
-    """A sentence that has left the text, with the note that it had there."""
+    """A sentence that was deleted or replaced, with the margin note that it had."""
 
     sentence: DraftSentence
     note: MarginNote
@@ -53,7 +53,7 @@ def own_notes(draft: Draft, notes: Sequence[MarginNote]) -> dict[str, MarginNote
 
 
 def unmarked_notes(sentences: Iterable[DraftSentence]) -> list[MarginNote]:
-    """Return the notes that have these sentences checked, with no hint at their facts."""
+    """Return a note without cited facts for each sentence, which makes the check cover it."""
     return [inherited_note(sentence, []) for sentence in sentences]
 
 
@@ -64,7 +64,7 @@ def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
 
 
 def originals_in(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
-    """Return the sentences that have left the text and still have facts to hand on."""
+    """Return the removed sentences stored in the notes, whose facts a rewrite may inherit."""
     return [
         RemovedSentence(DraftSentence(read_line(note.text), note.paragraph), note)
         for note in notes
@@ -81,7 +81,7 @@ def as_original(sentence: DraftSentence, own: MarginNote | None = None) -> Remov
 
 
 def replaced_by(text: str, gone: Sequence[RemovedSentence]) -> list[RemovedSentence]:
-    """Return the sentences that this one rewords or joins, the most alike first."""
+    """Return the removed sentences that `text` rewords or joins, the most alike first."""
     whole = character_pairs(text)
     left = {old: character_pairs(old.sentence.text) for old in gone}
     unexplained = set(whole)
@@ -103,7 +103,7 @@ def replaced_by(text: str, gone: Sequence[RemovedSentence]) -> list[RemovedSente
 
 
 def inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]) -> MarginNote:
-    """Return the note of a sentence that replaces these, with their facts.
+    """Return a note that gives a sentence the facts of the `originals` that it replaces.
 
     Its writer has seen the facts as they are now, so no digest is kept.
     """
@@ -123,9 +123,9 @@ def inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]
 def sentence_notes_after(
     before: Draft, after: Draft, notes: Sequence[MarginNote], *, is_by_hand: bool
 ) -> list[MarginNote]:
-    """Return the notes of own sentences and originals as they stand beside `after`.
+    """Return the notes on authored and removed sentences after an edit from `before` to `after`.
 
-    Where the program changed the words, only a sentence that was somebody's own stays so.
+    Unless the edit `is_by_hand`, only a sentence that a person or a model had written keeps a note.
     """
     own = own_notes(before, notes)
     old, new = sentences_of(before), sentences_of(after)
@@ -158,7 +158,7 @@ def sentence_notes_after(
 def _pair(
     old: Sequence[DraftSentence], new: Sequence[DraftSentence]
 ) -> tuple[dict[DraftSentence, DraftSentence], dict[DraftSentence, DraftSentence]]:
-    """Return the new sentences that stayed, and those that alone took another's place."""
+    """Return two maps from new to old sentences: unchanged ones, and one-for-one replacements."""
     matcher = SequenceMatcher(
         None, [s.fingerprint for s in old], [s.fingerprint for s in new], autojunk=False
     )
@@ -195,7 +195,10 @@ def _originals_of(
 def _originals_to_keep(
     pool: Mapping[str, RemovedSentence], heirs: set[str], after: Draft
 ) -> list[MarginNote]:
-    """Somebody's own words are kept only while they have facts to hand on."""
+    """Return the notes of the removed sentences to store, at most MAX_ORIGINALS.
+
+    One that a person or a model wrote is kept only if it has facts that no new sentence inherited.
+    """
     present = {sentence.fingerprint for sentence in sentences_of(after)}
     last = len(after.paragraphs) - 1
     kept = [

@@ -52,7 +52,7 @@ def fingerprint(sentence: Pieces) -> str:
 
 
 def written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
-    """Return the offsets of the sentences that stand as they were written from the records."""
+    """Return the spans of the generated sentences and list rows that nobody has edited."""
     # This is asked once for each chip, and a list has thousands: too often to compare drafts.
     if "written_spans" not in vars(draft):
         vars(draft)["written_spans"] = _find_written_spans(draft)
@@ -79,7 +79,7 @@ def _find_written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:
 
 @dataclass(frozen=True)
 class DraftSentence:
-    """A sentence or table row. One that `is_written` stands as the program wrote it.
+    """A sentence or table row of a draft; `is_written` means generated and not edited.
 
     `repeat` counts the sentences before it that have the same words.
     """
@@ -101,7 +101,7 @@ class DraftSentence:
 
     @property
     def identity(self) -> str:
-        """A recount leaves it alone: it covers the wording and the links, not the chips' values."""
+        """A key from the wording and the links; a recount of its chips does not change it."""
         return f"{self.fingerprint}-{self.repeat}" if self.repeat else self.fingerprint
 
     @property

@@ -8,7 +8,7 @@ from daibiao.papers.reports.drafts.sentences import fingerprint, split_sentences
 
 
 def reassign_recipes(draft: Draft, before: Draft) -> Draft:
-    """Return the draft with each subject of `before` on a paragraph that has its sentences."""
+    """Return the draft with each topic's generation settings moved to where its sentences went."""
     fingerprints = [{fingerprint(s) for s in split_sentences(p.pieces)} for p in draft.paragraphs]
     recipes = [paragraph.recipe for paragraph in draft.paragraphs]
     parts = (

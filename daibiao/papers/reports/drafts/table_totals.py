@@ -12,7 +12,7 @@ WRONG_TOTAL, WRONG_RATE = "column_sum", "row_rate"
 
 
 def with_column_sums(draft: Draft) -> Draft:
-    """Return the draft with each blank or filled total as its column adds up; a typed one stays."""
+    """Return the draft with blank and computed table totals recalculated; typed ones stay."""
     changed = draft
     for cell, total in reversed([*column_sums(draft.text)]):
         placed = draft.chip_at(cell.start, cell.end)

@@ -17,7 +17,7 @@ BLANK = "XX"
 
 
 def replaced_values(template: str, text: str) -> list[TemplatePlace]:
-    """Return the places of a new report's text where its template had another value, or XX多."""
+    """Return the spans of a new report where its template had another value or a blank."""
     lines = (line.strip(" \u3000\xa0\r") for line in tidy_text(template).text.split("\n"))
     old = "\n".join(line for line in lines if line.strip())
     places = []
@@ -33,7 +33,7 @@ def replaced_values(template: str, text: str) -> list[TemplatePlace]:
 
 
 def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
-    """Return the blank that reopens the number at `start:end`, with the template's 多 or 余."""
+    """Return the blank to put back at `start:end`: the template's, or XX with its 多 or 余."""
     there = [one.blank or one.before for one in places if one.start < end and start < one.end]
     if marks := [words for words in there if _MARK.fullmatch(words)]:
         return marks[0]
@@ -42,7 +42,7 @@ def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) 
 
 
 def remembered(start: int, words: str) -> list[TemplatePlace]:
-    """Return the place for the number of words that are about to be replaced, if they have one."""
+    """Return a span that records the number with which `words` begin; [] if there is none."""
     value = _VALUE.match(words)
     return [TemplatePlace(start, start + value.end(), value[0])] if value else []
 

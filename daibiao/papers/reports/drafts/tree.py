@@ -38,16 +38,16 @@ type Marks = Sequence[tuple[Field, Node]]
 
 
 class TooManyCells(ValueError):
-    """The spans of a table cover more places than any paper has."""
+    """The tables, with their merged cells expanded, have more than MAX_CELLS cells."""
 
 
 def dump_document(document: Document, widths: Sequence[Sequence[float]] = ()) -> Node:
-    """Return the tree. Each table takes the first unused of the `widths` that has its columns."""
+    """Return the editor's JSON tree; each table takes the first unused `widths` that fit."""
     return _TreeWriter(document, widths).tree()
 
 
 def dump_pieces(pieces: Sequence[Piece]) -> list[Node]:
-    """Return the inline nodes of words that have no fields."""
+    """Return the editor's inline nodes for text, chips and insets, without link marks."""
     return [*_inline_nodes(pieces, 0, ())]
 
 
@@ -57,7 +57,7 @@ def load_document(tree: schema.Tree) -> Document:
 
 
 def load_edited(tree: schema.Tree) -> Document:
-    """Return the text of a tree from the editor, with the fields whose words were not touched.
+    """Parse a tree from the editor, keeping only links and blanks whose text was not edited.
 
     Raises ValueError.
     """
@@ -127,7 +127,7 @@ class _TreeWriter:
     def _cells(
         self, grid: list[list[CellPieces | None]], top: int, index: int, columns: int
     ) -> Iterator[Node]:
-        """The last cell of a short row spans the rest, so that the table is a rectangle."""
+        """Yield a row's cell nodes; the last cell of a short row spans the remaining columns."""
         at, row = self._draft.starts[index], grid[top]
         for left in range(len(row)):
             if (pieces := row[left]) is not None:
@@ -173,7 +173,7 @@ def _inline_nodes(pieces: Sequence[Piece], at: int, marks: Marks) -> Iterator[No
 
 
 def _split_text(text: str, at: int, marks: Marks) -> list[str]:
-    """Return the text in parts that end where a field or a review mark begins or ends."""
+    """Split the text wherever a link, a template span or a review mark begins or ends."""
     flags = [match.span() for match in MARKS.finditer(text)] if "【" in text else []
     bounds = (bound - at for field, _ in marks for bound in (field.start, field.end))
     cuts = {0, len(text), *(bound for flag in flags for bound in flag)}
@@ -220,7 +220,7 @@ def _read_field(mark: schema.Mark, start: int, end: int) -> Field:
 
 
 class _TreeReader:
-    """`marked` has each run of nodes that share a mark, with its offsets in the `draft`."""
+    """Reads a tree into a `draft`; `marked` has each run of one mark, with its offsets."""
 
     def __init__(self, tree: schema.Tree) -> None:
         self.marked: list[tuple[schema.Mark, int, int]] = []
@@ -250,7 +250,7 @@ class _TreeReader:
             yield self._line(kind, row.get("attrs", {}), cells)
 
     def _grid(self, rows: Sequence[schema.Row]) -> Iterator[list[Sequence[schema.Inline]]]:
-        """Yield each row's content by column; a place that a span covers has a join."""
+        """Yield each row's content by column, with a merge sign in each cell that a span covers."""
         grid: list[dict[int, Sequence[schema.Inline]]] = [{} for _ in rows]
         for top, row in enumerate(rows):
             left = 0

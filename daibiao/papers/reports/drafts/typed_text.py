@@ -33,7 +33,7 @@ class NoDraft(Refused):
 
 
 def from_page(sent: str) -> Document:
-    """Return the text of the editor's JSON, with the fields that it marks. Raises NoDraft."""
+    """Parse the editor's JSON into a document with its links and blanks. Raises NoDraft."""
     if len(sent.encode(errors="replace")) > MAX_TREE_BYTES:
         raise NoDraft(TOO_LONG)
     try:
@@ -46,7 +46,7 @@ def from_page(sent: str) -> Document:
 
 
 def from_lines(text: str, known: Draft) -> Draft:
-    """Return the lines of a page without scripts; each keeps its kind in `known`.
+    """Parse a plain text box into a draft; lines that match `known` keep their paragraph kind.
 
     Raises NoDraft.
     """
@@ -62,7 +62,7 @@ def from_lines(text: str, known: Draft) -> Draft:
 
 
 def _tidy_draft(paragraphs: Iterable[Paragraph]) -> Draft:
-    """A line break inside a paragraph begins a new one; empty ones go."""
+    """Return a draft split at line breaks, without empty paragraphs. Raises NoDraft."""
     tidy = [
         Paragraph(paragraph.kind, pieces, None if number else paragraph.recipe)
         for paragraph in paragraphs

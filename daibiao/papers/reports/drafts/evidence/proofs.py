@@ -24,7 +24,7 @@ FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
 
 
 class SentenceGround(TextChoices):
-    """What a reader may take a sentence for."""
+    """How well the registers support a sentence."""
 
     PROVED = "proved", "有台账数字"
     RELATED = "related", "只有相关数字"
@@ -34,9 +34,10 @@ class SentenceGround(TextChoices):
 
 @dataclass(frozen=True)
 class BackedSentence:
-    """`figures` are codes: those that stand in it, then those that say something of it.
+    """A sentence with how well the registers support it.
 
-    `claims` are its parts that say what no register knows: that something grew, or got better.
+    `figures` are the codes of its own figures, then of related ones. `claims` are its parts that no
+    register can prove, such as that something grew or got better.
     """
 
     start: int
@@ -68,10 +69,10 @@ def assess_sentences(
     names: Names = NO_NAMES,
     skipped: Collection[int] = (),
 ) -> Iterator[BackedSentence]:
-    """Yield each sentence, headings aside. `bound` are the places of the text's own figures.
+    """Yield each sentence except headings, with how well the registers support it.
 
-    A sentence is proved only by figures that stand in it. Figures on its subject are related.
-    Sentences that contain one of the offsets `skipped` are left out.
+    `bound` has the offset and code of each figure in the text. Only those prove a sentence; other
+    figures on its subject are related. Sentences that contain an offset in `skipped` are left out.
     """
     placed = sorted(bound)
     claimed = list(find_effects(text))
@@ -106,7 +107,7 @@ def assess_sentences(
 
 
 def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
-    """A count that is not the total is no evidence, unless the text itself holds it."""
+    """Whether a figure has a value usable as evidence; an incomplete one only if `in_text`."""
     counted = values.get(code)
     if counted is None or counted.value is None:
         return False
@@ -114,7 +115,10 @@ def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
 
 
 def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
-    """Replace each figure by the parts named; the town's attendance says nothing of a campaign."""
+    """Yield each figure code, narrowed to the campaign, field or type that the sentence names.
+
+    A town-wide attendance figure is dropped if the sentence is about an unrecorded campaign.
+    """
     for code in codes:
         if parts := named_parts(code, quote, names):
             yield from parts
