@@ -13,9 +13,9 @@ def has_sentences_by_model(report: Report) -> bool:
 
 
 def is_by_program(report: Report) -> bool:
-    """Whether the report was drafted from the records, and at most touched up by a person.
+    """Whether the report is generated, with at most minor edits by a person and none by a model.
 
-    A blank page is nobody's text yet. One that was begun from a file is a person's.
+    An empty page counts as generated; a report begun from a file does not.
     """
     draft = draft_of_report(report)
     if report.form not in BY_SLUG:

@@ -33,7 +33,7 @@ def holder_of(report: Report, by: Author) -> LockHolder | None:
 
 
 def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> LockHolder | None:
-    """Take the lock, or return its holder. `is_taken` overrides them. Raises NotAllowed."""
+    """Take the lock and return None, or return its holder. `is_taken` forces. Raises NotAllowed."""
     report.must_be_written_by(by)
     now = timezone.now()
     free = Q(held_user=None) | Q(held_user=by.user) | Q(held_at__lt=now - LOCK_TIMEOUT)

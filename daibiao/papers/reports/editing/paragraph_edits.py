@@ -52,12 +52,12 @@ REWRITING_ACTIONS = frozenset({"case", "wording", "longer", "shorter", "add_sent
 
 
 class NothingToDo(Refused):
-    """The decision would not change the text; the message says why."""
+    """The paragraph command would not change the text; the message says why."""
 
 
 @dataclass(frozen=True)
 class ParagraphDecision:
-    """`action` is a key of ACTIONS. `values` are subjects, a slot or a sentence, as it needs."""
+    """A command on paragraph `index`: a key of ACTIONS, with topics or sentences as `values`."""
 
     action: str
     index: int = -1
@@ -65,7 +65,7 @@ class ParagraphDecision:
 
 
 def decide(*, report: Report, version: int, decision: ParagraphDecision, by: Author) -> str:
-    """Carry out a decision and return what was done.
+    """Apply a paragraph command, save the report, and return a message on what was done.
 
     Raises NothingToDo, DraftConflict, NotAllowed.
     """
@@ -94,7 +94,7 @@ def decide(*, report: Report, version: int, decision: ParagraphDecision, by: Aut
 
 
 def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
-    """Return the draft with one paragraph exchanged; one with nothing left to say goes."""
+    """Return the draft with one paragraph replaced, or removed if the new one has no content."""
     has_only_lead = paragraph.level and paragraph.recipe and not paragraph.recipe.written
     if not paragraph.pieces or (has_only_lead and len(slotted_sentences(paragraph)) == 1):
         return without_item_paragraph(draft, index, draft.paragraphs[index])
@@ -102,9 +102,9 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
 
 
 def rewrite_generated(draft: Draft, facts: ReportFacts, *, may_grow: bool = True) -> Draft:
-    """Return the draft with every written paragraph following today's records.
+    """Return the draft with each generated paragraph regenerated from the current records.
 
-    Unless they `may_grow`, the paragraphs gain no sentence.
+    Without `may_grow`, no paragraph gains a sentence.
     """
     return on_whole_paragraphs(
         draft, lambda whole: _rewrite_generated(whole, facts, may_grow=may_grow)
@@ -127,7 +127,7 @@ def _rewrite_generated(draft: Draft, facts: ReportFacts, *, may_grow: bool) -> D
 def with_added_subjects(
     draft: Draft, form: str, keys: Collection[str], facts: ReportFacts
 ) -> Draft:
-    """Return the draft with a paragraph on each subject that it lacks and the records can tell."""
+    """Return the draft with a generated paragraph for each missing topic that has records."""
     if form in BY_SLUG and follows_outline(draft, BY_SLUG[form]):
         return with_subjects(draft, BY_SLUG[form], keys, facts)
     offered = {key for old in outline.outdated_paragraphs(draft, facts) for key in old.subjects}
@@ -138,7 +138,7 @@ def with_added_subjects(
 
 
 def replanned(draft: Draft, form: str, facts: ReportFacts) -> Draft:
-    """Return the draft with the highlights and directions that are chosen now."""
+    """Return the draft with the featured topics and plans now chosen, if it keeps its outline."""
     is_ours = form in BY_SLUG and follows_outline(draft, BY_SLUG[form])
     return with_year_plan(draft, BY_SLUG[form], facts) if is_ours else draft
 
@@ -146,7 +146,7 @@ def replanned(draft: Draft, form: str, facts: ReportFacts) -> Draft:
 def _refreshed(
     old: Paragraph, recipe: ParagraphRecipe, facts: ReportFacts, *, may_grow: bool
 ) -> Paragraph:
-    """An accepted proposal that now says something new has to be accepted again."""
+    """Return a paragraph regenerated; a suggestion that gains a sentence needs accepting again."""
     new = with_forms_of(old, rewrite_paragraph(old, recipe, facts, may_grow=may_grow))
     new = without_emptied_items(old, new, facts)
     if new.recipe and {*new.recipe.written} - {*recipe.written}:
@@ -186,7 +186,7 @@ class _Editor:
         raise NothingToDo(otherwise)
 
     def _commented_cases(self) -> list[str]:
-        """The cases that the clerk's sentence follows; without them it would tell another."""
+        """Return the slots of the examples followed by a clerk's sentence, which needs them."""
         return [
             slot
             for (slot, _), (after, words) in pairwise(slotted_sentences(self.paragraph))
@@ -194,7 +194,7 @@ class _Editor:
         ]
 
     def another_case(self) -> Draft:
-        """Exchange the case that the clerk names, or all without her star or comment."""
+        """Swap the named examples for others, or else all not marked or commented by the clerk."""
         recipe, planned = self.recipe, plan_sentences(self.recipe, self.facts)
         protected = [s.slot for s in planned if s.case and self.facts.is_starred(s.case)]
         protected += self._commented_cases()
@@ -234,7 +234,7 @@ class _Editor:
         return self._first_that_differs([changed, pinned], NOT_THERE)
 
     def remove_case(self) -> Draft:
-        """Delete the sentences that the clerk names; like any that she deletes, they stay out."""
+        """Delete the named example sentences; regenerating does not bring them back."""
         sentences = slotted_sentences(self.paragraph)
         kept = [pieces for slot, pieces in sentences if slot not in self.decision.values]
         if self.paragraph.level and len(kept) == 1 < len(sentences):
@@ -246,7 +246,7 @@ class _Editor:
         return self._put(replace(self.paragraph, pieces=merge_text((*self.paragraph.pieces, text))))
 
     def add_subjects(self) -> Draft:
-        """After the chosen paragraph, or without an index where each belongs."""
+        """Insert generated text on the topics after the chosen paragraph, or where each belongs."""
         keys, at = (
             [key for key in self.decision.values if key in subjects()],
             self.decision.index + 1,
@@ -276,7 +276,7 @@ class _Editor:
         return self.draft.spliced(at, at + 1, [chosen])
 
     def replace_outdated(self) -> Draft:
-        """One paragraph, or without an index all that have a replacement."""
+        """Replace a paragraph on last year with generated text; all such if no index is given."""
         draft = self.draft
         for old in outline.outdated_paragraphs(draft, self.facts):
             if old.replacement and self.decision.index in {-1, old.index}:
@@ -287,7 +287,7 @@ class _Editor:
         return self._put(outline.keep_paragraph(self.paragraph))
 
     def cut_outdated(self) -> Draft:
-        """One paragraph, or without an index all that have no replacement."""
+        """Delete last year's sentences from one paragraph, or from all without a replacement."""
         draft, index = self.draft, self.decision.index
         for old in reversed(outline.outdated_paragraphs(draft, self.facts)):
             if index == old.index or (index < 0 and old.replacement is None):

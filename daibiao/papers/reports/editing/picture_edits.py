@@ -33,7 +33,7 @@ NO_CROP = (0.0, 0.0, 0.0, 0.0)
 
 @dataclass(frozen=True, kw_only=True)
 class UploadedPhoto:
-    """An upload. It ends the section of paragraph `after`, or replaces the picture `instead`."""
+    """A photo to add at the end of paragraph `after`'s section, or to replace `instead`."""
 
     content: bytes
     words: str = ""

@@ -46,7 +46,7 @@ class NoSuchSentence(Refused):
 
 
 def find_sentence(report: Report, identity: str) -> DraftSentence:
-    """Raises NoSuchSentence."""
+    """Return the report's sentence with this identity. Raises NoSuchSentence."""
     for sentence in sentences_of(draft_of_report(report)):
         if sentence.identity == identity:
             return sentence
@@ -63,9 +63,10 @@ def likely_facts(report: Report, words: str) -> list[Fact]:
 def set_fact(
     *, report: Report, version: int, by: Author, identity: str, key: str, is_cited: bool
 ) -> None:
-    """Let a sentence rest on the fact, or no longer. Raises Refused, NotAllowed, DraftConflict.
+    """Add a fact to a sentence's cited sources, or remove it, without changing any word.
 
-    No word changes. Facts that do not exist go, and the others count as read as they are now.
+    Facts that no longer exist are dropped, and the rest count as seen in their current state.
+    Raises Refused, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     draft, sentence = draft_of_report(report), find_sentence(report, identity)
@@ -103,9 +104,10 @@ def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, Pa
 def choose_link(
     *, report: Report, version: int, by: Author, value: tuple[str, int], link: Link
 ) -> None:
-    """Store the clerk's link for a value, which is given by its sentence's identity and its offset.
+    """Store the clerk's link for a `value`, given as (sentence identity, offset).
 
-    A link of the program's takes the stored one away. Raises Refused, NotAllowed, DraftConflict.
+    A link whose author is the program removes the stored one. Raises Refused, NotAllowed,
+    DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:

@@ -20,9 +20,9 @@ SETTLED: dict[str, str] = {NoteKind.OWN: "已人工核对", NoteKind.COMMENT: "�
 
 
 def settle(report: Report, review: DraftReview, identities: Collection[str], by: Author) -> int:
-    """Confirm the notes, edits and cases of the review that have these identities.
+    """Confirm the review's comments, edited sentences and quoted examples with these identities.
 
-    Return how many there were. A tick settles no error. The caller holds the transaction and has
+    Return how many. Errors cannot be confirmed this way. The caller holds the transaction and has
     checked the permission.
     """
     ticked = (r for r in review.noted if r.identity in identities and r.finding.level != "error")
@@ -46,7 +46,7 @@ def settle(report: Report, review: DraftReview, identities: Collection[str], by:
 
 
 def dismiss(report: Report, remark: DraftFinding, reason: str, by: Author) -> KeptFinding:
-    """Keep the words of a finding, for a reason. Raises ValidationError without one."""
+    """Store that a finding is dismissed, with the reason. Raises ValidationError without one."""
     KeptFinding.objects.filter(report=report, identity=remark.identity).delete()
     dismissal = _dismissal(report, remark, reason, by)
     dismissal.full_clean()

@@ -41,7 +41,7 @@ MAX_NAME_CHARS = 100
 
 
 class DraftConflict(Refused):
-    """Somebody else has written since; nothing is lost, both texts are shown."""
+    """Somebody else has saved the report since it was read; the page shows both texts."""
 
     def __init__(self, report: Report) -> None:
         when = timezone.localtime(report.edited_at).strftime("%H:%M")
@@ -75,15 +75,16 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
     edited: Document | None = None,
     links: Sequence[ValueLink] = (),
 ) -> None:
-    """Raises NotAllowed, DraftConflict, NoDraft, UnknownMask, ValidationError, and writes nothing.
+    """Validate a draft and save it as the report's next version.
 
     New chips are checked against the registers, unless the server made them (`is_verified`).
-    Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They take
-    the facts of those that they replace, unless the notes of all `own` sentences are given.
-    With `holds_numbers`, a new chip that differs from the records is not to follow them.
-    `edited` is the document that the text was made from, if not the stored one; its fields are
-    taken in. The new `links` are by offsets in `draft`.
-    The write lock is taken only after the checks.
+    Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They inherit
+    the facts of those that they replace, unless `own` gives all sentences' notes. With
+    `holds_numbers`, a new chip that differs from the records is exempt from recounts. `edited` is
+    the document that the text was made from, if not the stored one; its links and blanks are kept.
+    The new `links` are by offsets in `draft`. The write lock is taken only after the checks.
+
+    Raises NotAllowed, DraftConflict, NoDraft, UnknownMask, ValidationError, and writes nothing.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -115,7 +116,7 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
 
 
 def revise(report: Report, draft: Draft, action: UndoableAction) -> None:
-    """Give the instance a text that the program made by itself. `store_revised` stores it."""
+    """Set an automatically updated text on the report in memory; `store_revised` saves it."""
     before = document_of(report)
     own = sentence_notes_after(before.draft, draft, before.notes, is_by_hand=False)
     report.pressed = _undo_record(action, report, report.version + 1)
@@ -125,7 +126,7 @@ def revise(report: Report, draft: Draft, action: UndoableAction) -> None:
 
 @transaction.atomic
 def store_revised(report: Report, values: Mapping[str, Any], by: Author) -> None:
-    """Store the fields that a revised copy of the report has otherwise. Raises DraftConflict."""
+    """Save the changed model fields of an automatically updated report. Raises DraftConflict."""
     if _lock_and_reload(report):
         raise DraftConflict(report)
     for name, value in values.items():
@@ -190,7 +191,7 @@ def _with_notes(document: Document, own: Sequence[MarginNote]) -> Document:
 
 @transaction.atomic
 def annotate(report: Report, change: Callable[[Document], Document], by: Author, did: str) -> None:
-    """Store a change of fields, notes or scopes. The text keeps its version.
+    """Save a change to a report's links, blanks, notes or scopes, without a new text version.
 
     Raises NotAllowed, DraftConflict.
     """
@@ -222,7 +223,7 @@ def remove_note(report: Report, identity: str, by: Author) -> None:
 
 @transaction.atomic
 def store_fields(report: Report, by: Author, did: str, **values: Any) -> None:
-    """Write what stands beside the text, which keeps its version. Raises NotAllowed."""
+    """Update and log a report's model fields, without a new text version. Raises NotAllowed."""
     report.must_be_written_by(by)
     for name, value in values.items():
         setattr(report, name, value)
@@ -271,7 +272,7 @@ def log_report_event(report: Report, verb: str, by: Author, change: dict[str, An
 
 
 def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
-    """Write a change of a few words, which leaves the other values of its sentence their links."""
+    """Save a small edit without losing the links of the other values in its sentence."""
     document, facts = document_of(report), recent_facts(ReportScope.of_report(report))
     links = place_links(reader_of(document.draft, facts), document.links, after)
     write_draft(report, version, after, by, UndoableAction(words=did), links=links)

@@ -68,7 +68,7 @@ _PARTS = ("problem", "action", "result")
 
 
 class CaseLikelihood(IntEnum):
-    """How likely a matter is to make a case, the likeliest first."""
+    """How suitable an opinion or suggestion is as an example in a report, best first."""
 
     CHOSEN = 0
     READY = 1  # done, and its problem and result are short or confirmed
@@ -85,7 +85,7 @@ class TooManyCases(Refused):
 
 @dataclass(frozen=True)
 class OfferedCase:
-    """A matter on offer, with its texts and the words that its story has so far."""
+    """A record offered as an example, with its texts and its problem, action and result."""
 
     record: CitableRecord
     key: str
@@ -100,7 +100,7 @@ class OfferedCase:
 
 @dataclass(frozen=True)
 class OfferedSentence:
-    """`text` fills the box. `composed` is what the program makes of the story's `parts`."""
+    """The `text` to prefill for an example; `composed` is generated from the record's `parts`."""
 
     text: str
     composed: str
@@ -108,12 +108,15 @@ class OfferedSentence:
     is_finished: bool = True
 
     def texts_for(self, typed: str) -> dict[str, str]:
-        """Return the story to store. The program's own sentence stays linked to its record."""
+        """Return what to store: the parts if `typed` is the generated sentence, else that text.
+
+        Storing the parts keeps the sentence linked to its record.
+        """
         return {**self.parts, WHOLE: ""} if typed == self.composed else {WHOLE: typed}
 
 
 def takes_cases(report: Report) -> bool:
-    """Whether the report is of a kind, and on a period, for which cases are chosen."""
+    """Whether the clerk can choose example records for a report of this kind and period."""
     scope = ReportScope.of_report(report)
     if scope.town is None or scope.register_slug:
         return scope.register_slug == DEPUTY
@@ -122,7 +125,7 @@ def takes_cases(report: Report) -> bool:
 
 
 def likely_cases(facts: ReportFacts) -> list[OfferedCase]:
-    """Return the matters that could be told, best first, and among equals of different fields."""
+    """Return the records that could be examples, best first, varying the topic among equals."""
     cases: dict[tuple[str, int], OfferedCase] = {}
     for kind in _patterns(facts.scope):
         for record in facts.first_records(kind, MAX_MATTERS_READ):
@@ -139,7 +142,7 @@ def likely_cases(facts: ReportFacts) -> list[OfferedCase]:
 
 
 def _repeats_last(cases: Sequence[OfferedCase]) -> list[OfferedCase]:
-    """The same result in another village makes no second case."""
+    """Return the examples with unchosen ones that repeat an earlier result moved to the end."""
     first: list[OfferedCase] = []
     repeats: list[OfferedCase] = []
     results: set[str] = set()
@@ -195,7 +198,7 @@ def _likelihood(
 def sentence_of(
     record: CitableRecord, texts: Mapping[str, str], form: str, facts: ReportFacts
 ) -> str:
-    """Return the sentence that a paper will have if these are the parts of the record's story."""
+    """Return the sentence generated for a record with this problem, action and result text."""
     note = RecordNote()
     set_parts(note, record.row, texts)
     story = story_of(record.row, note, facts.scope.cut_off).confirmed
@@ -205,7 +208,7 @@ def sentence_of(
 
 
 def offered_sentence(case: OfferedCase, form: str, facts: ReportFacts) -> OfferedSentence:
-    """Return the text of the case's box: the clerk's sentence, the program's, or its start."""
+    """Return the text to prefill for an example: the clerk's, a generated one, or an opening."""
     record, story = case.record, case.story
     parts = {part: story[part] for part in _PARTS if part != "action" or story[part]}
     composed = sentence_of(record, parts, form, facts)
@@ -226,10 +229,10 @@ def choose_cases(
     passed_over: Sequence[CitableRecord],
     by: Author,
 ) -> None:
-    """Store the kept cases with the words that the clerk saw, and write them into the report.
+    """Store the chosen example records with their wording, and write them into the report.
 
-    From now on the period's papers tell no other matter by themselves. Nothing is confirmed of
-    those that she passed over. Raises TooManyCases, NamesResident, NotAllowed, DraftConflict.
+    From then on the period's papers add no other example automatically. No text of the records
+    `passed_over` is confirmed. Raises TooManyCases, NamesResident, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if len(kept) > MAX_CHOSEN:
@@ -281,7 +284,7 @@ def _write_in(report: Report, kept: Sequence[CitableRecord], by: Author) -> None
 
 
 def _without_deletions(draft: Draft, records: Sequence[CitableRecord], facts: ReportFacts) -> Draft:
-    """Let the records be written again, though the clerk deleted or exchanged their sentences."""
+    """Return the draft with these records' deleted or swapped sentences allowed again."""
     wanted = {(record.kind, str(facts.key(record))) for record in records}
 
     def is_wanted(slot: str) -> bool:

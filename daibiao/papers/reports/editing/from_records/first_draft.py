@@ -91,9 +91,10 @@ def draft_paper(
     *,
     is_final: bool = False,
 ) -> DraftedPaper:
-    """Write the paper; `facts.scope` is what it turned out to cover. Raises NoSuchRecord.
+    """Generate a built-in paper; `facts.scope` is what it really covers. Raises NoSuchRecord.
 
-    One that `is_final` is printed with no sign-off, so it quotes only confirmed stories.
+    With `is_final` it is printed without a sign-off, so it quotes only text that a person
+    confirmed.
     """
     scope = _with_record(form, replace(scope, period=period_for(form, scope)))
     facts = ReportFacts(scope, only_confirmed=True) if is_final else recent_facts(scope)
@@ -130,7 +131,7 @@ def news_body(draft: Draft) -> tuple[str, ...]:
 
 
 def deputy_named_in(line: str, town: Township) -> int | None:
-    """Return the one deputy whose own account the line asks for: 王建国代表的述职."""
+    """Return the key of the deputy whose 述职 a description asks for; None unless exactly one."""
     if "述职" not in line or "主席" in line or "主任" in line:
         return None
     people = Person.objects.filter(township=town).values_list("pk", "name")
@@ -139,7 +140,7 @@ def deputy_named_in(line: str, town: Township) -> int | None:
 
 
 def opens_new_term(facts: ReportFacts) -> bool:
-    """Whether the session that hears the report is the first of a term."""
+    """Whether the report goes to the first session of a new term of office."""
     return PatternRenderer(facts).placeholder("new_term") is not None
 
 
@@ -161,7 +162,7 @@ def _with_record(form: PaperOutline, scope: ReportScope) -> ReportScope:
 
 
 def _event_scope(form: PaperOutline, scope: ReportScope) -> ReportScope:
-    """The paper covers the event's own year, whichever year the desk is on."""
+    """Return the scope of a paper on one event, in the event's own year. Raises NoSuchRecord."""
     ever = replace(scope, period=Period(date.min, date.max))
     row = (
         confirmed(scope.register_slug, ever).filter(pk=scope.row).first()
@@ -194,7 +195,7 @@ def events_for(form: PaperOutline, scope: ReportScope) -> list[EventChoice]:
 
 
 def _masthead(scope: ReportScope) -> tuple[Paragraph, ...]:
-    """An event keeps the number of its bulletin; another takes the year's next free one."""
+    """Return a bulletin's masthead and issue number: its event's earlier one, or the next free."""
     drafts = Report.objects.filter(township=scope.town, form=_DIGEST.slug, first__year=scope.year)
     issues = {
         (slug, row): paragraph.text

@@ -33,7 +33,7 @@ MAJOR_EVENTS = {
 
 
 def usual_subjects(form: str, scope: ReportScope) -> list[str]:
-    """Return the subjects that such a report may have; one without a form may have any."""
+    """Return the keys of the topics that this kind of report may cover; all if not built in."""
     if form in BY_SLUG and BY_SLUG[form].books and not scope.register_slug:
         return []  # it would be filled from all events of the period at once
     if form in BY_SLUG:
@@ -42,7 +42,7 @@ def usual_subjects(form: str, scope: ReportScope) -> list[str]:
 
 
 def unused_subjects(draft: Draft, form: str, facts: ReportFacts) -> dict[str, str]:
-    """Return what the records could say of each subject that no paragraph is written on."""
+    """Return a generated paragraph's text for each topic that the draft lacks, by topic key."""
     present = subjects_in(draft)
     present |= covered_by(present)
     missing = [key for key in usual_subjects(form, facts.scope) if key not in present]
@@ -53,9 +53,9 @@ def unused_subjects(draft: Draft, form: str, facts: ReportFacts) -> dict[str, st
 
 
 def unreported_events(draft: Draft, planned: Collection[str], facts: ReportFacts) -> dict[str, str]:
-    """Return what the records say of each major event that the office's own outline lacks.
+    """Return a generated text, by topic key, for each major event that a year's report omits.
 
-    `planned` are the subjects that wait to replace last year's paragraphs.
+    `planned` are the topics that are about to replace last year's paragraphs.
     """
     if not (facts.scope.town and facts.scope.is_year and any(p.level for p in draft.paragraphs)):
         return {}
@@ -77,12 +77,12 @@ def unreported_events(draft: Draft, planned: Collection[str], facts: ReportFacts
 
 
 def _has_sentence_in(text: str, draft: Draft) -> bool:
-    """Whether a sentence of it was pasted or inserted there."""
+    """Whether the draft already contains any sentence of `text`."""
     return any(f"{sentence}。" in draft.text for sentence in text.split("。") if sentence)
 
 
 def unwritten_stars(draft: Draft, facts: ReportFacts) -> list[tuple[RecordNote, str]]:
-    """Return the starred records that the draft does not quote, each with the reason."""
+    """Return the notes of records marked for the report that the draft omits, each with why."""
     stars = [note for note in facts.notes.values() if note.is_starred]
     written = facts.cited_addresses(placed.chip for placed in draft.chips) if stars else set()
     return [
@@ -99,7 +99,7 @@ def _why_unwritten(note: RecordNote, facts: ReportFacts) -> str:
 
 
 def unknown_subjects(keys: list[str], facts: ReportFacts) -> list[str]:
-    """Return those subjects whose main figures are neither recorded nor stated."""
+    """Return the topic keys whose main figures have neither records nor a number typed by hand."""
     codes_by_subject = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
     facts.count_figures(code for codes in codes_by_subject.values() for code in codes)
     return [

@@ -18,7 +18,7 @@ FORM = "bulletin"
 
 
 def account_of(report: Report) -> RecordNote | None:
-    """Return the note with the account that a news piece prints, or None."""
+    """Return the record note with the clerk's write-up that a bulletin prints, or None."""
     if report.form != FORM or report.row is None:
         return None
     notes = RecordNote.objects.filter(township=report.township, book=report.book, row=report.row)
@@ -26,7 +26,7 @@ def account_of(report: Report) -> RecordNote | None:
 
 
 def has_unanswered_masks(report: Report) -> bool:
-    """Whether a news piece prints its account with masks or gaps that the clerk has not seen."""
+    """Whether a bulletin's write-up has masked names or omissions that the clerk has not seen."""
     note = account_of(report)
     if note is None or not (note.is_released and is_tagger_available()):
         return False
@@ -34,9 +34,10 @@ def has_unanswered_masks(report: Report) -> bool:
 
 
 def with_account(piece: Draft, news: ClearedNews) -> Draft:
-    """Return the piece with the account in place of its title and its generated text.
+    """Return the bulletin with the clerk's write-up in place of its title and generated text.
 
-    Masthead, photographs and signature stay. So does the whole piece if nothing may be printed.
+    Masthead, photographs and signature stay. Nothing changes if none of the write-up may be
+    printed.
     """
     headline, body = _headline_and_body(news)
     if not body:
@@ -52,9 +53,9 @@ def with_account(piece: Draft, news: ClearedNews) -> Draft:
 
 
 def take_in_account(*, report: Report, by: Author) -> bool:
-    """Put a passed account into its news piece, if that still has only generated text.
+    """Put an event's approved write-up into its bulletin, if that has only generated text.
 
-    Return whether the report is the piece of such an account. Raises NotAllowed, DraftConflict.
+    Return whether the report is a bulletin with such a write-up. Raises NotAllowed, DraftConflict.
     """
     note = account_of(report)
     if note is None or not note.is_released:
@@ -66,7 +67,7 @@ def take_in_account(*, report: Report, by: Author) -> bool:
 
 
 def follow_account(*, note: RecordNote, before: ClearedNews, by: Author) -> None:
-    """Bring a corrected account, or new answers on it, into its news pieces line by line.
+    """Update, line by line, the bulletins of a write-up whose text or masking has changed.
 
     Reworded paragraphs stay, as do signed editions. Raises NotAllowed, DraftConflict.
     """
@@ -98,7 +99,7 @@ def _write(report: Report, old: Draft, new: Draft, by: Author) -> None:
 
 
 def _changed_lines(old: list[str], new: list[str]) -> dict[str, list[str]]:
-    """Return what stands in the place of each old line. An added one follows the line above it."""
+    """Map each changed old line to the lines that replace it; an insertion joins the line above."""
     changed: dict[str, list[str]] = {}
     for verb, first, last, start, end in SequenceMatcher(None, old, new).get_opcodes():
         if verb == "insert" and first:
@@ -117,7 +118,7 @@ def _lines(news: ClearedNews) -> list[str]:
 
 
 def _headline_and_body(news: ClearedNews) -> tuple[str, list[str]]:
-    """The by-line stays; a web page's stamps and a masthead do not."""
+    """Return a news item's headline and lines, with its byline but no web clutter or masthead."""
     headline, lines = split_headline(news.text.replace(OMISSION, ""))
     return headline, [
         line for line in lines if "。" in line or is_author_line(line) or not is_furniture(line)

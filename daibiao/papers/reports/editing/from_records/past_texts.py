@@ -10,19 +10,19 @@ MAX_TEXTS = 5
 
 
 def uploaded_texts(scope: ReportScope) -> list[str]:
-    """Return the town's own templates, the newest first; no others are its voice."""
+    """Return the texts of the newest templates that the town wrote itself, newest first."""
     templates = Template.objects.filter(township=scope.town, county=None)
     return [one.text for one in templates[:MAX_TEXTS] if not is_borrowed(one)]
 
 
 def earlier_drafts(scope: ReportScope, last_year: int) -> list[Draft]:
-    """Return the reports up to that year on the same record, or on none, the newest first."""
+    """Return the texts of reports up to `last_year` with the same subject, newest first."""
     reports = reports_until(scope.place, last_year).filter(book=scope.register_slug, row=scope.row)
     return [*map(draft_of_report, reports.defer(None)[:MAX_TEXTS])]
 
 
 def answers_in_past_reports(scope: ReportScope) -> dict[str, str]:
-    """Return the goal and the practice that the office's reports name, by question code."""
+    """Return {"year.goal": …, "year.practice": …} as far as the office's reports state them."""
     # This year's drafts count too: last year's report may have been uploaded as one.
     texts = [*(draft.text for draft in earlier_drafts(scope, scope.year)), *uploaded_texts(scope)]
     finders = {"year.goal": goal_in, "year.practice": practice_in}

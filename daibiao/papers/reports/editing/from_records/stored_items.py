@@ -25,7 +25,7 @@ _DEEDS_HEADING = "为群众办的事"
 
 
 def with_stored_items(form: PaperOutline, paper: DraftedPaper) -> DraftedPaper:
-    """Return a bulletin or a deputy's report with the words of its news items; others unchanged."""
+    """Return a bulletin or a deputy's report with text from its news items; others unchanged."""
     if form.slug == "bulletin" and paper.facts.scope.register_slug:
         return replace(paper, draft=_with_own_item(paper.draft, paper.facts))
     if form.slug == "deputy":
@@ -44,7 +44,7 @@ def quoted_notes(form: PaperOutline, facts: ReportFacts) -> list[RecordNote]:
 
 
 def _with_own_item(bulletin: Draft, facts: ReportFacts) -> Draft:
-    """Return a bulletin with the account of its event, once the clerk has passed that."""
+    """Return a bulletin with its event's news item as its text, once that is approved."""
     note = facts.notes.get((facts.scope.register_slug, facts.scope.row or 0))
     if note is None or not (note.material and note.is_released):
         return bulletin
@@ -52,7 +52,7 @@ def _with_own_item(bulletin: Draft, facts: ReportFacts) -> Draft:
 
 
 def _with_deeds(report: Draft, facts: ReportFacts) -> Draft:
-    """Return a deputy's report with what the cleared items say of that deputy, as quotations."""
+    """Return a deputy's report with quotations about the deputy from approved news items."""
     deeds = []
     for note in facts.items_on_deputy[:MAX_ITEMS_ON_A_DEPUTY]:
         sentences = SENTENCE.findall("".join(_prose(note, facts)))
@@ -69,7 +69,7 @@ def _with_deeds(report: Draft, facts: ReportFacts) -> Draft:
 
 
 def sentences_that_may_answer(labels: Sequence[str], notes: Iterable[RecordNote]) -> list[str]:
-    """Return the items' sentences with most of a cell's words; those with a number first."""
+    """Return the news sentences that best match a cell's headings, those with a number first."""
     words = key_words(" ".join(labels))
     sentences = (one.strip() for note in notes for one in SENTENCE.findall(note.material))
     ranks = {
@@ -82,7 +82,7 @@ def sentences_that_may_answer(labels: Sequence[str], notes: Iterable[RecordNote]
 
 
 def _prose(note: RecordNote, facts: ReportFacts) -> list[str]:
-    """Return the paragraphs of a cleared item, without its headline, byline and date."""
+    """Return the paragraphs of an approved news item, without its headline, byline and date."""
     if not (note.material and note.is_released):
         return []
     lines = ClearedNews.of(note, facts.residents).text.replace(OMISSION, "").splitlines()

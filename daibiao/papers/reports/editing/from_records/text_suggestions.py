@@ -36,7 +36,7 @@ _AHEAD = re.compile("明年|下一步|来年|下半年的?(?:工作|计划)")
 
 
 def last_years_words(draft: Draft, paragraph: Paragraph, facts: ReportFacts) -> list[str]:
-    """Return the office's sentences of earlier years on these subjects that tell no event."""
+    """Return reusable sentences on a paragraph's topics from earlier years; none tells an event."""
     scope, keys = facts.scope, paragraph.recipe.subjects if paragraph.recipe else ()
     wanted = {*keys, *covered_by(keys)} & subjects().keys()
     found = [s for old in earlier_drafts(scope, scope.year - 1) for s in _own_on(old, wanted)]
@@ -54,7 +54,10 @@ def last_years_words(draft: Draft, paragraph: Paragraph, facts: ReportFacts) -> 
 
 
 def _own_on(draft: Draft, wanted: set[str]) -> Iterator[Pieces]:
-    """A sentence goes with the written paragraph that it is in or below, or by its keywords."""
+    """Yield the hand-written sentences on the `wanted` topics.
+
+    A sentence has the topics of the generated paragraph that it is in or below, or of its keywords.
+    """
     above: set[str] = set()
     outlook, faults = outlook_start(draft), {*fault_paragraphs(draft)}
     for index, paragraph in enumerate(draft.paragraphs):
@@ -75,7 +78,7 @@ def _own_on(draft: Draft, wanted: set[str]) -> Iterator[Pieces]:
 
 
 def bulletin_sentences(paragraph: Paragraph, facts: ReportFacts) -> list[str]:
-    """Return the sentences of bulletins kept with records on these subjects."""
+    """Return unused sentences from the news items of records on the paragraph's topics."""
     wanted = paragraph.recipe.subjects if paragraph.recipe else ()
     own = (facts.scope.register_slug, facts.scope.row)
     texts = (
@@ -93,7 +96,7 @@ def bulletin_sentences(paragraph: Paragraph, facts: ReportFacts) -> list[str]:
 
 
 def sentences_about(note: RecordNote, facts: ReportFacts) -> str:
-    """Return what a report says of a starred record; empty if it can say nothing."""
+    """Return the sentences that a report would generate on the note's record; "" if none."""
     others = subjects_with_news() if note.material or note.passage or note.topic else ()
     recipe = new_recipe([note.part or subject_of_register(note.book), *others])
     return "".join(
@@ -104,7 +107,7 @@ def sentences_about(note: RecordNote, facts: ReportFacts) -> str:
 
 
 def sentences_for(words: str, draft: Draft, facts: ReportFacts) -> list[tuple[str, Paragraph]]:
-    """Return unused sentences on the subjects that the words name, each with its subject's name."""
+    """Return (topic name, sentence) for unused generated sentences on topics matching `words`."""
     keys = [
         key
         for key, subject in offered_subjects().items()
